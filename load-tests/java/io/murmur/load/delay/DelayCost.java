@@ -40,14 +40,14 @@ public final class DelayCost {
         long bytes = 0;
         try (NodeMetrics metrics = new NodeMetrics()) {
             var operations =
-                    new MeasuredOperations((_, _, _) -> {}, metrics.operations(), metrics.delays(), System::nanoTime);
+                    new MeasuredOperations((_, _, _) -> {}, metrics.operations(), metrics.latencies(), System::nanoTime);
             ClientOperation operation = new ClientOperation.Get(Key.of("k"), 0);
             ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
             for (int round = 0; round < ROUNDS; round++) {
                 long allocated = threads.getCurrentThreadAllocatedBytes();
                 long began = System.nanoTime();
                 for (int i = 0; i < OPERATIONS; i++) {
-                    operations.delivered(operation, keep(began + i));
+                    operations.recordDelivery(operation, keep(began + i));
                 }
                 nanos[round] = (System.nanoTime() - began) / (double) OPERATIONS;
                 bytes = (threads.getCurrentThreadAllocatedBytes() - allocated) / OPERATIONS;
@@ -72,19 +72,19 @@ public final class DelayCost {
         OperationTrace trace = new OperationTrace(SELF, clock, false);
         Turn first = new Turn(clock + 1_000);
         trace.step(first);
-        trace.ask(SELF, 1, false);
+        trace.recordRequest(SELF, 1, false);
         first.markSent(clock + 2_000);
         Turn second = new Turn(clock + 100_000);
         trace.step(second, SELF, 1, new ServiceTime(clock + 99_000, 20_000, 70_000));
         for (NodeId other : OTHERS) {
-            trace.ask(other, 1, false);
+            trace.recordRequest(other, 1, false);
         }
         second.markSent(clock + 102_000);
         trace.step(new Turn(clock + 300_000), OTHERS.getFirst(), 1, new ServiceTime(clock + 290_000, 20_000, 70_000));
         trace.conclude();
         trace.answeredAt(clock + 301_000);
         List<Span> path = new ArrayList<>(16);
-        trace.addBackward(path);
+        trace.appendReversedPath(path);
         return path;
     }
 }

@@ -89,7 +89,7 @@ public final class EngineFleet implements Fleet {
                     transaction.add(request);
                     return Replies.QUEUED;
                 } else if (request.is(0, "WATCH")) {
-                    Key key = Key.ofOwned(request.at(1));
+                    Key key = Key.ofOwned(request.bytesAt(1));
                     watched.put(key, versions.getOrDefault(key, 0L));
                     return Replies.OK;
                 }
@@ -121,10 +121,10 @@ public final class EngineFleet implements Fleet {
 
     private Reply run(Request request) {
         Workspace workspace = new Workspace(items::get, 0);
-        Reply reply = engine.run(request, workspace, Client.in(0));
+        Reply reply = engine.run(request, workspace, Client.forDatabase(0));
         appended += request.is(0, "APPEND") ? 1 : 0;
         if (isLying && defect == Defect.REPEATS && request.is(0, "APPEND") && appended % REPEATED_EVERY == 0) {
-            engine.run(request, workspace, Client.in(0));
+            engine.run(request, workspace, Client.forDatabase(0));
         }
         workspace.changes().forEach((key, item) -> {
             older.put(key, items.get(key));

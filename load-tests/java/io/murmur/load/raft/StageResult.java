@@ -52,7 +52,7 @@ record StageResult(
             marks = marks.plus(Marks.of(family.marks(), history));
             Verdict verdict = new LinearizabilityChecker(RUNS_MAX).check(history);
             undecided += verdict instanceof Verdict.Undecided ? 1 : 0;
-            if (verdict instanceof Verdict.Wrong) {
+            if (verdict instanceof Verdict.NotLinearizable) {
                 broken.add(verdict.toString());
             }
         }

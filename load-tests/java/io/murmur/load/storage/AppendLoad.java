@@ -134,7 +134,7 @@ final class AppendLoad {
         }
 
         @Override
-        public boolean synced() {
+        public boolean requiresSync() {
             return true;
         }
     }

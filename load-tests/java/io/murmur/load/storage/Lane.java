@@ -8,8 +8,8 @@ import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.SnapshotStore;
 import io.murmur.storage.SnapshotStore.Bounds;
-import io.murmur.storage.SnapshotStore.Stored;
-import io.murmur.storage.SnapshotStore.Taken;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
+import io.murmur.storage.SnapshotStore.Metadata;
 import io.murmur.storage.failure.StorageFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class Lane {
         long taken = snapshots
                 .newest(id, new Bounds(0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE))
                 .join()
-                .map(stored -> stored.taken().sequence())
+                .map(stored -> stored.metadata().sequence())
                 .orElse(0L);
         long[] replayed = new long[1];
         journal.replay(id, new JournalStore.Range(taken + 1, Long.MAX_VALUE, Long.MAX_VALUE), _ -> replayed[0]++)
@@ -74,7 +74,7 @@ final class Lane {
 
     private CompletableFuture<Void> snapshot(long at) {
         return snapshots
-                .save(id, new Stored(new Taken(at, at), new byte[SNAPSHOT_BYTES]))
+                .save(id, new StoredSnapshot(new Metadata(at, at), new byte[SNAPSHOT_BYTES]))
                 .thenCompose(_ -> journal.deleteTo(id, at))
                 .thenCompose(_ -> snapshots.delete(id, new Bounds(0, at - 1, Long.MIN_VALUE, Long.MAX_VALUE)));
     }

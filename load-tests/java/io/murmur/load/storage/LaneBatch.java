@@ -47,7 +47,7 @@ record LaneBatch(List<RowChange> rows) implements StorableEvent {
     }
 
     @Override
-    public boolean synced() {
+    public boolean requiresSync() {
         return true;
     }
 }

@@ -55,7 +55,7 @@ final class LogLoad {
             batch[(int) (syncs % batch.length)]++;
             log.append(record);
             log.sync();
-            log.release(Math.max(1, log.last() - 1000));
+            log.release(Math.max(1, log.lastRecord() - 1000));
         }
         return syncs;
     }

@@ -28,7 +28,7 @@ public final class Ports {
 
     /// The highest port. It stays clear of the ports that `murmur dev` and `murmur lab` choose, and leaves space
     /// for the ports above a base port.
-    private static final int PORT_MAX = FreePorts.FIRST - 1_000;
+    private static final int PORT_MAX = FreePorts.FIRST_PORT - 1_000;
 
     private static final int TRIES_MAX = 1_000;
 

@@ -15,18 +15,18 @@ final class BlockingTime {
 
     /// Returns the command's blocking time. Returns 0 for a malformed command, which the node rejects immediately.
     static long nanosOf(Command command) {
-        List<String> words = command.words().stream()
-                .map(word -> new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT))
+        List<String> arguments = command.words().stream()
+                .map(argument -> new String(argument, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT))
                 .toList();
         String name = command.name();
         boolean isStream = name.startsWith("XREAD");
         // The timeout follows BLOCK in XREAD and XREADGROUP, comes first in BLMPOP and BZMPOP, and is last otherwise.
-        int at = isStream ? words.indexOf("BLOCK") + 1 : name.endsWith("MPOP") ? 1 : words.size() - 1;
-        if (at >= words.size() || !words.get(at).matches("[0-9]*\\.?[0-9]+(E-?[0-9]+)?")) {
+        int timeoutIndex = isStream ? arguments.indexOf("BLOCK") + 1 : name.endsWith("MPOP") ? 1 : arguments.size() - 1;
+        if (timeoutIndex >= arguments.size() || !arguments.get(timeoutIndex).matches("[0-9]*\\.?[0-9]+(E-?[0-9]+)?")) {
             return 0;
         }
         // Stream commands and WAIT take milliseconds. All others take seconds.
-        double nanos = Double.parseDouble(words.get(at)) * (isStream || name.startsWith("WAIT") ? 1e6 : 1e9);
+        double nanos = Double.parseDouble(arguments.get(timeoutIndex)) * (isStream || name.startsWith("WAIT") ? 1e6 : 1e9);
         return nanos == 0 ? FOREVER_NANOS : Math.min((long) nanos, FOREVER_NANOS);
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Caller {
     /// How long the application may retry a write whose outcome is unknown. Nodes keep an operation id for an hour,
     /// which covers this time plus the longest timeout of both the first call and the retry.
-    private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
+    private static final long RETRY_WINDOW_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private final EventLoopClient loop;
     private final NearCache cache;
@@ -34,7 +34,7 @@ final class Caller {
     private final Limits limits;
     /// The pool that runs the application's callbacks. It is never shut down, because failing calls may still add
     /// tasks. Its threads are daemons, and exit when they are idle.
-    private final ForkJoinPool callbacks = new ForkJoinPool(
+    private final ForkJoinPool callbackPool = new ForkJoinPool(
             Math.max(2, Runtime.getRuntime().availableProcessors()),
             ForkJoinPool.defaultForkJoinWorkerThreadFactory,
             null,
@@ -69,7 +69,7 @@ final class Caller {
     Reply call(Command command, long timeoutNanos) {
         Reply cached = cached(command);
         Request request = Request.of(command);
-        return cached != null ? cached : replyOf(request, await(request, System.nanoTime() + timeoutNanos));
+        return cached != null ? cached : replyOrThrow(request, await(request, System.nanoTime() + timeoutNanos));
     }
 
     CompletableFuture<Reply> callAsync(Command command, long timeoutNanos) {
@@ -84,11 +84,11 @@ final class Caller {
     }
 
     private @Nullable Reply cached(Command command) {
-        if (!cache.covers(command)) {
+        if (!cache.isCacheable(command)) {
             return null;
         }
         Reply reply = cache.find(command, System.nanoTime());
-        meters.lookedUp(reply != null);
+        meters.recordCacheLookup(reply != null);
         return reply;
     }
 
@@ -96,9 +96,9 @@ final class Caller {
         return await(request, deadlineNanos, null);
     }
 
-    private Outcome await(Request request, long deadlineNanos, @Nullable Identity earlier) {
+    private Outcome await(Request request, long deadlineNanos, @Nullable Identity retriedIdentity) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        Call call = start(request, deadlineNanos, earlier, outcome::complete);
+        Call call = start(request, deadlineNanos, retriedIdentity, outcome::complete);
         try {
             return outcome.get();
         } catch (InterruptedException interrupted) {
@@ -111,27 +111,27 @@ final class Caller {
     }
 
     /// Starts a call as soon as the [Limits] allow it. This may block, so it must not run on the network thread.
-    private Call start(Request request, long deadlineNanos, @Nullable Identity earlier, Consumer<Outcome> completion) {
-        boolean blocks = !request.isTransaction() && request.command().mayBlock();
+    private Call start(Request request, long deadlineNanos, @Nullable Identity retriedIdentity, Consumer<Outcome> completion) {
+        boolean isBlocking = !request.isTransaction() && request.command().mayBlock();
         boolean needsExclusive =
-                request.connectionId() == Request.ANY_CONNECTION && (blocks || request.isTransaction());
+                request.connectionId() == Request.ANY_CONNECTION && (isBlocking || request.isTransaction());
         int connectionId = needsExclusive ? limits.acquireConnection(deadlineNanos) : request.connectionId();
         // A call on an exclusive connection needs no further permit, because those connections are limited too.
-        boolean isAdmitted = needsExclusive ? connectionId != Request.ANY_CONNECTION : limits.reserve(deadlineNanos);
-        Call call = callOf(
+        boolean isAdmitted = needsExclusive ? connectionId != Request.ANY_CONNECTION : limits.acquirePermit(deadlineNanos);
+        Call call = createCall(
                 request.onConnection(connectionId),
-                deadlineNanos + (blocks ? BlockingTime.nanosOf(request.command()) : 0),
+                deadlineNanos + (isBlocking ? BlockingTime.nanosOf(request.command()) : 0),
                 outcome -> {
                     if (isAdmitted && needsExclusive) {
                         limits.releaseConnection(connectionId);
                     } else if (isAdmitted) {
-                        limits.release();
+                        limits.releasePermit();
                     }
                     completion.accept(outcome);
                 });
         // A retry reuses the operation id of the call whose outcome was unknown.
-        if (earlier != null) {
-            call.continuing(earlier);
+        if (retriedIdentity != null) {
+            call.asRetryOf(retriedIdentity);
         }
         if (isAdmitted) {
             loop.submit(call);
@@ -143,40 +143,40 @@ final class Caller {
 
     /// Sends a request immediately, bypassing the [Limits]. May be called from any thread.
     void send(Request request, long deadlineNanos, Consumer<Outcome> completion) {
-        loop.submit(callOf(request, deadlineNanos, completion));
+        loop.submit(createCall(request, deadlineNanos, completion));
     }
 
-    private Call callOf(Request request, long deadlineNanos, Consumer<Outcome> completion) {
+    private Call createCall(Request request, long deadlineNanos, Consumer<Outcome> completion) {
         long startNanos = System.nanoTime();
         // The near cache stores the reply only if this ticket is still valid when the reply arrives.
-        Object ticket = cache.before(request);
+        Object ticket = cache.beforeRequest(request);
         return new Call(request, deadlineNanos, outcome -> {
             Connection source = ticket == null ? null : loop.replyingConnection();
-            cache.after(request, ticket, outcome, source == null ? null : source::isTrustedAt);
-            meters.ended(outcome, System.nanoTime() - startNanos);
+            cache.afterRequest(request, ticket, outcome, source == null ? null : source::isTrustedAt);
+            meters.recordCall(outcome, System.nanoTime() - startNanos);
             completion.accept(outcome);
         });
     }
 
-    /// Waits like [#pause], but treats the last fifth of the timeout as expired. A write that started so late could
+    /// Waits like [#backOff], but treats the last fifth of the timeout as expired. A write that started so late could
     /// time out with an unknown outcome even though no node has failed.
-    boolean pauseBeforeWrite(int round, long deadlineNanos) {
-        return pause(round, deadlineNanos - timeoutNanos / 5);
+    boolean backOffBeforeWrite(int round, long deadlineNanos) {
+        return backOff(round, deadlineNanos - timeoutNanos / 5);
     }
 
     /// Waits a random time before the next round of a contended operation. Returns false if the deadline has passed
     /// or the thread was interrupted.
-    static boolean pause(int round, long deadlineNanos) {
+    static boolean backOff(int round, long deadlineNanos) {
         // Exponential backoff with jitter: the upper bound doubles from 1 ms to 128 ms.
-        long longest = TimeUnit.MILLISECONDS.toNanos(1L << Math.min(round, 7));
+        long maxDelayNanos = TimeUnit.MILLISECONDS.toNanos(1L << Math.min(round, 7));
         LockSupport.parkNanos(
-                Math.min(ThreadLocalRandom.current().nextLong(longest), deadlineNanos - System.nanoTime()));
+                Math.min(ThreadLocalRandom.current().nextLong(maxDelayNanos), deadlineNanos - System.nanoTime()));
         return deadlineNanos - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted();
     }
 
-    Reply replyOf(Request request, Outcome outcome) {
+    Reply replyOrThrow(Request request, Outcome outcome) {
         if (outcome.kind() != Outcome.Kind.ANSWERED) {
-            throw failureOf(request, outcome);
+            throw toException(request, outcome);
         }
         return outcome.reply();
     }
@@ -187,18 +187,18 @@ final class Caller {
         runCallback(
                 outcome.kind() == Outcome.Kind.ANSWERED
                         ? () -> result.complete(outcome.reply())
-                        : () -> result.completeExceptionally(failureOf(request, outcome)));
+                        : () -> result.completeExceptionally(toException(request, outcome)));
     }
 
     void runCallback(Runnable task) {
-        callbacks.execute(task);
+        callbackPool.execute(task);
     }
 
-    private MurmurException failureOf(Request request, Outcome outcome) {
-        return failureOf(request, outcome, System.nanoTime() + RETRY_NANOS_MAX);
+    private MurmurException toException(Request request, Outcome outcome) {
+        return toException(request, outcome, System.nanoTime() + RETRY_WINDOW_NANOS);
     }
 
-    private MurmurException failureOf(Request request, Outcome outcome, long lastRetryNanos) {
+    private MurmurException toException(Request request, Outcome outcome, long retryDeadlineNanos) {
         String operation =
                 request.isTransaction() ? "the transaction" : request.command().name();
         String code = outcome.reply().errorCode();
@@ -212,14 +212,14 @@ final class Caller {
             return new OutcomeUnknownException(operation, outcome.reason(), code, null);
         }
         return new OutcomeUnknownException(operation, outcome.reason(), code, () -> {
-            if (System.nanoTime() - lastRetryNanos > 0) {
+            if (System.nanoTime() - retryDeadlineNanos > 0) {
                 throw new OutcomeUnknownException(operation, "it is too late to retry it safely", code, null);
             }
-            Outcome next = await(request.onConnection(Request.ANY_CONNECTION), deadline(), identity);
-            if (next.kind() != Outcome.Kind.ANSWERED) {
-                throw failureOf(request, next, lastRetryNanos);
+            Outcome retryOutcome = await(request.onConnection(Request.ANY_CONNECTION), deadline(), identity);
+            if (retryOutcome.kind() != Outcome.Kind.ANSWERED) {
+                throw toException(request, retryOutcome, retryDeadlineNanos);
             }
-            return next.reply();
+            return retryOutcome.reply();
         });
     }
 

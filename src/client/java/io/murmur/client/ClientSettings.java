@@ -38,34 +38,34 @@ public final class ClientSettings {
     private final RoutingSettings routing;
     private final ConnectionSettings connections;
 
-    private ClientSettings(Builder from) {
-        seeds = from.seeds;
-        name = from.name;
-        timeout = from.timeout;
-        connectTimeout = from.connectTimeout;
-        maxInFlight = from.maxInFlight;
-        cacheBytes = from.cacheBytes;
-        cacheAge = from.cacheAge;
-        registry = from.registry;
+    private ClientSettings(Builder source) {
+        seeds = source.seeds;
+        name = source.name;
+        timeout = source.timeout;
+        connectTimeout = source.connectTimeout;
+        maxInFlight = source.maxInFlight;
+        cacheBytes = source.cacheBytes;
+        cacheAge = source.cacheAge;
+        registry = source.registry;
         routing = new RoutingSettings(
                 seeds,
-                from.zone,
-                from.connections,
-                from.silence.toNanos(),
+                source.zone,
+                source.connections,
+                source.silence.toNanos(),
                 connectTimeout.toNanos(),
-                from.hedgeAfter.toNanos());
+                source.hedgeAfter.toNanos());
         // The handshake selects RESP3 and, if there is a password, logs in.
-        Command hello = from.password == null
+        Command hello = source.password == null
                 ? Command.of("HELLO", 3, "SETNAME", name)
-                : Command.of("HELLO", 3, "AUTH", from.user, from.password, "SETNAME", name);
+                : Command.of("HELLO", 3, "AUTH", source.user, source.password, "SETNAME", name);
         connections = new ConnectionSettings(
-                from.database == 0 ? List.of(hello) : List.of(hello, Command.of("SELECT", from.database)),
+                source.database == 0 ? List.of(hello) : List.of(hello, Command.of("SELECT", source.database)),
                 cacheBytes > 0,
-                !from.usesTls
+                !source.usesTls
                         ? null
-                        : from.sslContext != null
-                                ? Tls.of(from.sslContext)
-                                : Tls.of(from.ca, from.certificate, from.key),
+                        : source.sslContext != null
+                                ? Tls.engineFactory(source.sslContext)
+                                : Tls.engineFactory(source.ca, source.certificate, source.key),
                 (int) Math.min(connectTimeout.toMillis(), Integer.MAX_VALUE));
     }
 
@@ -84,21 +84,21 @@ public final class ClientSettings {
 
     /// Validates a timeout. It has an upper limit because a call must not retry for longer than nodes keep its
     /// operation id.
-    static Duration timeoutOf(Duration time) {
+    static Duration validateTimeout(Duration time) {
         if (time.compareTo(TIME_MIN) < 0 || time.compareTo(TIMEOUT_MAX) > 0) {
             throw new IllegalArgumentException("timeout must be between 1 ms and 10 minutes, not " + time);
         }
         return time;
     }
 
-    private static Duration positive(String name, Duration time) {
+    private static Duration validateDuration(String name, Duration time) {
         if (time.compareTo(TIME_MIN) < 0 || time.compareTo(TIME_MAX) > 0) {
             throw new IllegalArgumentException(name + " must be between 1 ms and 365 days, not " + time);
         }
         return time;
     }
 
-    private static int within(String name, int number, int min, int max) {
+    private static int validateRange(String name, int number, int min, int max) {
         if (number < min || number > max) {
             throw new IllegalArgumentException(
                     name + " must be " + (number < min ? "at least " + min : "at most " + max) + ", not " + number);
@@ -153,7 +153,7 @@ public final class ClientSettings {
         /// Sets the nodes that the client contacts first to discover the cluster, each as `host` or
         /// `host:port`. The default port is 7378.
         public Builder seeds(String... addresses) {
-            seeds = Stream.of(addresses).map(SettingsText::addressOf).toList();
+            seeds = Stream.of(addresses).map(SettingsText::parseAddress).toList();
             return this;
         }
 
@@ -171,7 +171,7 @@ public final class ClientSettings {
 
         /// Selects a database other than 0.
         public Builder database(int number) {
-            database = within("database", number, 0, Integer.MAX_VALUE);
+            database = validateRange("database", number, 0, Integer.MAX_VALUE);
             return this;
         }
 
@@ -192,40 +192,40 @@ public final class ClientSettings {
 
         /// Sets how long a call may take, with all its retries. The default is 15 s.
         public Builder timeout(Duration time) {
-            timeout = timeoutOf(time);
+            timeout = validateTimeout(time);
             return this;
         }
 
         /// Sets how long connecting to a node may take. The default is 5 s.
         public Builder connectTimeout(Duration time) {
-            connectTimeout = positive("connect-timeout", time);
+            connectTimeout = validateDuration("connect-timeout", time);
             return this;
         }
 
         /// Sets how long a node may be silent before the client considers it down. The default is 1 s. Keep it
         /// well above the round-trip time.
         public Builder silence(Duration time) {
-            silence = positive("silence", time);
+            silence = validateDuration("silence", time);
             return this;
         }
 
         /// Sets the minimum time after which a slow read is also sent to a second node. Zero turns this off.
         /// The default is 20 ms.
         public Builder hedgeAfter(Duration time) {
-            hedgeAfter = time.isZero() ? time : positive("hedge-after", time);
+            hedgeAfter = time.isZero() ? time : validateDuration("hedge-after", time);
             return this;
         }
 
         /// Sets the maximum number of shared connections to each node for `raft` and `paxos` keys. The default
         /// is 8.
         public Builder connections(int count) {
-            connections = within("connections", count, 1, CONNECTIONS_MAX);
+            connections = validateRange("connections", count, 1, CONNECTIONS_MAX);
             return this;
         }
 
         /// Sets the maximum number of calls in flight. Further calls wait. The default is 4,096.
         public Builder maxInFlight(int count) {
-            maxInFlight = within("max-in-flight", count, 1, Integer.MAX_VALUE);
+            maxInFlight = validateRange("max-in-flight", count, 1, Integer.MAX_VALUE);
             return this;
         }
 
@@ -242,7 +242,7 @@ public final class ClientSettings {
 
         /// Sets the maximum time for which the near cache keeps a reply. The default is 5 minutes.
         public Builder nearCacheMaxAge(Duration time) {
-            cacheAge = positive("near-cache-max-age", time);
+            cacheAge = validateDuration("near-cache-max-age", time);
             return this;
         }
 

@@ -30,23 +30,23 @@ public record Delays(
         Duration processing,
         Duration waiting,
         Reply operations) {
-    static Delays of(String command, Outcome outcome, long nanos) {
+    static Delays of(String command, Outcome outcome, long totalNanos) {
         Reply operations = Objects.requireNonNullElse(outcome.trace(), Reply.NULL);
         Reply slowest = operations.asList().stream()
-                .max(Comparator.comparing(one -> part(one, "total")))
+                .max(Comparator.comparing(operation -> durationOf(operation, "total")))
                 .orElse(Reply.NULL);
         return new Delays(
                 command,
                 Objects.requireNonNull(outcome.link()).address().toString(),
                 outcome.attempts(),
-                Duration.ofNanos(nanos),
-                part(slowest, "network"),
-                part(slowest, "processing"),
-                part(slowest, "waiting"),
+                Duration.ofNanos(totalNanos),
+                durationOf(slowest, "network"),
+                durationOf(slowest, "processing"),
+                durationOf(slowest, "waiting"),
                 operations);
     }
 
-    private static Duration part(Reply operation, String name) {
+    private static Duration durationOf(Reply operation, String name) {
         Reply micros = operation.get(name);
         return micros.isNull() ? Duration.ZERO : Duration.of(micros.asLong(), ChronoUnit.MICROS);
     }

@@ -44,7 +44,7 @@ public final class Keys<T> {
     /// Returns the value, or null if it does not exist. Concurrent values are merged.
     public @Nullable T get(String id) {
         if (hasSiblings(keyOf(id))) {
-            return merged(call("KV.GET", keyOf(id)));
+            return mergeValues(call("KV.GET", keyOf(id)));
         }
         byte[] bytes = call("GET", keyOf(id)).asBytes();
         return bytes == null ? null : codec.decode(bytes);
@@ -73,35 +73,35 @@ public final class Keys<T> {
         hasSiblings(key);
         long deadlineNanos = caller.deadline();
         for (int round = 0; ; round++) {
-            Reply read = call("KV.GET", key);
+            Reply readReply = call("KV.GET", key);
             // The context identifies the version that was read. The write replaces only that version.
-            byte[] context = Objects.requireNonNull(read.get("context").asBytes());
-            T next = change.apply(merged(read));
+            byte[] context = Objects.requireNonNull(readReply.get("context").asBytes());
+            T newValue = change.apply(mergeValues(readReply));
             Request write = Request.of(
-                    next == null
+                    newValue == null
                             ? Command.of("KV.DEL", key, "CONTEXT", context)
-                            : Command.of("KV.SET", key, codec.encode(next), "CONTEXT", context));
+                            : Command.of("KV.SET", key, codec.encode(newValue), "CONTEXT", context));
             Outcome outcome = caller.await(write, deadlineNanos);
-            boolean hasChanged = outcome.kind() == Outcome.Kind.NOT_EXECUTED
+            boolean isConflict = outcome.kind() == Outcome.Kind.NOT_EXECUTED
                     && outcome.reply().errorCode().equals("CONFLICT");
-            if (!hasChanged || !caller.pauseBeforeWrite(round, deadlineNanos)) {
+            if (!isConflict || !caller.backOffBeforeWrite(round, deadlineNanos)) {
                 // Throws unless the write has succeeded.
-                caller.replyOf(write, outcome);
-                return next;
+                caller.replyOrThrow(write, outcome);
+                return newValue;
             }
         }
     }
 
-    private @Nullable T merged(Reply read) {
-        return read.get("values").asList().stream()
+    private @Nullable T mergeValues(Reply readReply) {
+        return readReply.get("values").asList().stream()
                 .map(value -> codec.decode(Objects.requireNonNull(value.asBytes())))
-                .reduce(this::merged)
+                .reduce(this::mergeValues)
                 .orElse(null);
     }
 
-    private T merged(T one, T other) {
+    private T mergeValues(T left, T right) {
         Objects.requireNonNull(merge, "the key has concurrent values, but no merge function");
-        return Objects.requireNonNull(merge.apply(one, other), "the merge function has returned null");
+        return Objects.requireNonNull(merge.apply(left, right), "the merge function has returned null");
     }
 
     private String keyOf(String id) {

@@ -29,13 +29,13 @@ final class Limits {
                 : "the client has too many calls in flight";
     }
 
-    /// Waits for a permit for one call, which must be given back with [#release]. Returns false if the deadline
+    /// Waits for a permit for one call, which must be given back with [#releasePermit]. Returns false if the deadline
     /// passes or the thread is interrupted.
-    boolean reserve(long deadlineNanos) {
+    boolean acquirePermit(long deadlineNanos) {
         return acquire(callPermits, deadlineNanos);
     }
 
-    void release() {
+    void releasePermit() {
         callPermits.release();
     }
 
@@ -46,9 +46,9 @@ final class Limits {
             return Request.ANY_CONNECTION;
         }
         synchronized (exclusiveInUse) {
-            int free = exclusiveInUse.nextClearBit(0);
-            exclusiveInUse.set(free);
-            return Link.EXCLUSIVE_FIRST + free;
+            int freeIndex = exclusiveInUse.nextClearBit(0);
+            exclusiveInUse.set(freeIndex);
+            return Link.EXCLUSIVE_FIRST + freeIndex;
         }
     }
 

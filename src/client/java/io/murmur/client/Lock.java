@@ -26,25 +26,25 @@ public final class Lock implements AutoCloseable {
     private final String key;
     private final long token;
     private final Duration lease;
-    private final Set<Lock> held;
+    private final Set<Lock> openLocks;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CompletableFuture<Reply> lost = new CompletableFuture<>();
     /// The time at which the lease expires. It is measured from before the last successful request was sent, so it
     /// is never later than the expiry on the node.
     private volatile long expiresNanos;
 
-    private Lock(Caller caller, String key, long token, Duration lease, Set<Lock> held) {
+    private Lock(Caller caller, String key, long token, Duration lease, Set<Lock> openLocks) {
         this.caller = caller;
         this.key = key;
         this.token = token;
         this.lease = lease;
-        this.held = held;
+        this.openLocks = openLocks;
     }
 
     /// Acquires a lock. Returns null if the lock does not become free within `waitNanos`.
     ///
-    /// @param held the client's open locks, which include the new lock until it is closed
-    static @Nullable Lock acquire(Caller caller, String key, Duration lease, long waitNanos, Set<Lock> held) {
+    /// @param openLocks the client's open locks, which include the new lock until it is closed
+    static @Nullable Lock acquire(Caller caller, String key, Duration lease, long waitNanos, Set<Lock> openLocks) {
         if (lease.compareTo(LEASE_MIN) < 0) {
             throw new IllegalArgumentException("the lease of a lock must be at least 100 ms, not " + lease);
         }
@@ -57,11 +57,11 @@ public final class Lock implements AutoCloseable {
             Reply reply = caller.call(command, caller.timeoutNanos());
             // A null reply means that another holder has the lock.
             if (reply.isNull()) {
-                if (!Caller.pause(2 + round++, deadlineNanos)) {
+                if (!Caller.backOff(2 + round++, deadlineNanos)) {
                     return null;
                 }
             } else if (System.nanoTime() - sentNanos < lease.toNanos() / 2) {
-                return new Lock(caller, key, reply.asLong(), lease, held).begin(sentNanos);
+                return new Lock(caller, key, reply.asLong(), lease, openLocks).startRenewing(sentNanos);
             } else if (++slowReplies == SLOW_REPLIES_MAX) {
                 // A slow reply leaves too little of the lease. The loop resent the command to renew it, without
                 // success.
@@ -71,9 +71,9 @@ public final class Lock implements AutoCloseable {
         }
     }
 
-    private Lock begin(long sentNanos) {
-        held.add(this);
-        renewed(sentNanos);
+    private Lock startRenewing(long sentNanos) {
+        openLocks.add(this);
+        onLeaseGranted(sentNanos);
         // The client may have been closed before this lock was registered, and then it has not abandoned the lock.
         if (caller.loop().isClosed()) {
             abandon();
@@ -82,7 +82,7 @@ public final class Lock implements AutoCloseable {
     }
 
     /// Extends the local lease after a successful request, and schedules the next renewal.
-    private void renewed(long sentNanos) {
+    private void onLeaseGranted(long sentNanos) {
         expiresNanos = sentNanos + lease.toNanos();
         caller.loop().schedule(this::renew, sentNanos + lease.toNanos() / RENEWALS_PER_LEASE - System.nanoTime());
     }
@@ -94,11 +94,11 @@ public final class Lock implements AutoCloseable {
         long sentNanos = System.nanoTime();
         caller.send(Request.of(Command.of("KV.RENEW", key, token, lease.toMillis())), expiresNanos, outcome -> {
             if (outcome.kind() == Outcome.Kind.ANSWERED && outcome.reply().asLong() == 1) {
-                renewed(sentNanos);
+                onLeaseGranted(sentNanos);
             } else if (!isClosed.get()) {
                 // The lock is lost. Move its expiry into the past, so that `isHeld` returns false.
                 expiresNanos = sentNanos;
-                held.remove(this);
+                openLocks.remove(this);
                 caller.runCallback(() -> lost.complete(Reply.NULL));
             }
         });
@@ -132,7 +132,7 @@ public final class Lock implements AutoCloseable {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        held.remove(this);
+        openLocks.remove(this);
         // This avoids the interruptible call, because an interrupt must not prevent the release of the lock.
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         long timeoutNanos = Math.min(caller.timeoutNanos(), lease.toNanos());

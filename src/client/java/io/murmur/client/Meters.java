@@ -14,8 +14,8 @@ interface Meters {
     }
 
     /// Records that a call has ended, and how long it took.
-    default void ended(Outcome outcome, long nanos) {}
+    default void recordCall(Outcome outcome, long durationNanos) {}
 
     /// Records a lookup in the near cache.
-    default void lookedUp(boolean isHit) {}
+    default void recordCacheLookup(boolean isHit) {}
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Reports the client's measurements to Micrometer. This class is loaded only if Micrometer is on the class path.
 final class MicrometerMeters implements Meters {
-    private final Map<Outcome.Kind, Timer> calls = new EnumMap<>(Outcome.Kind.class);
+    private final Map<Outcome.Kind, Timer> timersByOutcome = new EnumMap<>(Outcome.Kind.class);
     private final Counter retries;
     private final Counter hits;
     private final Counter misses;
@@ -21,7 +21,7 @@ final class MicrometerMeters implements Meters {
     /// Tags are passed as strings, because the Micrometer of Spring Boot 3 lacks the overloads that take `Tags`.
     private MicrometerMeters(MeterRegistry registry, String name) {
         for (Outcome.Kind kind : Outcome.Kind.values()) {
-            calls.put(
+            timersByOutcome.put(
                     kind,
                     registry.timer(
                             "murmur.client.calls",
@@ -36,20 +36,20 @@ final class MicrometerMeters implements Meters {
     }
 
     static Meters create(ClientSettings settings) {
-        MeterRegistry registry = settings.registry instanceof MeterRegistry own ? own : Metrics.globalRegistry;
+        MeterRegistry registry = settings.registry instanceof MeterRegistry configured ? configured : Metrics.globalRegistry;
         return new MicrometerMeters(registry, settings.name);
     }
 
     @Override
-    public void ended(Outcome outcome, long nanos) {
-        Objects.requireNonNull(calls.get(outcome.kind())).record(nanos, TimeUnit.NANOSECONDS);
+    public void recordCall(Outcome outcome, long durationNanos) {
+        Objects.requireNonNull(timersByOutcome.get(outcome.kind())).record(durationNanos, TimeUnit.NANOSECONDS);
         if (outcome.attempts() > 1) {
             retries.increment(outcome.attempts() - 1.0);
         }
     }
 
     @Override
-    public void lookedUp(boolean isHit) {
+    public void recordCacheLookup(boolean isHit) {
         (isHit ? hits : misses).increment();
     }
 }

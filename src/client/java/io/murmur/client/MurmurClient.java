@@ -35,11 +35,11 @@ public final class MurmurClient implements Commands, AutoCloseable {
     private final NearCache cache;
     private final Caller caller;
     private final Subscriptions subscriptions;
-    private final Set<Lock> locks = ConcurrentHashMap.newKeySet();
+    private final Set<Lock> openLocks = ConcurrentHashMap.newKeySet();
 
     private MurmurClient(ClientSettings settings) {
         cache = new NearCache(settings.cacheBytes, settings.cacheAge.toNanos());
-        EventLoopClient loop = new EventLoopClient(settings.routing(), settings.connections(), new Pushes());
+        EventLoopClient loop = new EventLoopClient(settings.routing(), settings.connections(), new PushHandler());
         caller = new Caller(loop, cache, Meters.of(settings), settings);
         subscriptions = new Subscriptions(caller);
     }
@@ -64,18 +64,18 @@ public final class MurmurClient implements Commands, AutoCloseable {
                 .completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS)
                 .join()) {
             String lastFailure = loop.lastFailure();
-            String code = Stream.of("WRONGPASS", "NOAUTH", "NOPERM")
+            String loginErrorCode = Stream.of("WRONGPASS", "NOAUTH", "NOPERM")
                     .filter(lastFailure::contains)
                     .findFirst()
                     .orElse("");
             // A TLS failure is final only with a single seed, because other seeds may have valid certificates.
-            boolean isFinal =
-                    !code.isEmpty() || (settings.seeds.size() == 1 && lastFailure.contains(Connection.TLS_REFUSED));
-            if (isFinal
+            boolean isPermanentFailure =
+                    !loginErrorCode.isEmpty() || (settings.seeds.size() == 1 && lastFailure.contains(Connection.TLS_REFUSED));
+            if (isPermanentFailure
                     || System.nanoTime() - deadlineNanos > 0
                     || Thread.currentThread().isInterrupted()) {
                 client.close();
-                throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + lastFailure, code);
+                throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + lastFailure, loginErrorCode);
             }
         }
         return client;
@@ -88,7 +88,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
     /// Returns the same commands with a different timeout.
     public Commands withTimeout(Duration timeout) {
-        long nanos = ClientSettings.timeoutOf(timeout).toNanos();
+        long nanos = ClientSettings.validateTimeout(timeout).toNanos();
         return words -> caller.call(Command.of(words).requireStateless(), nanos);
     }
 
@@ -116,7 +116,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
             Request request = new Request(List.of(command), false, Request.ANY_CONNECTION, null, null, true);
             long startNanos = System.nanoTime();
             Outcome outcome = caller.await(request, caller.deadline());
-            Reply reply = caller.replyOf(request, outcome);
+            Reply reply = caller.replyOrThrow(request, outcome);
             receiver.accept(Delays.of(command.name(), outcome, System.nanoTime() - startNanos));
             return reply;
         };
@@ -136,7 +136,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// @param lease how long the lock stays taken after its holder has died. It must be longer than a failover, so
     ///     use at least ten seconds
     public Lock lock(String key, Duration lease) {
-        Lock lock = Lock.acquire(caller, key, lease, BlockingTime.FOREVER_NANOS, locks);
+        Lock lock = Lock.acquire(caller, key, lease, BlockingTime.FOREVER_NANOS, openLocks);
         if (lock == null) {
             throw new NotExecutedException("KV.LOCK", "the thread was interrupted", "");
         }
@@ -147,7 +147,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// cluster does not reply, this method throws after at most `wait` plus the client's timeout.
     public @Nullable Lock tryLock(String key, Duration lease, Duration wait) {
         return Lock.acquire(
-                caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), locks);
+                caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), openLocks);
     }
 
     /// Starts a new [Session].
@@ -192,24 +192,24 @@ public final class MurmurClient implements Commands, AutoCloseable {
     public void close() {
         subscriptions.close();
         caller.close();
-        locks.forEach(Lock::abandon);
+        openLocks.forEach(Lock::abandon);
     }
 
-    private final class Pushes implements EventLoopClient.Pushes {
+    private final class PushHandler implements EventLoopClient.PushListener {
         @Override
-        public void pushed(Link link, List<Reply> message) {
+        public void onPush(Link link, List<Reply> message) {
             String kind = message.isEmpty() ? "" : message.get(0).toString();
             if (kind.equals("invalidate")) {
                 cache.invalidate(message.get(1));
             } else if (kind.equals("message") || kind.equals("pmessage")) {
-                subscriptions.pushed(link, message);
+                subscriptions.onPush(link, message);
             }
         }
 
         @Override
         public void closed(Link link) {
             if (link.connectionId() == Link.SUBSCRIPTIONS) {
-                subscriptions.closed(link);
+                subscriptions.onConnectionClosed(link);
             }
         }
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///   reads its own writes.
 final class NearCache {
     /// The cacheable commands: reads of one key whose reply changes only when the key changes.
-    private static final Set<String> READS = Set.of(
+    private static final Set<String> CACHEABLE_COMMANDS = Set.of(
             "GET",
             "GETRANGE",
             "STRLEN",
@@ -56,22 +56,22 @@ final class NearCache {
             "ZCOUNT",
             "ZCARD");
 
-    private static final Set<String> CHANGE_ALL_KEYS = Set.of("FLUSHDB", "FLUSHALL", "SWAPDB");
+    private static final Set<String> COMMANDS_CHANGING_ALL_KEYS = Set.of("FLUSHDB", "FLUSHALL", "SWAPDB");
     private static final int REPLIES_PER_KEY_MAX = 64;
     /// The estimated memory overhead of the objects that hold one key or one reply.
     private static final int OVERHEAD_BYTES = 200;
 
-    private record Stored(Reply reply, LongPredicate isTrustedAt, long storedNanos) {}
+    private record CachedReply(Reply reply, LongPredicate isTrustedAt, long storedNanos) {}
 
     /// The cached replies for one key, indexed by the words of their commands.
-    private record Entry(Object ticket, Map<List<String>, Stored> replies) {}
+    private record Entry(Object ticket, Map<List<String>, CachedReply> replies) {}
 
-    private final boolean isOn;
+    private final boolean isEnabled;
     private final long ageNanosMax;
     private final Cache<String, Entry> entries;
 
     NearCache(long bytesMax, long ageNanosMax) {
-        this.isOn = bytesMax > 0;
+        this.isEnabled = bytesMax > 0;
         this.ageNanosMax = ageNanosMax;
         this.entries = Caffeine.newBuilder()
                 .maximumWeight(bytesMax)
@@ -82,37 +82,37 @@ final class NearCache {
 
     private static int weightOf(String key, Entry entry) {
         long bytes = OVERHEAD_BYTES + (long) key.length();
-        for (Map.Entry<List<String>, Stored> one : entry.replies().entrySet()) {
+        for (Map.Entry<List<String>, CachedReply> queryAndReply : entry.replies().entrySet()) {
             bytes += OVERHEAD_BYTES
-                    + one.getValue().reply().weight()
-                    + one.getKey().stream().mapToLong(String::length).sum();
+                    + queryAndReply.getValue().reply().weight()
+                    + queryAndReply.getKey().stream().mapToLong(String::length).sum();
         }
         return (int) Math.min(bytes, Integer.MAX_VALUE);
     }
 
-    boolean covers(Command command) {
-        return isOn
+    boolean isCacheable(Command command) {
+        return isEnabled
                 && command.effect() == Command.Effect.READS
                 && command.keys().size() == 1
-                && READS.contains(command.name());
+                && CACHEABLE_COMMANDS.contains(command.name());
     }
 
     @Nullable
     Reply find(Command command, long nowNanos) {
         Entry entry = entries.getIfPresent(textOf(command.keys().get(0)));
-        Stored stored = entry == null ? null : entry.replies().get(queryOf(command));
-        return stored != null
-                        && nowNanos - stored.storedNanos() < ageNanosMax
-                        && stored.isTrustedAt().test(nowNanos)
-                ? stored.reply()
+        CachedReply cached = entry == null ? null : entry.replies().get(queryOf(command));
+        return cached != null
+                        && nowNanos - cached.storedNanos() < ageNanosMax
+                        && cached.isTrustedAt().test(nowNanos)
+                ? cached.reply()
                 : null;
     }
 
-    /// Called before a request is sent. Returns the ticket to pass to [#after], or null if the reply must not be
+    /// Called before a request is sent. Returns the ticket to pass to [#afterRequest], or null if the reply must not be
     /// cached. Traced reads are not cached, because nodes do not track their keys.
     @Nullable
-    Object before(Request request) {
-        if (request.isRead() && request.session() == null && !request.isTraced() && covers(request.command())) {
+    Object beforeRequest(Request request) {
+        if (request.isRead() && request.session() == null && !request.isTraced() && isCacheable(request.command())) {
             return entries.get(textOf(request.keys().get(0)), key -> new Entry(new Object(), Map.of()))
                     .ticket();
         }
@@ -122,36 +122,36 @@ final class NearCache {
 
     /// Called when a request has ended. Stores the reply of a read, and invalidates the keys of a write.
     ///
-    /// @param source tests whether the connection that delivered the reply is trusted at a given time, or null if
-    ///     there is no such connection
-    void after(Request request, @Nullable Object ticket, Outcome outcome, @Nullable LongPredicate source) {
+    /// @param isSourceTrustedAt tests whether the connection that delivered the reply is trusted at a given time, or
+    ///     null if there is no such connection
+    void afterRequest(Request request, @Nullable Object ticket, Outcome outcome, @Nullable LongPredicate isSourceTrustedAt) {
         invalidateWritten(request);
-        if (ticket == null || source == null || outcome.kind() != Outcome.Kind.ANSWERED) {
+        if (ticket == null || isSourceTrustedAt == null || outcome.kind() != Outcome.Kind.ANSWERED) {
             return;
         }
-        Stored stored = new Stored(outcome.reply(), source, System.nanoTime());
+        CachedReply cached = new CachedReply(outcome.reply(), isSourceTrustedAt, System.nanoTime());
         entries.asMap()
                 .computeIfPresent(
                         textOf(request.keys().get(0)),
                         (key, entry) -> entry.ticket().equals(ticket)
-                                ? with(entry, queryOf(request.command()), stored)
+                                ? withReply(entry, queryOf(request.command()), cached)
                                 : entry);
     }
 
     /// Returns a copy of the entry with one more reply. If the entry is full, its earlier replies are dropped.
-    private static Entry with(Entry entry, List<String> query, Stored stored) {
-        Map<List<String>, Stored> replies =
+    private static Entry withReply(Entry entry, List<String> query, CachedReply cached) {
+        Map<List<String>, CachedReply> replies =
                 new HashMap<>(entry.replies().size() < REPLIES_PER_KEY_MAX ? entry.replies() : Map.of());
-        replies.put(query, stored);
+        replies.put(query, cached);
         return new Entry(entry.ticket(), Map.copyOf(replies));
     }
 
     private void invalidateWritten(Request request) {
-        if (!isOn || request.isRead()) {
+        if (!isEnabled || request.isRead()) {
             return;
         }
         request.keys().forEach(key -> entries.invalidate(textOf(key)));
-        if (request.commands().stream().anyMatch(command -> CHANGE_ALL_KEYS.contains(command.name()))) {
+        if (request.commands().stream().anyMatch(command -> COMMANDS_CHANGING_ALL_KEYS.contains(command.name()))) {
             clear();
         }
     }

@@ -19,7 +19,7 @@ final class Pipeline implements AsyncCommands {
     private final Caller caller;
     /// A future for each key whose last command is unfinished or has an unknown outcome. It completes with true if
     /// all commands on the key have ended with a known outcome.
-    private final Map<ByteBuffer, CompletableFuture<Boolean>> last = new HashMap<>();
+    private final Map<ByteBuffer, CompletableFuture<Boolean>> lastByKey = new HashMap<>();
 
     Pipeline(Caller caller) {
         this.caller = caller;
@@ -34,56 +34,56 @@ final class Pipeline implements AsyncCommands {
         }
         Request request = Request.of(command);
         CompletableFuture<Reply> result = new CompletableFuture<>();
-        if (!caller.limits().reserve(caller.deadline())) {
+        if (!caller.limits().acquirePermit(caller.deadline())) {
             caller.deliver(request, Outcome.refused(Limits.rejectionReason()), result);
             return result;
         }
         List<ByteBuffer> keys =
                 command.keys().stream().map(ByteBuffer::wrap).distinct().toList();
         // Completes when this command ends: with true if its outcome and those of its predecessors are known.
-        CompletableFuture<Boolean> known = new CompletableFuture<>();
-        BiConsumer<Outcome, Boolean> end = (outcome, isKnown) -> {
+        CompletableFuture<Boolean> outcomeKnown = new CompletableFuture<>();
+        BiConsumer<Outcome, Boolean> finish = (outcome, isKnown) -> {
             // After an unknown outcome the future stays in the map, which makes later commands on these keys fail.
             if (isKnown) {
-                forget(keys, known);
+                unregister(keys, outcomeKnown);
             }
-            known.complete(isKnown);
-            caller.limits().release();
+            outcomeKnown.complete(isKnown);
+            caller.limits().releasePermit();
             caller.deliver(request, outcome, result);
         };
-        CompletableFuture<Boolean> earlier = enqueue(keys, known);
+        CompletableFuture<Boolean> predecessors = enqueue(keys, outcomeKnown);
         Consumer<Boolean> sendOrReject = isKnown -> {
             if (isKnown) {
                 caller.send(
                         request,
                         caller.deadline(),
-                        outcome -> end.accept(outcome, outcome.kind() != Outcome.Kind.UNKNOWN));
+                        outcome -> finish.accept(outcome, outcome.kind() != Outcome.Kind.UNKNOWN));
             } else {
-                end.accept(
+                finish.accept(
                         Outcome.refused(
                                 "an earlier command on its key has an unknown outcome, and could still overtake it"),
                         false);
             }
         };
         // Continue on another thread. Otherwise a long queue of commands that all fail would overflow the stack.
-        CompletableFuture<Void> unused = earlier.isDone()
-                ? earlier.thenAccept(sendOrReject)
-                : earlier.thenAcceptAsync(sendOrReject, caller::runCallback);
+        CompletableFuture<Void> unused = predecessors.isDone()
+                ? predecessors.thenAccept(sendOrReject)
+                : predecessors.thenAcceptAsync(sendOrReject, caller::runCallback);
         return result;
     }
 
     /// Registers a command as the last one on its keys. Returns a future that completes when its predecessors have
     /// ended, with true if all of their outcomes are known.
-    private synchronized CompletableFuture<Boolean> enqueue(List<ByteBuffer> keys, CompletableFuture<Boolean> known) {
-        CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
+    private synchronized CompletableFuture<Boolean> enqueue(List<ByteBuffer> keys, CompletableFuture<Boolean> outcomeKnown) {
+        CompletableFuture<Boolean> allKnown = CompletableFuture.completedFuture(true);
         for (ByteBuffer key : keys) {
-            CompletableFuture<Boolean> previous = last.put(key, known);
-            all = previous == null ? all : all.thenCombine(previous, Boolean::logicalAnd);
+            CompletableFuture<Boolean> previous = lastByKey.put(key, outcomeKnown);
+            allKnown = previous == null ? allKnown : allKnown.thenCombine(previous, Boolean::logicalAnd);
         }
-        return all;
+        return allKnown;
     }
 
-    private synchronized void forget(List<ByteBuffer> keys, CompletableFuture<Boolean> known) {
-        keys.forEach(key -> last.remove(key, known));
+    private synchronized void unregister(List<ByteBuffer> keys, CompletableFuture<Boolean> outcomeKnown) {
+        keys.forEach(key -> lastByKey.remove(key, outcomeKnown));
     }
 }

@@ -22,7 +22,7 @@ public final class Session implements Commands {
         // Validate the token and the user with a read. If a node rejected them, it would execute a write outside the
         // session, whereas this read fails.
         Request check = requestOf(Command.of("PING"));
-        caller.replyOf(check, caller.await(check, caller.deadline()));
+        caller.replyOrThrow(check, caller.await(check, caller.deadline()));
     }
 
     private Request requestOf(Command command) {
@@ -34,7 +34,7 @@ public final class Session implements Commands {
         Request request = requestOf(Command.of(words).requireStateless());
         Outcome outcome = caller.await(request, caller.deadline());
         token = Objects.requireNonNullElse(outcome.session(), token);
-        return caller.replyOf(request, outcome);
+        return caller.replyOrThrow(request, outcome);
     }
 
     /// Returns a token that records what the session has seen. Another program can use it to [continue the

@@ -31,30 +31,30 @@ final class SettingsText {
     }
 
     private static final Map<String, Option> OPTIONS = Map.ofEntries(
-            Map.entry("url", (to, from, key) -> to.url(from.getString(key))),
+            Map.entry("url", (target, source, key) -> target.url(source.getString(key))),
             Map.entry(
                     "seeds",
-                    (to, from, key) -> to.seeds(
-                            from.getValue(key).valueType() == ConfigValueType.LIST
-                                    ? from.getStringList(key).toArray(String[]::new)
-                                    : from.getString(key).split(",", -1))),
-            Map.entry("user", (to, from, key) -> to.user(from.getString(key))),
-            Map.entry("password", (to, from, key) -> to.password(from.getString(key))),
-            Map.entry("database", (to, from, key) -> to.database(from.getInt(key))),
-            Map.entry("name", (to, from, key) -> to.name(from.getString(key))),
-            Map.entry("zone", (to, from, key) -> to.zone(from.getString(key))),
-            Map.entry("timeout", (to, from, key) -> to.timeout(timeOf(from, key))),
-            Map.entry("connect-timeout", (to, from, key) -> to.connectTimeout(timeOf(from, key))),
-            Map.entry("silence", (to, from, key) -> to.silence(timeOf(from, key))),
-            Map.entry("hedge-after", (to, from, key) -> to.hedgeAfter(timeOf(from, key))),
-            Map.entry("connections", (to, from, key) -> to.connections(from.getInt(key))),
-            Map.entry("max-in-flight", (to, from, key) -> to.maxInFlight(from.getInt(key))),
-            Map.entry("near-cache", (to, from, key) -> to.nearCache(from.getBytes(key))),
-            Map.entry("near-cache-max-age", (to, from, key) -> to.nearCacheMaxAge(timeOf(from, key))),
-            Map.entry("tls", (to, from, key) -> to.tls(from.getBoolean(key))),
-            Map.entry("tls-ca", (to, from, key) -> to.tlsCa(Path.of(from.getString(key)))),
-            Map.entry("tls-certificate", (to, from, key) -> to.tlsCertificate(Path.of(from.getString(key)))),
-            Map.entry("tls-key", (to, from, key) -> to.tlsKey(Path.of(from.getString(key)))));
+                    (target, source, key) -> target.seeds(
+                            source.getValue(key).valueType() == ConfigValueType.LIST
+                                    ? source.getStringList(key).toArray(String[]::new)
+                                    : source.getString(key).split(",", -1))),
+            Map.entry("user", (target, source, key) -> target.user(source.getString(key))),
+            Map.entry("password", (target, source, key) -> target.password(source.getString(key))),
+            Map.entry("database", (target, source, key) -> target.database(source.getInt(key))),
+            Map.entry("name", (target, source, key) -> target.name(source.getString(key))),
+            Map.entry("zone", (target, source, key) -> target.zone(source.getString(key))),
+            Map.entry("timeout", (target, source, key) -> target.timeout(readDuration(source, key))),
+            Map.entry("connect-timeout", (target, source, key) -> target.connectTimeout(readDuration(source, key))),
+            Map.entry("silence", (target, source, key) -> target.silence(readDuration(source, key))),
+            Map.entry("hedge-after", (target, source, key) -> target.hedgeAfter(readDuration(source, key))),
+            Map.entry("connections", (target, source, key) -> target.connections(source.getInt(key))),
+            Map.entry("max-in-flight", (target, source, key) -> target.maxInFlight(source.getInt(key))),
+            Map.entry("near-cache", (target, source, key) -> target.nearCache(source.getBytes(key))),
+            Map.entry("near-cache-max-age", (target, source, key) -> target.nearCacheMaxAge(readDuration(source, key))),
+            Map.entry("tls", (target, source, key) -> target.tls(source.getBoolean(key))),
+            Map.entry("tls-ca", (target, source, key) -> target.tlsCa(Path.of(source.getString(key)))),
+            Map.entry("tls-certificate", (target, source, key) -> target.tlsCertificate(Path.of(source.getString(key)))),
+            Map.entry("tls-key", (target, source, key) -> target.tlsKey(Path.of(source.getString(key)))));
 
     private SettingsText() {}
 
@@ -70,10 +70,10 @@ final class SettingsText {
             builder.tls(true);
         }
         if (url.group("user") != null && !url.group("user").isEmpty()) {
-            builder.user(decoded(url.group("user")));
+            builder.user(percentDecode(url.group("user")));
         }
         if (url.group("password") != null) {
-            builder.password(decoded(url.group("password")));
+            builder.password(percentDecode(url.group("password")));
         }
         if (url.group("database") != null) {
             builder.database(Integer.parseInt(url.group("database")));
@@ -84,7 +84,7 @@ final class SettingsText {
                 throw new IllegalArgumentException(
                         "the URL has an unknown setting. The settings are " + new TreeSet<>(OPTIONS.keySet()));
             } else if (!option.isEmpty()) {
-                String value = parts.length == 2 ? decoded(parts[1]) : "";
+                String value = parts.length == 2 ? percentDecode(parts[1]) : "";
                 apply(
                         parts[0],
                         ConfigValueFactory.fromMap(Map.of(parts[0], value), "the URL")
@@ -94,7 +94,7 @@ final class SettingsText {
         }
     }
 
-    private static String decoded(String text) {
+    private static String percentDecode(String text) {
         try {
             // URLDecoder would turn a plus sign into a space, which would corrupt passwords.
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -119,21 +119,21 @@ final class SettingsText {
         }
         try {
             option.apply(builder, config, key);
-        } catch (ConfigException wrong) {
-            throw new IllegalArgumentException(wrong.getMessage(), wrong);
+        } catch (ConfigException invalid) {
+            throw new IllegalArgumentException(invalid.getMessage(), invalid);
         }
     }
 
     /// Reads a duration, and requires a unit. HOCON would read a bare number as milliseconds, but most people mean
     /// seconds.
-    private static Duration timeOf(Config config, String key) {
+    private static Duration readDuration(Config config, String key) {
         if (config.getString(key).strip().matches("[0-9.]*[1-9][0-9.]*")) {
             throw new IllegalArgumentException(key + " needs a unit, as in 5s or 200ms");
         }
         return config.getDuration(key);
     }
 
-    static Address addressOf(String text) {
+    static Address parseAddress(String text) {
         Matcher address = ADDRESS.matcher(text.strip());
         // Port 0 stands for a malformed address, which the next check rejects.
         int port = !address.matches()

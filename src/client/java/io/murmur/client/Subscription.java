@@ -14,17 +14,17 @@ public final class Subscription implements AutoCloseable {
     private static final int OVERHEAD_BYTES = 300;
 
     private final Subscriber subscriber;
-    private final Executor threads;
+    private final Executor executor;
     private final Consumer<Subscription> onClose;
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean isGapQueued = new AtomicBoolean();
     private volatile boolean isClosed;
     /// The last queued delivery. Used only on the network thread.
-    private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
+    private CompletableFuture<?> lastDelivery = CompletableFuture.completedFuture(true);
 
-    Subscription(Subscriber subscriber, Executor threads, Consumer<Subscription> onClose) {
+    Subscription(Subscriber subscriber, Executor executor, Consumer<Subscription> onClose) {
         this.subscriber = subscriber;
-        this.threads = threads;
+        this.executor = executor;
         this.onClose = onClose;
     }
 
@@ -32,7 +32,7 @@ public final class Subscription implements AutoCloseable {
     void deliver(Message message) {
         long bytes = OVERHEAD_BYTES + message.content().weight();
         if (queuedBytes.get() > QUEUED_BYTES_MAX) {
-            gap();
+            reportGap();
             return;
         }
         queuedBytes.addAndGet(bytes);
@@ -44,7 +44,7 @@ public final class Subscription implements AutoCloseable {
     }
 
     /// Queues a call of [Subscriber#onGap], unless the queue already ends with such a call.
-    void gap() {
+    void reportGap() {
         if (!isGapQueued.getAndSet(true)) {
             enqueue(() -> {
                 isGapQueued.set(false);
@@ -60,7 +60,7 @@ public final class Subscription implements AutoCloseable {
             }
         };
         // Chaining each delivery to the previous one keeps their order on a shared thread pool.
-        last = last.thenRunAsync(unlessClosed, threads).handle((done, failure) -> {
+        lastDelivery = lastDelivery.thenRunAsync(unlessClosed, executor).handle((done, failure) -> {
             if (failure != null && !isClosed) {
                 LOG.log(System.Logger.Level.WARNING, "A subscriber has failed, and gets the next message", failure);
             }

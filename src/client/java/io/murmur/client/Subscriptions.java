@@ -22,7 +22,7 @@ final class Subscriptions {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /// A channel or a pattern.
-    private record Name(String text, boolean isPattern) {
+    private record TopicName(String text, boolean isPattern) {
         Command command(String verb) {
             return Command.of(isPattern ? "P" + verb : verb, text);
         }
@@ -32,13 +32,13 @@ final class Subscriptions {
     private static final class Topic {
         private final List<Subscription> subscriptions = new ArrayList<>();
         /// The outcome of the first attempt.
-        private final CompletableFuture<Outcome> first = new CompletableFuture<>();
+        private final CompletableFuture<Outcome> firstOutcome = new CompletableFuture<>();
         /// The connection that has the subscription, or null while the request to subscribe is pending.
         private @Nullable Link link;
     }
 
-    private final Map<Name, Topic> topics = new HashMap<>();
-    private final ExecutorService threads =
+    private final Map<TopicName, Topic> topics = new HashMap<>();
+    private final ExecutorService executor =
             Executors.newCachedThreadPool(new DefaultThreadFactory("murmur-client-subscriber", true));
     private final Caller caller;
 
@@ -48,8 +48,8 @@ final class Subscriptions {
 
     /// Subscribes to a channel or pattern, and waits until a node has confirmed the subscription.
     Subscription subscribe(String text, boolean isPattern, Subscriber subscriber) {
-        Name name = new Name(text, isPattern);
-        Subscription subscription = new Subscription(subscriber, threads, ended -> remove(name, ended));
+        TopicName name = new TopicName(text, isPattern);
+        Subscription subscription = new Subscription(subscriber, executor, ended -> remove(name, ended));
         Outcome outcome = add(name, subscription).join();
         if (outcome.kind() != Outcome.Kind.ANSWERED) {
             subscription.close();
@@ -59,28 +59,28 @@ final class Subscriptions {
         return subscription;
     }
 
-    private synchronized CompletableFuture<Outcome> add(Name name, Subscription subscription) {
-        Topic known = topics.get(name);
-        Topic topic = known != null ? known : new Topic();
+    private synchronized CompletableFuture<Outcome> add(TopicName name, Subscription subscription) {
+        Topic existing = topics.get(name);
+        Topic topic = existing != null ? existing : new Topic();
         topic.subscriptions.add(subscription);
-        if (known == null) {
+        if (existing == null) {
             topics.put(name, topic);
             request(name, topic);
         }
-        return topic.first;
+        return topic.firstOutcome;
     }
 
-    private void request(Name name, Topic topic) {
+    private void request(TopicName name, Topic topic) {
         caller.send(
                 Request.of(name.command("SUBSCRIBE")).onConnection(Link.SUBSCRIPTIONS),
                 caller.deadline(),
-                outcome -> answered(name, topic, outcome));
+                outcome -> onSubscribeOutcome(name, topic, outcome));
     }
 
     /// Handles the outcome of a request to subscribe. Only a failed first attempt is final. A failed resubscription
     /// is retried, and a successful one reports a gap.
-    private synchronized void answered(Name name, Topic topic, Outcome outcome) {
-        boolean isFirst = topic.first.complete(outcome);
+    private synchronized void onSubscribeOutcome(TopicName name, Topic topic, Outcome outcome) {
+        boolean isFirst = topic.firstOutcome.complete(outcome);
         boolean isSubscribed = outcome.kind() == Outcome.Kind.ANSWERED;
         topic.link = isSubscribed ? outcome.link() : null;
         if (topic.subscriptions.isEmpty() || (isFirst && !isSubscribed)) {
@@ -88,11 +88,11 @@ final class Subscriptions {
         } else if (!isSubscribed) {
             caller.loop().schedule(() -> request(name, topic), RETRY_NANOS);
         } else if (!isFirst) {
-            topic.subscriptions.forEach(Subscription::gap);
+            topic.subscriptions.forEach(Subscription::reportGap);
         }
     }
 
-    private synchronized void remove(Name name, Subscription subscription) {
+    private synchronized void remove(TopicName name, Subscription subscription) {
         Topic topic = topics.get(name);
         // While a request to subscribe is pending, the handler of its outcome drops an unused topic.
         if (topic != null
@@ -103,7 +103,7 @@ final class Subscriptions {
         }
     }
 
-    private void drop(Name name, Topic topic) {
+    private void drop(TopicName name, Topic topic) {
         topics.remove(name, topic);
         if (topic.link != null) {
             Request request = new Request(
@@ -113,8 +113,8 @@ final class Subscriptions {
     }
 
     /// Delivers a push message of the form `message channel content` or `pmessage pattern channel content`.
-    synchronized void pushed(Link link, List<Reply> push) {
-        Topic topic = topics.get(new Name(push.get(1).toString(), push.size() == 4));
+    synchronized void onPush(Link link, List<Reply> push) {
+        Topic topic = topics.get(new TopicName(push.get(1).toString(), push.size() == 4));
         if (topic != null && link.equals(topic.link)) {
             Message message = new Message(push.get(push.size() - 2).toString(), push.get(push.size() - 1));
             topic.subscriptions.forEach(subscription -> subscription.deliver(message));
@@ -122,8 +122,8 @@ final class Subscriptions {
     }
 
     /// Resubscribes all topics that were on a closed connection.
-    synchronized void closed(Link link) {
-        for (Map.Entry<Name, Topic> entry : List.copyOf(topics.entrySet())) {
+    synchronized void onConnectionClosed(Link link) {
+        for (Map.Entry<TopicName, Topic> entry : List.copyOf(topics.entrySet())) {
             if (link.equals(entry.getValue().link)) {
                 entry.getValue().link = null;
                 request(entry.getKey(), entry.getValue());
@@ -132,9 +132,9 @@ final class Subscriptions {
     }
 
     synchronized void close() {
-        List<Topic> all = List.copyOf(topics.values());
+        List<Topic> allTopics = List.copyOf(topics.values());
         topics.clear();
-        all.forEach(topic -> topic.subscriptions.forEach(Subscription::close));
-        threads.shutdown();
+        allTopics.forEach(topic -> topic.subscriptions.forEach(Subscription::close));
+        executor.shutdown();
     }
 }

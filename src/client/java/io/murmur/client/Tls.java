@@ -21,7 +21,7 @@ final class Tls {
 
     private Tls() {}
 
-    static Function<Address, SSLEngine> of(SSLContext context) {
+    static Function<Address, SSLEngine> engineFactory(SSLContext context) {
         return address -> {
             SSLEngine engine = context.createSSLEngine(address.host(), address.port());
             SSLParameters parameters = engine.getSSLParameters();
@@ -32,22 +32,22 @@ final class Tls {
         };
     }
 
-    static Function<Address, SSLEngine> of(@Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {
+    static Function<Address, SSLEngine> engineFactory(@Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {
         SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
         if (ca != null) {
-            builder.trustManager(readable(ca));
+            builder.trustManager(requireReadable(ca));
         }
         if (certificate != null && key != null) {
-            builder.keyManager(readable(certificate), readable(key));
+            builder.keyManager(requireReadable(certificate), requireReadable(key));
         }
         try {
-            return of(((JdkSslContext) builder.build()).context());
+            return engineFactory(((JdkSslContext) builder.build()).context());
         } catch (SSLException unusable) {
             throw new IllegalArgumentException("TLS cannot be set up: " + unusable.getMessage(), unusable);
         }
     }
 
-    private static File readable(Path file) {
+    private static File requireReadable(Path file) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new IllegalArgumentException("the file " + file.toAbsolutePath() + " for TLS cannot be read");
         }

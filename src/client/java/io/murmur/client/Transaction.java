@@ -22,10 +22,10 @@ public final class Transaction {
     private final long deadlineNanos;
     private final List<Command> writes = new ArrayList<>();
     /// The connection on which the keys that were read are watched, or null if no keys are watched.
-    private @Nullable Link watchedAt;
+    private @Nullable Link watchLink;
     private byte @Nullable [] watchedKey;
     private boolean hasLostWatches;
-    private boolean isOver;
+    private boolean isFinished;
 
     private Transaction(Caller caller, int connectionId, long deadlineNanos) {
         this.caller = caller;
@@ -50,9 +50,9 @@ public final class Transaction {
                     return replies.asList().subList(0, transaction.writes.size());
                 }
             } finally {
-                transaction.end();
+                transaction.finish();
             }
-        } while (caller.pauseBeforeWrite(round++, deadlineNanos));
+        } while (caller.backOffBeforeWrite(round++, deadlineNanos));
         throw new NotExecutedException(
                 "the transaction", "the keys that it reads have changed in each of " + round + " runs", "CONFLICT");
     }
@@ -65,25 +65,25 @@ public final class Transaction {
 
     /// Executes any command that reads keys. The transaction commits only if those keys stay unchanged.
     public Reply read(Object... words) {
-        Command command = accept(words);
+        Command command = toCommand(words);
         if (command.effect() != Command.Effect.READS || command.keys().isEmpty() || command.mayBlock()) {
             throw new IllegalArgumentException(command.name() + " does not just read keys. Use add() for writes");
         }
         Command watch = Command.of(Stream.<Object>concat(Stream.of("WATCH"), command.keys().stream())
                 .toArray());
-        Request watching = new Request(List.of(watch), false, connectionId, watchedAt, null, false);
-        Outcome outcome = caller.await(watching, deadlineNanos);
+        Request watchRequest = new Request(List.of(watch), false, connectionId, watchLink, null, false);
+        Outcome outcome = caller.await(watchRequest, deadlineNanos);
         // A null reply means that the connection with the earlier watches was lost.
-        hasLostWatches |= caller.replyOf(watching, outcome).isNull();
-        watchedAt = outcome.link();
+        hasLostWatches |= caller.replyOrThrow(watchRequest, outcome).isNull();
+        watchLink = outcome.link();
         watchedKey = command.keys().get(0);
-        Request reading = Request.of(command);
-        return caller.replyOf(reading, caller.await(reading, deadlineNanos));
+        Request readRequest = Request.of(command);
+        return caller.replyOrThrow(readRequest, caller.await(readRequest, deadlineNanos));
     }
 
     /// Adds any command to the commands that are executed at the commit.
     public void add(Object... words) {
-        writes.add(accept(words));
+        writes.add(toCommand(words));
     }
 
     /// Adds a command that sets a key to a string, a byte array or a number.
@@ -101,8 +101,8 @@ public final class Transaction {
         add("DEL", key);
     }
 
-    private Command accept(Object... words) {
-        if (isOver) {
+    private Command toCommand(Object... words) {
+        if (isFinished) {
             throw new IllegalStateException("the body of this transaction has already returned");
         }
         return Command.of(words).requireStateless();
@@ -119,21 +119,21 @@ public final class Transaction {
         if (hasLostWatches || commands.isEmpty()) {
             return hasLostWatches ? Reply.NULL : Reply.list(List.of());
         }
-        Request request = new Request(commands, true, connectionId, watchedAt, null, false);
+        Request request = new Request(commands, true, connectionId, watchLink, null, false);
         Outcome outcome = caller.await(request, deadlineNanos);
         // A successful EXEC has cleared the watches on its connection.
-        boolean isClean = outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchedAt);
-        watchedAt = isClean ? null : watchedAt;
-        return caller.replyOf(request, outcome);
+        boolean areWatchesCleared = outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchLink);
+        watchLink = areWatchesCleared ? null : watchLink;
+        return caller.replyOrThrow(request, outcome);
     }
 
-    private void end() {
-        isOver = true;
-        if (watchedAt == null) {
+    private void finish() {
+        isFinished = true;
+        if (watchLink == null) {
             caller.limits().releaseConnection(connectionId);
         } else {
             // Watches remain on the connection. Close it, so that they cannot abort its next transaction.
-            caller.loop().disconnect(watchedAt, () -> caller.limits().releaseConnection(connectionId));
+            caller.loop().disconnect(watchLink, () -> caller.limits().releaseConnection(connectionId));
         }
     }
 }

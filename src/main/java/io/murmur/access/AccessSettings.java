@@ -18,12 +18,12 @@ public record AccessSettings(List<ConfiguredUser> users, boolean mayBeOpen) {
     /// configured.
     public @Nullable String passwordOf(String user) {
         return users.stream()
-                .filter(each -> each.name().equals(user))
-                .flatMap(each -> each.words().stream())
+                .filter(configuredUser -> configuredUser.name().equals(user))
+                .flatMap(configuredUser -> configuredUser.rules().stream())
                 // In ACL syntax, `>secret` adds a password.
-                .filter(word -> word.startsWith(">"))
+                .filter(rule -> rule.startsWith(">"))
                 .findFirst()
-                .map(word -> word.substring(1))
+                .map(rule -> rule.substring(1))
                 .orElse(null);
     }
 

@@ -37,7 +37,7 @@ public final class Audit {
 
     private static final Logger LOG = LoggerFactory.getLogger("murmur.audit");
     private static final int LINES_PER_SECOND = 5;
-    private static final int ADDRESSES_MAX = 1_000;
+    private static final int HOSTS_MAX = 1_000;
     private static final int CHARACTERS_MAX = 128;
 
     /// The rate limit state of one host: the current second, its logged lines, and the denials that are not yet
@@ -61,9 +61,9 @@ public final class Audit {
 
     /// Returns the number of denials since startup, keyed by the reason in lower case.
     public Map<String, LongSupplier> counts() {
-        Map<String, LongSupplier> named = new TreeMap<>();
-        counts.forEach((reason, count) -> named.put(reason.name().toLowerCase(Locale.ROOT), count::sum));
-        return named;
+        Map<String, LongSupplier> countsByName = new TreeMap<>();
+        counts.forEach((reason, count) -> countsByName.put(reason.name().toLowerCase(Locale.ROOT), count::sum));
+        return countsByName;
     }
 
     /// Returns the number of denials for one reason since startup.
@@ -75,31 +75,31 @@ public final class Audit {
     ///
     /// @param user the user name that the client gave
     /// @param address the client's address, as `host:port`
-    /// @param what the command, key or HTTP route that was denied
-    public void refused(Reason reason, String user, String address, String what) {
+    /// @param description the command, key or HTTP route that was denied
+    public void recordDenial(Reason reason, String user, String address, String description) {
         Objects.requireNonNull(counts.get(reason)).increment();
         long suppressed = suppressed(address.substring(0, Math.max(0, address.lastIndexOf(':'))));
         if (suppressed >= 0) {
             LOG.warn(
                     "Refused {} at {}: {} ({}){}",
-                    quoted(user),
+                    quote(user),
                     address,
-                    quoted(what),
+                    quote(description),
                     reason,
                     suppressed == 0 ? "" : "; " + suppressed + " more from there since the last line");
         }
     }
 
     /// Counts and logs a failed TLS handshake.
-    public void refusedHandshake(InetSocketAddress client, String why) {
-        refused(Reason.TLS, "-", client.getAddress().getHostAddress() + ":" + client.getPort(), why);
+    public void recordFailedHandshake(InetSocketAddress client, String description) {
+        recordDenial(Reason.TLS, "-", client.getAddress().getHostAddress() + ":" + client.getPort(), description);
     }
 
     /// Applies the rate limit. Returns -1 if this denial must not be logged. Otherwise returns the number of
     /// denials that were suppressed since the host's last line.
     private synchronized long suppressed(String host) {
         // Forget the host that was seen first, to bound the memory.
-        if (windows.size() >= ADDRESSES_MAX && !windows.containsKey(host)) {
+        if (windows.size() >= HOSTS_MAX && !windows.containsKey(host)) {
             windows.remove(windows.keySet().iterator().next());
         }
         Window window = windows.computeIfAbsent(host, _ -> new Window());
@@ -119,18 +119,18 @@ public final class Audit {
 
     /// Logs that `user` has changed a user.
     ///
-    /// @param what a description of the change, without passwords
-    public void changed(String user, String address, String what) {
-        LOG.info("{} at {}: {}", quoted(user), address, quoted(what));
+    /// @param description a description of the change, without passwords
+    public void recordChange(String user, String address, String description) {
+        LOG.info("{} at {}: {}", quote(user), address, quote(description));
     }
 
     /// Quotes, escapes and truncates text from a client, so that it cannot forge a log entry.
-    private static String quoted(String text) {
+    private static String quote(String text) {
         StringBuilder line = new StringBuilder("'");
-        for (char letter :
+        for (char character :
                 text.substring(0, Math.min(text.length(), CHARACTERS_MAX)).toCharArray()) {
-            boolean isPlain = letter >= ' ' && letter <= '~' && letter != '\'' && letter != '\\';
-            line.append(isPlain ? String.valueOf(letter) : String.format("\\u%04x", (int) letter));
+            boolean isPlain = character >= ' ' && character <= '~' && character != '\'' && character != '\\';
+            line.append(isPlain ? String.valueOf(character) : String.format("\\u%04x", (int) character));
         }
         return line.append(text.length() > CHARACTERS_MAX ? "...'" : "'").toString();
     }

@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /// A user that is defined in `murmur.access.users`.
 ///
-/// @param words rules in the syntax of `ACL SETUSER`, applied to a user without any permissions
+/// @param rules rules in the syntax of `ACL SETUSER`, applied to a user without any permissions
 /// @param limits the user's resource limits on one node
-public record ConfiguredUser(String name, List<String> words, UserLimits limits) {
+public record ConfiguredUser(String name, List<String> rules, UserLimits limits) {
 
     public ConfiguredUser {
-        words = List.copyOf(words);
+        rules = List.copyOf(rules);
     }
 
     /// Creates a user without limits.
-    public ConfiguredUser(String name, List<String> words) {
-        this(name, words, UserLimits.NONE);
+    public ConfiguredUser(String name, List<String> rules) {
+        this(name, rules, UserLimits.NONE);
     }
 
     /// Returns whether a password is given as `#hash`, which is already a complete rule.
@@ -30,22 +30,22 @@ public record ConfiguredUser(String name, List<String> words, UserLimits limits)
     /// Validates the name and the rules.
     ///
     /// @throws MalformedBytes if the name or a rule is invalid. The message says which
-    public void check(CommandTable table) {
+    public void validate(CommandTable table) {
         User.checkName(name);
-        words.stream().filter(word -> word.startsWith("#")).forEach(word -> Passwords.check(word.substring(1)));
+        rules.stream().filter(rule -> rule.startsWith("#")).forEach(rule -> Passwords.check(rule.substring(1)));
         withoutPasswords(table);
     }
 
-    /// Returns whether any client can log in as this user and do everything. The rules must have passed [#check].
+    /// Returns whether any client can log in as this user and do everything. The rules must have passed [#validate].
     boolean isOpen() {
         return withoutPasswords(null).isOpen();
     }
 
     /// Builds the user with an empty hash in place of each password, because hashing is slow.
     private User withoutPasswords(@Nullable CommandTable table) {
-        UserEditor editor = new UserEditor(User.blank(name), table);
-        words.forEach(word -> editor.apply(word.startsWith(">") ? "#" : word));
-        return editor.user();
+        UserEditor editor = new UserEditor(User.withoutPermissions(name), table);
+        rules.forEach(rule -> editor.apply(rule.startsWith(">") ? "#" : rule));
+        return editor.build();
     }
 
     /// Returns only the name, because the rules contain passwords.

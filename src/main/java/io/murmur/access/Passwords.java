@@ -36,7 +36,7 @@ final class Passwords {
     /// The salt that is used for users that do not exist, so that rejecting them takes as long as a real check.
     private final String dummyPrefix = newPrefix();
     /// The cache: for each salted hash, the HMAC of the password that has matched it.
-    private final Map<String, byte[]> recognised = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> verifiedPasswords = new ConcurrentHashMap<>();
 
     private byte[] randomBytes(int count) {
         byte[] bytes = new byte[count];
@@ -65,27 +65,27 @@ final class Passwords {
     /// unchanged.
     ///
     /// @param existing the salted hashes that the user already has
-    String withHash(String word, List<String> existing) {
-        String rest = word.isEmpty() ? "" : word.substring(1);
+    String replacePasswordWithHash(String rule, List<String> existing) {
+        String argument = rule.isEmpty() ? "" : rule.substring(1);
         // `>` adds and `<` removes a password. `#` adds and `!` removes a hash.
-        return switch (word.isEmpty() ? ' ' : word.charAt(0)) {
-            case '>' -> "#" + salted(sha256(rest.getBytes(StandardCharsets.UTF_8)), existing);
-            case '<' -> "!" + existingOf(sha256(rest.getBytes(StandardCharsets.UTF_8)), existing);
+        return switch (rule.isEmpty() ? ' ' : rule.charAt(0)) {
+            case '>' -> "#" + salted(sha256(argument.getBytes(StandardCharsets.UTF_8)), existing);
+            case '<' -> "!" + requireExisting(sha256(argument.getBytes(StandardCharsets.UTF_8)), existing);
             case '#' -> {
-                check(rest);
-                yield SHA_256.matcher(rest).matches() ? "#" + salted(rest, existing) : word;
+                check(argument);
+                yield SHA_256.matcher(argument).matches() ? "#" + salted(argument, existing) : rule;
             }
-            case '!' -> SHA_256.matcher(rest).matches() ? "!" + existingOf(rest, existing) : word;
-            default -> word;
+            case '!' -> SHA_256.matcher(argument).matches() ? "!" + requireExisting(argument, existing) : rule;
+            default -> rule;
         };
     }
 
-    private String existingOf(String sha256, List<String> existing) {
-        String found = find(existing, sha256);
-        if (found == null) {
+    private String requireExisting(String sha256, List<String> existing) {
+        String match = findMatch(existing, sha256);
+        if (match == null) {
             throw new MalformedBytes("The password you are trying to remove from the user does not exist");
         }
-        return found;
+        return match;
     }
 
     /// Returns the SHA-256 of a password in hexadecimal, as Redis prints it.
@@ -125,34 +125,34 @@ final class Passwords {
     /// Returns the hash in `salted` that matches the password with this SHA-256, or null. Takes milliseconds, even
     /// if `salted` is empty.
     @Nullable
-    String find(List<String> salted, String sha256) {
+    String findMatch(List<String> salted, String sha256) {
         String computed = hash(sha256, salted.isEmpty() ? dummyPrefix : prefixOf(salted.getFirst()));
-        String found = null;
-        for (String each : salted) {
-            String prefix = prefixOf(each);
+        String match = null;
+        for (String candidate : salted) {
+            String prefix = prefixOf(candidate);
             // Hash again only if the salt or the rounds differ. The loop never ends early, so its time does not
             // reveal which hash matched.
             computed = computed.startsWith(prefix) ? computed : hash(sha256, prefix);
             if (MessageDigest.isEqual(
-                    computed.getBytes(StandardCharsets.US_ASCII), each.getBytes(StandardCharsets.US_ASCII))) {
-                found = each;
+                    computed.getBytes(StandardCharsets.US_ASCII), candidate.getBytes(StandardCharsets.US_ASCII))) {
+                match = candidate;
             }
         }
-        if (found != null) {
-            recognised.put(found, hmac(sha256));
+        if (match != null) {
+            verifiedPasswords.put(match, hmac(sha256));
         }
-        return found;
+        return match;
     }
 
     /// Returns whether the cache shows that the password with this SHA-256 matches one of these hashes.
-    boolean recognises(List<String> salted, String sha256) {
+    boolean isCachedMatch(List<String> salted, String sha256) {
         byte[] hmac = hmac(sha256);
-        boolean isKnown = false;
-        for (String each : salted) {
-            byte[] known = recognised.get(each);
-            isKnown |= known != null && MessageDigest.isEqual(known, hmac);
+        boolean matches = false;
+        for (String candidate : salted) {
+            byte[] cachedHmac = verifiedPasswords.get(candidate);
+            matches |= cachedHmac != null && MessageDigest.isEqual(cachedHmac, hmac);
         }
-        return isKnown;
+        return matches;
     }
 
     private byte[] hmac(String sha256) {
@@ -166,7 +166,7 @@ final class Passwords {
     }
 
     /// Removes the cached passwords of all hashes that are not in `salted`.
-    void keepOnly(Collection<String> salted) {
-        recognised.keySet().retainAll(salted);
+    void retainCached(Collection<String> salted) {
+        verifiedPasswords.keySet().retainAll(salted);
     }
 }

@@ -11,15 +11,15 @@ public interface UserStore {
 
     /// Checks that a command may change a user on this node. Called before each such change.
     ///
-    /// @throws IOException if changes are not allowed; [NotNow] if they may be allowed soon
-    void admitChange() throws IOException;
+    /// @throws IOException if changes are not allowed; [TemporarilyUnavailable] if they may be allowed soon
+    void checkChangeAllowed() throws IOException;
 
     /// Users cannot be changed yet. Nothing has changed, so the command can be retried.
-    final class NotNow extends IOException {
+    final class TemporarilyUnavailable extends IOException {
 
         private static final long serialVersionUID = 1L;
 
-        public NotNow(String message) {
+        public TemporarilyUnavailable(String message) {
             super(message);
         }
     }
@@ -28,5 +28,5 @@ public interface UserStore {
     void write(UserTable table) throws IOException;
 
     /// Reports that this node has changed a user. The table is already on disk.
-    void changed(UserTable table);
+    void onChanged(UserTable table);
 }

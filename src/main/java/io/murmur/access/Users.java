@@ -43,9 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class Users {
 
     private static final Logger LOG = LoggerFactory.getLogger(Users.class);
-    private static final int WAITING_MAX = 500;
+    private static final int QUEUED_TASKS_MAX = 500;
     private static final long IDLE_SECONDS = 10;
-    private static final User OPEN_DEFAULT = User.of(User.DEFAULT, "on nopass ~* &* +@all");
+    private static final User OPEN_DEFAULT = User.parse(User.DEFAULT, "on nopass ~* &* +@all");
 
     /// An immutable view of the users: the shared table, and the effective users, which include the configured
     /// ones.
@@ -54,17 +54,17 @@ public final class Users {
     private final CommandTable commands = readCommands();
     private final Passwords passwords = new Passwords();
     private final Audit audit;
-    private final SortedMap<String, User> configured = new TreeMap<>();
+    private final SortedMap<String, User> configuredUsers = new TreeMap<>();
     private final SortedMap<String, UserLimits> limits = new TreeMap<>();
     private final UserStore store;
     private final NodeId self;
     private final InstantSource clock;
-    private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
+    private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     /// Held while the table is written to disk, so that an older one never replaces a newer one.
-    private final Object writing = new Object();
+    private final Object writeLock = new Object();
 
     private final ThreadPoolExecutor worker = new ThreadPoolExecutor(
-            1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), task -> {
+            1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUED_TASKS_MAX), task -> {
                 Thread thread = new Thread(task, "access");
                 thread.setDaemon(true);
                 return thread;
@@ -73,25 +73,25 @@ public final class Users {
     private volatile State state;
 
     /// @throws IOException if the store cannot be read
-    public Users(Collection<ConfiguredUser> configured, UserStore store, NodeId self, InstantSource clock)
+    public Users(Collection<ConfiguredUser> configuredUsers, UserStore store, NodeId self, InstantSource clock)
             throws IOException {
-        for (ConfiguredUser user : configured) {
-            this.configured.put(user.name(), edited(User.blank(user.name()), user.words()));
+        for (ConfiguredUser user : configuredUsers) {
+            this.configuredUsers.put(user.name(), applyRules(User.withoutPermissions(user.name()), user.rules()));
             limits.put(user.name(), user.limits());
         }
         this.store = store;
         this.self = self;
         this.clock = clock;
         this.audit = new Audit(clock);
-        this.state = stateOf(store.read());
+        this.state = buildState(store.read());
         worker.allowCoreThreadTimeOut(true);
     }
 
     /// Warms up password hashing with a dummy check, if any user has a password. The first check in a new JVM takes
     /// up to two seconds, and clients should not have to wait for it.
-    public void prepare() {
+    public void warmUp() {
         if (all().stream().anyMatch(user -> !user.passwords().isEmpty())) {
-            passwords.find(List.of(), Passwords.sha256(new byte[0]));
+            passwords.findMatch(List.of(), Passwords.sha256(new byte[0]));
         }
     }
 
@@ -105,32 +105,32 @@ public final class Users {
         }
     }
 
-    private User edited(User start, List<String> words) {
-        UserEditor editor = new UserEditor(start, commands);
-        words.forEach(word -> editor.apply(passwords.withHash(word, editor.passwords())));
-        return editor.user();
+    private User applyRules(User original, List<String> words) {
+        UserEditor editor = new UserEditor(original, commands);
+        words.forEach(word -> editor.apply(passwords.replacePasswordWithHash(word, editor.passwords())));
+        return editor.build();
     }
 
-    private State stateOf(UserTable table) {
+    private State buildState(UserTable table) {
         // Later entries override earlier ones: the built-in default, then shared users, then configured users.
         SortedMap<String, User> byName = new TreeMap<>();
         byName.put(User.DEFAULT, OPEN_DEFAULT);
         table.records().forEach((name, change) -> {
             String text = change.text();
             if (text != null) {
-                byName.put(name, parsed(name, text));
+                byName.put(name, parseUser(name, text));
             }
         });
-        byName.putAll(configured);
+        byName.putAll(configuredUsers);
         return new State(table, Collections.unmodifiableSortedMap(byName));
     }
 
-    private static User parsed(String name, String text) {
+    private static User parseUser(String name, String text) {
         try {
-            return User.of(name, text);
+            return User.parse(name, text);
         } catch (MalformedBytes unknown) {
             LOG.error("The user {} has no permissions on this node: {}", name, unknown.getMessage());
-            return User.blank(name);
+            return User.withoutPermissions(name);
         }
     }
 
@@ -153,7 +153,7 @@ public final class Users {
     }
 
     public boolean isConfigured(String name) {
-        return configured.containsKey(name);
+        return configuredUsers.containsKey(name);
     }
 
     /// Authenticates a user. A password that is not cached is checked on the worker thread.
@@ -163,15 +163,15 @@ public final class Users {
     public CompletionStage<@Nullable User> login(String name, byte[] password) {
         String sha256 = Passwords.sha256(password);
         User user = find(name);
-        if (user != null && user.isOn() && (user.needsNoPassword() || passwords.recognises(user.passwords(), sha256))) {
+        if (user != null && user.isEnabled() && (user.needsNoPassword() || passwords.isCachedMatch(user.passwords(), sha256))) {
             return CompletableFuture.completedFuture(user);
         }
         return runOnWorker(() -> {
-            User now = find(name);
+            User currentUser = find(name);
             // An unknown or disabled user is hashed too, so that the time does not reveal which users exist.
-            List<String> hashes = now != null && now.isOn() ? now.passwords() : List.of();
+            List<String> hashes = currentUser != null && currentUser.isEnabled() ? currentUser.passwords() : List.of();
             // Check the cache again: another client may have sent the same password while this task was queued.
-            return passwords.recognises(hashes, sha256) || passwords.find(hashes, sha256) != null ? now : null;
+            return passwords.isCachedMatch(hashes, sha256) || passwords.findMatch(hashes, sha256) != null ? currentUser : null;
         });
     }
 
@@ -209,8 +209,8 @@ public final class Users {
     ///
     /// @throws io.murmur.bytes.MalformedBytes if a rule is invalid. Nothing has changed in that case
     public void edit(String name, List<String> words) throws IOException {
-        User start = find(name);
-        change(name, edited(start == null ? User.blank(name) : start, words).text());
+        User original = find(name);
+        change(name, applyRules(original == null ? User.withoutPermissions(name) : original, words).text());
     }
 
     /// Sets or deletes a user on all nodes. Returns after this node has persisted the change and sent it to the
@@ -224,21 +224,21 @@ public final class Users {
                     "the user " + name + " is defined in murmur.access.users of this node's configuration,"
                             + " which commands do not change");
         }
-        store.admitChange();
-        synchronized (writing) {
-            UserTable before = table();
-            UserRecord earlier = before.records().get(name);
+        store.checkChangeAllowed();
+        synchronized (writeLock) {
+            UserTable oldTable = table();
+            UserRecord oldRecord = oldTable.records().get(name);
             // The change must be newer than the record that it replaces, even if the clock was set back.
-            long millis = Math.max(clock.millis(), earlier == null ? 0 : earlier.millis() + 1);
-            UserTable after = before.with(name, new UserRecord(text, millis, self));
-            if (text != null && after.encoded().length > UserTable.BYTES_MAX) {
+            long millis = Math.max(clock.millis(), oldRecord == null ? 0 : oldRecord.millis() + 1);
+            UserTable newTable = oldTable.withChange(name, new UserRecord(text, millis, self));
+            if (text != null && newTable.encoded().length > UserTable.BYTES_MAX) {
                 throw new IOException("the definitions of all users together exceed " + UserTable.BYTES_MAX / 1024
                         + " KiB: use fewer or shorter rules, or put users into the configuration");
             }
-            store.write(after);
-            learn(after);
+            store.write(newTable);
+            merge(newTable);
         }
-        store.changed(table());
+        store.onChanged(table());
     }
 
     /// Returns the users that commands have set on any node.
@@ -249,24 +249,24 @@ public final class Users {
     /// Merges a table from another node into this node's table. Does not write to disk, so call [#save] afterwards.
     ///
     /// @return whether `other` had a newer change
-    public boolean learn(UserTable other) {
+    public boolean merge(UserTable other) {
         // The list of listeners also serves as the lock for replacing the state.
-        synchronized (watchers) {
+        synchronized (changeListeners) {
             UserTable merged = table().merge(other);
             if (merged.equals(table())) {
                 return false;
             }
-            state = stateOf(merged);
-            passwords.keepOnly(
+            state = buildState(merged);
+            passwords.retainCached(
                     all().stream().flatMap(user -> user.passwords().stream()).toList());
         }
-        watchers.forEach(Runnable::run);
+        changeListeners.forEach(Runnable::run);
         return true;
     }
 
-    /// Persists the current table, including the changes from [#learn].
+    /// Persists the current table, including the changes from [#merge].
     public void save() throws IOException {
-        synchronized (writing) {
+        synchronized (writeLock) {
             store.write(table());
         }
     }
@@ -277,7 +277,7 @@ public final class Users {
     }
 
     /// Calls `action` after each change, on the thread that made it.
-    public void whenChanged(Runnable action) {
-        watchers.add(action);
+    public void addChangeListener(Runnable action) {
+        changeListeners.add(action);
     }
 }

@@ -8,10 +8,10 @@ import io.murmur.machine.Now;
 /// Thread-safe: the membership actor updates it, and any thread may read it.
 public final class ClusterClock implements NodeClock {
 
-    private volatile TimeOfDay time = TimeOfDay.own(SYSTEM.now());
+    private volatile TimeOfDay time = TimeOfDay.ofLocalClock(SYSTEM.now());
 
-    public void follow(TimeOfDay agreed) {
-        time = agreed;
+    public void update(TimeOfDay newTime) {
+        time = newTime;
     }
 
     @Override
@@ -27,8 +27,8 @@ public final class ClusterClock implements NodeClock {
 
     /// Returns by how much the time for lifetimes is ahead of the time for expiry. The two differ only if the
     /// correct clock cannot be identified.
-    public long unsureMillis() {
-        return time.unsureMillis();
+    public long uncertaintyMillis() {
+        return time.uncertaintyMillis();
     }
 
     /// Returns the time to which a key's time to live is added, see [TimeOfDay#latestMillis].

@@ -39,13 +39,13 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
     private final Set<Runnable> tasksOnClose = ConcurrentHashMap.newKeySet();
 
     /// Called by Pekko, which passes these parameters to any scheduler.
-    public DueScheduler(Config config, LoggingAdapter log, ThreadFactory threads) {
-        timers = new ScheduledThreadPoolExecutor(1, threads, (_, _) -> refuse());
+    public DueScheduler(Config config, LoggingAdapter log, ThreadFactory threadFactory) {
+        timers = new ScheduledThreadPoolExecutor(1, threadFactory, (_, _) -> throwClosed());
         timers.setRemoveOnCancelPolicy(true);
     }
 
     /// Throws the exception that Pekko expects from a scheduler that was closed.
-    private static void refuse() {
+    private static void throwClosed() {
         String message = "the timers have stopped because their actor system has terminated";
         throw new IllegalStateException(message, new SchedulerException(message));
     }
@@ -61,28 +61,28 @@ public final class DueScheduler extends AbstractScheduler implements Closeable {
 
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable task, ExecutionContext executor) {
-        long nanos = untilDue(delay.toNanos(), System.nanoTime());
+        long delayNanos = roundedDelayNanos(delay.toNanos(), System.nanoTime());
         if (!(task instanceof Scheduler.TaskRunOnClose)) {
-            return new Timer(timers.schedule(() -> executor.execute(task), nanos, TimeUnit.NANOSECONDS));
+            return new Timer(timers.schedule(() -> executor.execute(task), delayNanos, TimeUnit.NANOSECONDS));
         }
         Timer timer = new Timer(timers.schedule(
                 () -> {
                     tasksOnClose.remove(task);
                     executor.execute(task);
                 },
-                nanos,
+                delayNanos,
                 TimeUnit.NANOSECONDS));
         tasksOnClose.add(task);
         return timer;
     }
 
-    static long untilDue(long delayNanos, long nowNanos) {
+    static long roundedDelayNanos(long delayNanos, long nowNanos) {
         if (delayNanos < ROUNDED_DELAY_NANOS_MIN) {
             return delayNanos;
         }
-        long earliest = nowNanos + delayNanos - EARLY_NANOS_MAX;
+        long earliestNanos = nowNanos + delayNanos - EARLY_NANOS_MAX;
         // Round the due time up to a multiple of the step, and convert it back to a delay.
-        return earliest + Math.floorMod(-earliest, ROUNDING_STEP_NANOS) - nowNanos;
+        return earliestNanos + Math.floorMod(-earliestNanos, ROUNDING_STEP_NANOS) - nowNanos;
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class FrameStatistics {
     }
 
     /// Counts a frame that was passed to the transport.
-    public void sent(int bytes) {
+    public void recordSent(int bytes) {
         framesOut.increment();
         bytesOut.add(bytes);
     }
@@ -42,12 +42,12 @@ public final class FrameStatistics {
         crowdedOut.increment();
     }
 
-    public void sentMessages(int messages) {
+    public void recordSentMessages(int messages) {
         messagesOut.add(messages);
     }
 
     /// Counts a frame that was received and accepted.
-    public void received(int bytes, int messages) {
+    public void recordReceived(int bytes, int messages) {
         framesIn.increment();
         bytesIn.add(bytes);
         messagesIn.add(messages);
@@ -112,7 +112,7 @@ public final class FrameStatistics {
         return expired.sum();
     }
 
-    public long droppedFor(DropReason reason) {
+    public long droppedCount(DropReason reason) {
         return dropped.getOrDefault(reason, unaddressed).sum();
     }
 }

@@ -19,13 +19,13 @@ import java.util.function.ToLongFunction;
 public final class Inbox<C> {
 
     private final int capacity;
-    private final Queue<C> waiting = new ConcurrentLinkedQueue<>();
-    private final Queue<C> first = new ConcurrentLinkedQueue<>();
+    private final Queue<C> normalQueue = new ConcurrentLinkedQueue<>();
+    private final Queue<C> priorityQueue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
-    private final ToLongFunction<? super C> weight;
-    private final AtomicBoolean woken = new AtomicBoolean();
-    private volatile Runnable wake = () -> {};
+    private final ToLongFunction<? super C> weigher;
+    private final AtomicBoolean isWakePending = new AtomicBoolean();
+    private volatile Runnable wakeCallback = () -> {};
 
     /// Creates an inbox that does not track the memory of its commands.
     ///
@@ -36,16 +36,16 @@ public final class Inbox<C> {
 
     /// Creates an inbox.
     ///
-    /// @param weight returns the number of bytes that a command keeps in memory, see [#bytes]
-    public Inbox(int capacity, ToLongFunction<? super C> weight) {
+    /// @param weigher returns the number of bytes that a command keeps in memory, see [#bytes]
+    public Inbox(int capacity, ToLongFunction<? super C> weigher) {
         this.capacity = capacity;
-        this.weight = weight;
+        this.weigher = weigher;
     }
 
     /// Sets the callback that wakes the owner, and calls it once for the commands that are already queued.
     public void attach(Runnable ownerWake) {
-        wake = ownerWake;
-        woken.set(true);
+        wakeCallback = ownerWake;
+        isWakePending.set(true);
         ownerWake.run();
     }
 
@@ -53,14 +53,14 @@ public final class Inbox<C> {
     ///
     /// @return false if the inbox is full; then the command was not added
     public boolean offer(C command) {
-        return offer(command, waiting);
+        return offer(command, normalQueue);
     }
 
     /// Adds a command ahead of all commands that were added by [#offer]. Use it for commands that complete work,
     /// such as replies. If they waited behind commands that start work, the amount of work in progress would keep
     /// growing.
     public boolean offerFirst(C command) {
-        return offer(command, first);
+        return offer(command, priorityQueue);
     }
 
     private boolean offer(C command, Queue<C> queue) {
@@ -68,7 +68,7 @@ public final class Inbox<C> {
             size.decrementAndGet();
             return false;
         }
-        bytes.addAndGet(weight.applyAsLong(command));
+        bytes.addAndGet(weigher.applyAsLong(command));
         queue.add(command);
         wakeOnce();
         return true;
@@ -76,8 +76,8 @@ public final class Inbox<C> {
 
     private void wakeOnce() {
         // The plain read avoids a contended write while a wake-up is pending.
-        if (!woken.get() && woken.compareAndSet(false, true)) {
-            wake.run();
+        if (!isWakePending.get() && isWakePending.compareAndSet(false, true)) {
+            wakeCallback.run();
         }
     }
 
@@ -94,9 +94,9 @@ public final class Inbox<C> {
     /// Like [#drain], but stops when `handler` returns false.
     public void drainWhile(int max, Predicate<? super C> handler) {
         // This must come first: a command that is added from now on wakes the owner again, so none is missed.
-        woken.set(false);
-        take(max, handler);
-        wakeIfAnyWaits();
+        isWakePending.set(false);
+        pollBatch(max, handler);
+        wakeIfNotEmpty();
     }
 
     /// Works like [#drain], but does not wake the owner again until it calls [#release]. The owner uses this while
@@ -105,33 +105,33 @@ public final class Inbox<C> {
     /// @param handler returns whether it accepts more commands
     public void drainAndHold(int max, Predicate<? super C> handler) {
         // While the flag is set, senders do not wake the owner.
-        woken.set(true);
-        take(max, handler);
+        isWakePending.set(true);
+        pollBatch(max, handler);
     }
 
     /// Marks the owner as free again. If commands are queued, the owner is woken. It runs after the other actors
     /// that are already scheduled, so more commands can join its next batch until then.
     public void release() {
-        woken.set(false);
-        wakeIfAnyWaits();
+        isWakePending.set(false);
+        wakeIfNotEmpty();
     }
 
-    private void take(int max, Predicate<? super C> handler) {
-        boolean more = true;
-        for (int taken = 0; more && taken < max; taken++) {
-            C urgent = first.poll();
-            C next = urgent == null ? waiting.poll() : urgent;
+    private void pollBatch(int max, Predicate<? super C> handler) {
+        boolean wantsMore = true;
+        for (int taken = 0; wantsMore && taken < max; taken++) {
+            C urgent = priorityQueue.poll();
+            C next = urgent == null ? normalQueue.poll() : urgent;
             if (next == null) {
                 return;
             }
             size.decrementAndGet();
-            bytes.addAndGet(-weight.applyAsLong(next));
-            more = handler.test(next);
+            bytes.addAndGet(-weigher.applyAsLong(next));
+            wantsMore = handler.test(next);
         }
     }
 
-    private void wakeIfAnyWaits() {
-        if (!first.isEmpty() || !waiting.isEmpty()) {
+    private void wakeIfNotEmpty() {
+        if (!priorityQueue.isEmpty() || !normalQueue.isEmpty()) {
             wakeOnce();
         }
     }

@@ -22,7 +22,7 @@ public final class LocalIdentity {
     }
 
     /// Sets the cluster to which this node belongs from now on, and its epoch.
-    public void belongTo(FormedCluster formed) {
+    public void setCluster(FormedCluster formed) {
         settingsVersion = formed.epoch();
         cluster = formed.cluster();
     }

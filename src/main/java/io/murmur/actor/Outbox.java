@@ -50,7 +50,7 @@ public final class Outbox {
     ///
     /// @param requestTiming the timing of the request if the message is a reply, otherwise null
     private record QueuedMessage(
-            Message message, int waitsMillis, @Nullable RequestTiming requestTiming) {}
+            Message message, int timeoutMillis, @Nullable RequestTiming requestTiming) {}
 
     private record PeerBatch(NodeId to, List<QueuedMessage> messages) {}
 
@@ -68,17 +68,17 @@ public final class Outbox {
         send(to, message, Outputs.NO_DEADLINE);
     }
 
-    /// Sends a message that may be dropped after `waitsMillis`.
-    public void send(NodeId to, Message message, int waitsMillis) {
-        post(to, new QueuedMessage(message, waitsMillis, null));
+    /// Sends a message that may be dropped after `timeoutMillis`.
+    public void send(NodeId to, Message message, int timeoutMillis) {
+        enqueue(to, new QueuedMessage(message, timeoutMillis, null));
     }
 
     /// Sends a reply. The reply also reports how long the request was queued and processed on this node.
     public void answer(NodeId to, Message message, RequestTiming requestTiming) {
-        post(to, new QueuedMessage(message, Outputs.NO_DEADLINE, requestTiming));
+        enqueue(to, new QueuedMessage(message, Outputs.NO_DEADLINE, requestTiming));
     }
 
-    private void post(NodeId to, QueuedMessage queued) {
+    private void enqueue(NodeId to, QueuedMessage queued) {
         NodeId self = routes.localIdentity().self().node();
         if (to.equals(self)) {
             deliverLocally(
@@ -90,13 +90,13 @@ public final class Outbox {
         }
     }
 
-    private static Timing timing(QueuedMessage queued, long leavesNanos) {
+    private static Timing timing(QueuedMessage queued, long departureNanos) {
         RequestTiming requestTiming = queued.requestTiming();
         return requestTiming == null
-                ? Timing.within(queued.waitsMillis())
+                ? Timing.withTimeout(queued.timeoutMillis())
                 : Timing.ofReply(
                         requestTiming.waitedNanos(),
-                        leavesNanos - requestTiming.arrivedNanos() - requestTiming.waitedNanos());
+                        departureNanos - requestTiming.arrivedNanos() - requestTiming.waitedNanos());
     }
 
     private void deliverLocally(NodeId self, Message message, Timing timing) {
@@ -115,9 +115,9 @@ public final class Outbox {
                 return batch;
             }
         }
-        PeerBatch fresh = new PeerBatch(to, new ArrayList<>());
-        batches.add(fresh);
-        return fresh;
+        PeerBatch newBatch = new PeerBatch(to, new ArrayList<>());
+        batches.add(newBatch);
+        return newBatch;
     }
 
     /// Sends the collected messages.
@@ -136,17 +136,17 @@ public final class Outbox {
             routes.statistics().unaddressed(batch.messages().size());
             return;
         }
-        long leavesNanos = routes.localIdentity().nanos();
+        long departureNanos = routes.localIdentity().nanos();
         List<FramedMessage> framed = new ArrayList<>(batch.messages().size());
         for (QueuedMessage queued : batch.messages()) {
-            framed.add(new FramedMessage(queued.message(), timing(queued, leavesNanos)));
+            framed.add(new FramedMessage(queued.message(), timing(queued, departureNanos)));
         }
         EncodedBatch encoded = encoder.encode(routes.localIdentity().header(entry.peer()), framed);
         for (Frame frame : encoded.frames()) {
-            entry.mailbox().accept(frame);
-            routes.statistics().sent(frame.length());
+            entry.frameSender().accept(frame);
+            routes.statistics().recordSent(frame.length());
         }
-        routes.statistics().sentMessages(framed.size());
+        routes.statistics().recordSentMessages(framed.size());
         for (FramedMessage large : encoded.oversized()) {
             routes.largeMessages().send(batch.to(), large);
         }

@@ -17,14 +17,14 @@ public final class PeerDirectory {
 
     /// A node to which messages can be sent.
     ///
-    /// @param mailbox sends frames to the node, and stays the same when the node restarts. It neither blocks nor
+    /// @param frameSender sends frames to the node, and stays the same when the node restarts. It neither blocks nor
     ///     throws. Frames may be lost in transit
-    public record Entry(Peer peer, Consumer<Frame> mailbox) {}
+    public record Entry(Peer peer, Consumer<Frame> frameSender) {}
 
     private volatile Map<NodeId, Entry> entries = Collections.emptyMap();
 
-    public void replace(Map<NodeId, Entry> known) {
-        entries = Collections.unmodifiableMap(new TreeMap<>(known));
+    public void replace(Map<NodeId, Entry> newEntries) {
+        entries = Collections.unmodifiableMap(new TreeMap<>(newEntries));
     }
 
     /// Returns the entry of `node`, or null if that node has not introduced itself to this process yet.

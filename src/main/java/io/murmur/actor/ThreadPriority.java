@@ -21,7 +21,7 @@ public final class ThreadPriority {
     private static final int NICE = 10;
 
     private static final int PRIO_PROCESS = 0;
-    private static final int CALLER = 0;
+    private static final int CALLING_THREAD = 0;
 
     private ThreadPriority() {}
 
@@ -51,6 +51,6 @@ public final class ThreadPriority {
 
         // This is `setpriority(PRIO_PROCESS, 0, NICE)`. On Linux, the id 0 means the calling thread.
         private static final IntSupplier LOWER_PRIORITY = MethodHandleProxies.asInterfaceInstance(
-                IntSupplier.class, MethodHandles.insertArguments(SET_PRIORITY, 0, PRIO_PROCESS, CALLER, NICE));
+                IntSupplier.class, MethodHandles.insertArguments(SET_PRIORITY, 0, PRIO_PROCESS, CALLING_THREAD, NICE));
     }
 }

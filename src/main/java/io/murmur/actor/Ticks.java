@@ -10,29 +10,29 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 public final class Ticks<C> {
 
     private final TimerScheduler<C> timers;
-    private final C due;
+    private final C tickCommand;
     private final Duration interval;
-    private boolean scheduled;
+    private boolean isScheduled;
 
     /// Creates a timer that is not running.
     ///
-    /// @param due the command that the actor receives at each tick
-    public Ticks(TimerScheduler<C> timers, C due, Duration interval) {
+    /// @param tickCommand the command that the actor receives at each tick
+    public Ticks(TimerScheduler<C> timers, C tickCommand, Duration interval) {
         this.timers = timers;
-        this.due = due;
+        this.tickCommand = tickCommand;
         this.interval = interval;
     }
 
-    /// Records that a tick has arrived. The next tick is scheduled only by another call of [#keep].
+    /// Records that a tick has arrived. The next tick is scheduled only by another call of [#scheduleIfNeeded].
     public void onTick() {
-        scheduled = false;
+        isScheduled = false;
     }
 
     /// Requests another tick if work is in progress. Must be called after each message.
-    public void keep(boolean hasWork) {
-        if (hasWork && !scheduled) {
-            scheduled = true;
-            timers.startSingleTimer(due, interval);
+    public void scheduleIfNeeded(boolean hasWork) {
+        if (hasWork && !isScheduled) {
+            isScheduled = true;
+            timers.startSingleTimer(tickCommand, interval);
         }
     }
 }

@@ -30,32 +30,32 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     public void list() throws IOException, CommandFailed {
         TextTable table = new TextTable();
         table.row(List.of("NAME", "STARTED", "CLUSTER", "KEYS", "SIZE", "UPLOADED", "NAMESPACES"));
-        List<String> names = archive.names();
-        List<String> damage = new ArrayList<>();
+        List<String> names = archive.backupNames();
+        List<String> damageMessages = new ArrayList<>();
         for (String name : names) {
             try {
-                table.row(row(archive.manifest(name)));
+                table.row(toRow(archive.manifest(name)));
             } catch (DamagedFile damaged) {
                 // Continue, so that one damaged manifest does not hide the other backups.
                 table.row(List.of(name, "damaged"));
-                damage.add(damaged.getMessage());
+                damageMessages.add(damaged.getMessage());
             }
         }
         out.print(names.isEmpty() ? archive.location() + " has no complete backup\n" : table.text());
         out.flush();
-        if (!damage.isEmpty()) {
-            throw new CommandFailed(ExitCode.REFUSED, String.join("\n", damage));
+        if (!damageMessages.isEmpty()) {
+            throw new CommandFailed(ExitCode.REFUSED, String.join("\n", damageMessages));
         }
     }
 
-    private static List<String> row(Manifest backup) {
+    private static List<String> toRow(Manifest backup) {
         return List.of(
                 backup.name(),
                 backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS).toString(),
                 backup.clusterId(),
                 Long.toString(backup.keys()),
-                size(backup.bytes()),
-                size(backup.uploadedBytes()),
+                formatSize(backup.bytes()),
+                formatSize(backup.uploadedBytes()),
                 backup.state().namespaces().stream()
                         .map(ClusterState.Namespace::name)
                         .collect(Collectors.joining(",")));
@@ -66,13 +66,13 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     /// @param name the only backup to verify; null for all backups
     /// @throws CommandFailed if a backup is damaged, or if the archive has no backup
     public void verify(@Nullable String name) throws IOException, CommandFailed {
-        List<String> names = name == null ? archive.names() : List.of(name);
+        List<String> names = name == null ? archive.backupNames() : List.of(name);
         if (names.isEmpty()) {
             throw new CommandFailed(ExitCode.REFUSED, archive.location() + " has no complete backup");
         }
         int damaged = 0;
         for (String backupName : names.reversed()) {
-            damaged += isIntact(backupName) ? 0 : 1;
+            damaged += verifyAndPrint(backupName) ? 0 : 1;
             out.flush();
         }
         if (damaged > 0) {
@@ -83,10 +83,10 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     }
 
     /// Reads one backup, prints the result, and returns whether the backup is intact.
-    private boolean isIntact(String name) throws IOException {
+    private boolean verifyAndPrint(String name) throws IOException {
         try {
             Manifest backup = archive.find(name);
-            out.println(name + " is intact: " + KeyNames.count(archive.verify(backup)) + ", " + size(backup.bytes()));
+            out.println(name + " is intact: " + KeyNames.count(archive.verify(backup)) + ", " + formatSize(backup.bytes()));
             return true;
         } catch (DamagedFile damaged) {
             out.println(name + ": " + damaged.getMessage());
@@ -98,17 +98,17 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     public void prune(int keep) throws IOException {
         Pruning.Result result = archive.prune(keep);
         result.deleted().forEach(name -> out.println("Deleted " + name));
-        String space = archive.keepsDeletedFiles()
-                ? "Marked " + size(result.freedBytes())
+        String spaceMessage = archive.keepsDeletedFiles()
+                ? "Marked " + formatSize(result.freedBytes())
                         + " as deleted. The bucket keeps old versions, so only a lifecycle rule frees that space."
-                : "Freed " + size(result.freedBytes()) + ".";
-        out.println("Backups kept: " + result.kept() + ". " + space);
+                : "Freed " + formatSize(result.freedBytes()) + ".";
+        out.println("Backups kept: " + result.kept() + ". " + spaceMessage);
         if (result.isBackupRunning()) {
             out.println("A backup is running, so no chunks were deleted. The next prune frees their space.");
         }
     }
 
-    private static String size(long bytes) {
+    private static String formatSize(long bytes) {
         return String.format(Locale.ROOT, "%.1f MiB", bytes / BYTES_PER_MIB);
     }
 }

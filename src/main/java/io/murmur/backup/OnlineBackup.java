@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Backs up a running cluster. [#make] reads the cluster with a [ClusterReader] and writes the data to an [Archive].
+/// Backs up a running cluster. [#create] reads the cluster with a [ClusterReader] and writes the data to an [Archive].
 ///
 /// A backup uses two instances of this class. One passes the keys from the reader to the [BackupWriter], and the
 /// other passes the fences. A fence is the highest fencing token that a key has seen. Not thread-safe.
@@ -23,7 +23,7 @@ public final class OnlineBackup implements KeySink {
 
     private final BackupWriter writer;
     private final boolean writesFences;
-    private BackupWriter.@Nullable Part part;
+    private BackupWriter.@Nullable Part currentPart;
 
     private OnlineBackup(BackupWriter writer, boolean writesFences) {
         this.writer = writer;
@@ -31,9 +31,9 @@ public final class OnlineBackup implements KeySink {
     }
 
     /// Makes a complete backup, and notifies the nodes so that they can report the age of the last backup.
-    public static Manifest make(ClusterReader cluster, Archive archive)
+    public static Manifest create(ClusterReader cluster, Archive archive)
             throws IOException, CommandFailed, InterruptedException {
-        try (BackupWriter writer = archive.begin(cluster.layout().clusterId())) {
+        try (BackupWriter writer = archive.beginBackup(cluster.layout().clusterId())) {
             Instant startedAt = Instant.now();
             // Users and scripts are quick to read. Reading them first reveals a missing permission at once.
             List<String> users = cluster.users();
@@ -41,12 +41,12 @@ public final class OnlineBackup implements KeySink {
             // The first sink receives the keys, and the second receives the fences.
             cluster.read(new OnlineBackup(writer, false), new OnlineBackup(writer, true));
             List<ClusterState.Namespace> namespaces = cluster.layout().namespaces().stream()
-                    .map(space -> new ClusterState.Namespace(
-                            space.name(),
-                            space.setting("protocol"),
+                    .map(namespace -> new ClusterState.Namespace(
+                            namespace.name(),
+                            namespace.setting("protocol"),
                             // The arguments with which a restore can create the namespace: its name, then its
                             // settings.
-                            Stream.concat(Stream.of(space.name()), space.settings().stream())
+                            Stream.concat(Stream.of(namespace.name()), namespace.settings().stream())
                                     .toList()))
                     .toList();
             Manifest backup =
@@ -65,16 +65,16 @@ public final class OnlineBackup implements KeySink {
 
     @Override
     public void beginPart(String namespace, int number) {
-        part = writer.part(writesFences ? Manifest.fencesOf(namespace) : namespace, number);
+        currentPart = writer.part(writesFences ? Manifest.fencesName(namespace) : namespace, number);
     }
 
     @Override
     public void add(DumpedKey key) throws IOException {
-        Objects.requireNonNull(part).add(key);
+        Objects.requireNonNull(currentPart).add(key);
     }
 
     @Override
     public void endPart() throws IOException {
-        Objects.requireNonNull(part).finish();
+        Objects.requireNonNull(currentPart).finish();
     }
 }

@@ -8,16 +8,16 @@ import java.util.zip.CRC32C;
 /// changed. Thread-safe.
 public final class ByteChain {
 
-    private final List<ByteSlice> links;
+    private final List<ByteSlice> slices;
     private final int length;
 
-    private ByteChain(List<ByteSlice> links) {
-        this.links = links;
-        this.length = links.stream().mapToInt(ByteSlice::length).reduce(0, Math::addExact);
+    private ByteChain(List<ByteSlice> slices) {
+        this.slices = slices;
+        this.length = slices.stream().mapToInt(ByteSlice::length).reduce(0, Math::addExact);
     }
 
-    public static ByteChain of(List<ByteSlice> links) {
-        return new ByteChain(List.copyOf(links));
+    public static ByteChain of(List<ByteSlice> slices) {
+        return new ByteChain(List.copyOf(slices));
     }
 
     public static ByteChain of(ByteSlice whole) {
@@ -32,11 +32,11 @@ public final class ByteChain {
     public ByteSlice slice(int from, int size) {
         Objects.checkFromIndexSize(from, size, length);
         int start = from;
-        for (ByteSlice link : links) {
-            if (start < link.length() || size == 0) {
-                return start + size <= link.length() ? link.slice(start, size) : joined(from, size);
+        for (ByteSlice part : slices) {
+            if (start < part.length() || size == 0) {
+                return start + size <= part.length() ? part.slice(start, size) : joined(from, size);
             }
-            start -= link.length();
+            start -= part.length();
         }
         return joined(from, size);
     }
@@ -46,13 +46,13 @@ public final class ByteChain {
         // `start` is the position of the current slice within the result. It is negative for slices that begin before
         // the range.
         int start = -from;
-        for (ByteSlice link : links) {
+        for (ByteSlice part : slices) {
             int first = Math.max(0, -start);
-            int end = Math.min(link.length(), size - start);
+            int end = Math.min(part.length(), size - start);
             if (first < end) {
-                link.slice(first, end - first).copyTo(joined, start + first);
+                part.slice(first, end - first).copyTo(joined, start + first);
             }
-            start += link.length();
+            start += part.length();
         }
         return ByteSlice.ofOwned(joined);
     }
@@ -61,17 +61,17 @@ public final class ByteChain {
     public int crc32c(int from) {
         Objects.checkIndex(from, length + 1);
         CRC32C checksum = new CRC32C();
-        int skipped = from;
-        for (ByteSlice link : links) {
-            int first = Math.min(skipped, link.length());
-            link.slice(first, link.length() - first).addTo(checksum);
-            skipped -= first;
+        int remainingSkip = from;
+        for (ByteSlice part : slices) {
+            int first = Math.min(remainingSkip, part.length());
+            part.slice(first, part.length() - first).updateChecksum(checksum);
+            remainingSkip -= first;
         }
         return (int) checksum.getValue();
     }
 
     @Override
     public String toString() {
-        return length + " bytes in " + links.size() + " parts";
+        return length + " bytes in " + slices.size() + " parts";
     }
 }

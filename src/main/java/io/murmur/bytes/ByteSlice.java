@@ -46,12 +46,12 @@ public final class ByteSlice {
         return new BytesReader(array, offset, length);
     }
 
-    public void copyTo(byte[] target, int at) {
-        System.arraycopy(array, offset, target, at, length);
+    public void copyTo(byte[] target, int targetOffset) {
+        System.arraycopy(array, offset, target, targetOffset, length);
     }
 
-    public void copyTo(ByteBuffer target, int at) {
-        target.put(at, array, offset, length);
+    public void copyTo(ByteBuffer target, int targetOffset) {
+        target.put(targetOffset, array, offset, length);
     }
 
     /// Appends the bytes to `out`, without a length prefix.
@@ -61,11 +61,11 @@ public final class ByteSlice {
 
     public int crc32c() {
         CRC32C checksum = new CRC32C();
-        addTo(checksum);
+        updateChecksum(checksum);
         return (int) checksum.getValue();
     }
 
-    void addTo(CRC32C checksum) {
+    void updateChecksum(CRC32C checksum) {
         checksum.update(array, offset, length);
     }
 

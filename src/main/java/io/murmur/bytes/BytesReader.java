@@ -33,33 +33,33 @@ public final class BytesReader {
     }
 
     public int u8() {
-        need(1);
+        requireRemaining(1);
         return buffer[position++] & 0xFF;
     }
 
     /// Returns the next byte as an unsigned value, without consuming it.
     public int peek() {
-        int next = u8();
+        int nextByte = u8();
         position--;
-        return next;
+        return nextByte;
     }
 
     public int u16() {
-        need(2);
+        requireRemaining(2);
         int value = (short) SHORTS.get(buffer, position) & 0xFFFF;
         position += 2;
         return value;
     }
 
     public int i32() {
-        need(4);
+        requireRemaining(4);
         int value = (int) INTS.get(buffer, position);
         position += 4;
         return value;
     }
 
     public long i64() {
-        need(8);
+        requireRemaining(8);
         long value = (long) LONGS.get(buffer, position);
         position += 8;
         return value;
@@ -70,17 +70,17 @@ public final class BytesReader {
     public long varint() {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            int next = u8();
+            int nextByte = u8();
             // The tenth byte may contribute only one bit.
-            if (shift == 63 && next > 1) {
+            if (shift == 63 && nextByte > 1) {
                 break;
             }
-            value |= (long) (next & 0x7F) << shift;
-            if (next == 0 && shift > 0) {
+            value |= (long) (nextByte & 0x7F) << shift;
+            if (nextByte == 0 && shift > 0) {
                 throw new MalformedBytes("a number is not in its shortest form");
             }
             // A clear high bit marks the last byte.
-            if (next < 0x80) {
+            if (nextByte < 0x80) {
                 return value;
             }
         }
@@ -102,7 +102,7 @@ public final class BytesReader {
     }
 
     public byte[] raw(int length) {
-        need(length);
+        requireRemaining(length);
         byte[] copy = Arrays.copyOfRange(buffer, position, position + length);
         position += length;
         return copy;
@@ -110,14 +110,14 @@ public final class BytesReader {
 
     /// Reads the next bytes without copying. The underlying array must not be changed while the slice is in use.
     public ByteSlice slice(int length) {
-        need(length);
+        requireRemaining(length);
         ByteSlice slice = ByteSlice.ofOwned(buffer, position, length);
         position += length;
         return slice;
     }
 
     public BytesReader skip(int length) {
-        need(length);
+        requireRemaining(length);
         position += length;
         return this;
     }
@@ -143,7 +143,7 @@ public final class BytesReader {
         }
     }
 
-    private void need(int length) {
+    private void requireRemaining(int length) {
         if (length < 0 || end - position < length) {
             throw new MalformedBytes(
                     "the bytes end too early: " + length + " more were expected, " + remaining() + " are left");

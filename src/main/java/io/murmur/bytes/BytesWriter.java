@@ -34,33 +34,33 @@ public final class BytesWriter {
 
     /// Creates an empty writer.
     ///
-    /// @param capacity the initial size of the buffer. Shared arrays need no space in it; see [#copiedOf]
+    /// @param capacity the initial size of the buffer. Shared arrays need no space in it; see [#copiedLengthOf]
     public BytesWriter(int capacity) {
         this.buffer = new byte[Math.max(16, capacity)];
     }
 
     public BytesWriter u8(int value) {
-        ensure(1);
+        ensureCapacity(1);
         buffer[size++] = (byte) value;
         return this;
     }
 
     public BytesWriter u16(int value) {
-        ensure(2);
+        ensureCapacity(2);
         SHORTS.set(buffer, size, (short) value);
         size += 2;
         return this;
     }
 
     public BytesWriter i32(int value) {
-        ensure(4);
+        ensureCapacity(4);
         INTS.set(buffer, size, value);
         size += 4;
         return this;
     }
 
     public BytesWriter i64(long value) {
-        ensure(8);
+        ensureCapacity(8);
         LONGS.set(buffer, size, value);
         size += 8;
         return this;
@@ -68,13 +68,13 @@ public final class BytesWriter {
 
     /// Appends an unsigned LEB128 number, which takes 1 to 10 bytes.
     public BytesWriter varint(long value) {
-        ensure(10);
-        long rest = value;
-        while ((rest & ~0x7FL) != 0) {
-            buffer[size++] = (byte) ((rest & 0x7F) | 0x80);
-            rest >>>= 7;
+        ensureCapacity(10);
+        long remainingBits = value;
+        while ((remainingBits & ~0x7FL) != 0) {
+            buffer[size++] = (byte) ((remainingBits & 0x7F) | 0x80);
+            remainingBits >>>= 7;
         }
-        buffer[size++] = (byte) rest;
+        buffer[size++] = (byte) remainingBits;
         return this;
     }
 
@@ -84,7 +84,7 @@ public final class BytesWriter {
     }
 
     public BytesWriter raw(byte[] bytes, int offset, int length) {
-        ensure(length);
+        ensureCapacity(length);
         System.arraycopy(bytes, offset, buffer, size, length);
         size += length;
         return this;
@@ -102,7 +102,7 @@ public final class BytesWriter {
     }
 
     /// Returns the number of bytes that [#shared] copies into the buffer for an array of `length` bytes.
-    public static int copiedOf(int length) {
+    public static int copiedLengthOf(int length) {
         return length < SHARED_BYTES_MIN ? length : 0;
     }
 
@@ -128,15 +128,15 @@ public final class BytesWriter {
     /// Overwrites four bytes at `position`, for lengths and checksums that are known only later.
     public BytesWriter i32At(int position, int value) {
         // `position` counts the shared arrays, but the buffer does not contain them.
-        int place = position;
+        int bufferPosition = position;
         for (Shared part : shared) {
-            if (place < part.at()) {
+            if (bufferPosition < part.at()) {
                 break;
             }
-            place -= part.bytes().length();
+            bufferPosition -= part.bytes().length();
         }
-        Objects.checkFromIndexSize(place, Integer.BYTES, size);
-        INTS.set(buffer, place, value);
+        Objects.checkFromIndexSize(bufferPosition, Integer.BYTES, size);
+        INTS.set(buffer, bufferPosition, value);
         return this;
     }
 
@@ -153,10 +153,10 @@ public final class BytesWriter {
     /// until the next write.
     public byte[] buffer() {
         if (!shared.isEmpty()) {
-            byte[] whole = toByteArray();
+            byte[] allBytes = toByteArray();
             reset();
-            buffer = whole;
-            size = whole.length;
+            buffer = allBytes;
+            size = allBytes.length;
         }
         return buffer;
     }
@@ -170,39 +170,39 @@ public final class BytesWriter {
         if (before == 0 && shared.isEmpty()) {
             return Arrays.copyOf(buffer, size + after);
         }
-        byte[] whole = new byte[before + size() + after];
+        byte[] allBytes = new byte[before + size() + after];
         int at = before;
-        for (ByteSlice link : links(buffer)) {
-            link.copyTo(whole, at);
-            at += link.length();
+        for (ByteSlice slice : slices(buffer)) {
+            slice.copyTo(allBytes, at);
+            at += slice.length();
         }
-        return whole;
+        return allBytes;
     }
 
     /// Returns all bytes, without copying the shared arrays.
     public ByteChain toChain() {
-        return ByteChain.of(links(Arrays.copyOf(buffer, size)));
+        return ByteChain.of(slices(Arrays.copyOf(buffer, size)));
     }
 
     /// Returns the CRC32C of the bytes from `position` to the end.
     public int crc32c(int position) {
         return shared.isEmpty()
                 ? ByteSlice.ofOwned(buffer, position, size - position).crc32c()
-                : ByteChain.of(links(buffer)).crc32c(position);
+                : ByteChain.of(slices(buffer)).crc32c(position);
     }
 
     /// Returns the contents in order: the parts of `copied`, which holds the buffer's bytes, with the shared arrays
     /// between them.
-    private List<ByteSlice> links(byte[] copied) {
-        List<ByteSlice> links = new ArrayList<>(2 * shared.size() + 1);
+    private List<ByteSlice> slices(byte[] copied) {
+        List<ByteSlice> slices = new ArrayList<>(2 * shared.size() + 1);
         int from = 0;
         for (Shared part : shared) {
-            links.add(ByteSlice.ofOwned(copied, from, part.at() - from));
-            links.add(part.bytes());
+            slices.add(ByteSlice.ofOwned(copied, from, part.at() - from));
+            slices.add(part.bytes());
             from = part.at();
         }
-        links.add(ByteSlice.ofOwned(copied, from, size - from));
-        return links;
+        slices.add(ByteSlice.ofOwned(copied, from, size - from));
+        return slices;
     }
 
     public BytesWriter reset() {
@@ -214,22 +214,22 @@ public final class BytesWriter {
 
     /// Discards the bytes from `position` on. The position must not be inside a shared array.
     public void truncate(int position) {
-        int place = position;
+        int bufferPosition = position;
         for (int i = 0; i < shared.size(); i++) {
             Shared part = shared.get(i);
-            if (place <= part.at()) {
+            if (bufferPosition <= part.at()) {
                 shared = i == 0 ? List.of() : new ArrayList<>(shared.subList(0, i));
                 break;
             }
-            place -= part.bytes().length();
+            bufferPosition -= part.bytes().length();
         }
-        size = place;
-        sharedBytes = position - place;
+        size = bufferPosition;
+        sharedBytes = position - bufferPosition;
     }
 
-    private void ensure(int more) {
-        if (buffer.length - size < more) {
-            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, size + more));
+    private void ensureCapacity(int additionalBytes) {
+        if (buffer.length - size < additionalBytes) {
+            buffer = Arrays.copyOf(buffer, Math.max(buffer.length * 2, size + additionalBytes));
         }
     }
 }

@@ -28,12 +28,12 @@ public record TokenFormat(int number, String name, String source) {
     ///
     /// @throws MalformedBytes if the token is damaged or has another format
     public BytesReader read(byte[] token) {
-        byte[] bytes = unwrap(token);
-        int end = bytes.length - Integer.BYTES;
-        if (end <= 0 || new BytesReader(bytes).skip(end).i32() != checksum(bytes, end)) {
+        byte[] bytes = decodeBase64(token);
+        int payloadEnd = bytes.length - Integer.BYTES;
+        if (payloadEnd <= 0 || new BytesReader(bytes).skip(payloadEnd).i32() != checksum(bytes, payloadEnd)) {
             throw damaged();
         }
-        BytesReader in = new BytesReader(bytes, 0, end);
+        BytesReader in = new BytesReader(bytes, 0, payloadEnd);
         int format = in.u8();
         if (format != number) {
             throw new MalformedBytes(name + " has format " + format + ", which this version does not know");
@@ -41,7 +41,7 @@ public record TokenFormat(int number, String name, String source) {
         return in;
     }
 
-    private byte[] unwrap(byte[] token) {
+    private byte[] decodeBase64(byte[] token) {
         if (token.length > CHARACTERS_MAX) {
             throw new MalformedBytes(name + " is too long");
         }

@@ -69,12 +69,12 @@ public final class Main {
     /// @param program the class whose `main` method runs this command line. `murmur dev` starts its nodes with this
     ///     class
     public CommandLine commandLine(Class<?> program) {
-        CommandContext surroundings =
+        CommandContext context =
                 new CommandContext(program.getName(), environment, ProcessControl.OWN, isTerminal());
         return new CommandLine(new MurmurCommand())
                 .addSubcommand(new NodeCommand(launcher, environment, ProcessControl.OWN, LogSetup::apply))
-                .addSubcommand(new DevCommand(surroundings))
-                .addSubcommand(new LabCommand(surroundings))
+                .addSubcommand(new DevCommand(context))
+                .addSubcommand(new LabCommand(context))
                 .addSubcommand(new StatusCommand(environment))
                 .addSubcommand(new PlanCommand(environment, isTerminal()))
                 .addSubcommand(new VerifyCommand(environment))

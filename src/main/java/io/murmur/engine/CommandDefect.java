@@ -18,7 +18,7 @@ public final class CommandDefect extends RuntimeException {
     }
 
     /// Returns whether an error reply was created by [#reply].
-    public static boolean caused(Reply.Failure failure) {
+    public static boolean isDefectReply(Reply.Failure failure) {
         return failure.message().startsWith(MESSAGE_PREFIX);
     }
 }

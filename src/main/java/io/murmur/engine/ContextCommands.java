@@ -45,14 +45,14 @@ final class ContextCommands {
     private static Reply get(Invocation call) {
         Request request = call.request();
         // The accepted forms are `KV.GET key` and `KV.GET key R count [WEAK]`.
-        boolean hasLevel = request.size() == 4 || (request.size() == 5 && request.is(4, "WEAK"));
-        if (request.size() != 2 && !(hasLevel && request.is(2, "R") && request.number(3) > 0)) {
+        boolean hasReadQuorum = request.size() == 4 || (request.size() == 5 && request.is(4, "WEAK"));
+        if (request.size() != 2 && !(hasReadQuorum && request.is(2, "R") && request.number(3) > 0)) {
             throw Invocation.syntaxError();
         }
         Value value = call.text(call.key(1));
         return Reply.map(
                 Reply.bulk("values"),
-                value == null ? Replies.EMPTY : Reply.array(Reply.bulk(value.bytes())),
+                value == null ? Replies.EMPTY_ARRAY : Reply.array(Reply.bulk(value.bytes())),
                 Reply.bulk("context"),
                 contextOf(call));
     }
@@ -60,42 +60,42 @@ final class ContextCommands {
     /// Executes `KV.SET key value [option...]` or `KV.DEL key [option...]`.
     ///
     /// @param optionsIndex the index of the first option: 3 for `KV.SET`, and 2 for `KV.DEL`
-    private static Reply write(Invocation call, int optionsAt) {
+    private static Reply write(Invocation call, int optionsIndex) {
         Request request = call.request();
-        int contextAt = 0;
-        int idAt = 0;
+        int contextIndex = 0;
+        int idIndex = 0;
         long expiresAt = Item.NEVER;
-        for (int i = optionsAt; i < request.size(); i++) {
+        for (int i = optionsIndex; i < request.size(); i++) {
             if (request.is(i, "W")) {
                 throw new CommandError(
                         "NOTSUPPORTED",
                         "with protocol = raft or paxos each write waits for a majority; not executed. Leave W out.");
-            } else if (request.is(i, "CONTEXT") && contextAt == 0 && i + 1 < request.size()) {
-                contextAt = ++i;
-            } else if (request.is(i, "ID") && idAt == 0 && i + 1 < request.size()) {
-                idAt = ++i;
-            } else if (optionsAt > 2
+            } else if (request.is(i, "CONTEXT") && contextIndex == 0 && i + 1 < request.size()) {
+                contextIndex = ++i;
+            } else if (request.is(i, "ID") && idIndex == 0 && i + 1 < request.size()) {
+                idIndex = ++i;
+            } else if (optionsIndex > 2
                     && expiresAt == Item.NEVER
                     && (call.hasOption(i, "EX", 1) || call.hasOption(i, "PX", 1))) {
-                expiresAt = (request.is(i, "EX") ? Expiry.EX : Expiry.PX).valueExpiryAt(call, i + 1);
+                expiresAt = (request.is(i, "EX") ? Expiry.EX : Expiry.PX).parseValueExpiry(call, i + 1);
                 i++;
-            } else if (!request.is(i, "FIRST") || idAt == 0) {
+            } else if (!request.is(i, "FIRST") || idIndex == 0) {
                 // The only other option is FIRST, which must follow ID. It marks a first attempt, and has no effect
                 // here.
                 throw Invocation.syntaxError();
             }
         }
         Long expectedHash =
-                contextAt == 0 ? null : FORMAT.read(request.at(contextAt)).i64();
+                contextIndex == 0 ? null : FORMAT.read(request.bytesAt(contextIndex)).i64();
         // Strip the options before the command is fingerprinted, because a retry does not include FIRST.
-        Request plain = Request.ofBytes(
-                IntStream.range(0, optionsAt).mapToObj(request::at).toArray(byte[][]::new));
-        Invocation inner = new Invocation(plain, call.keys(), call.client(), call.valueBytesMax());
-        Command replace = replacing(expectedHash, expiresAt);
-        return idAt == 0 ? replace.run(inner) : OnceCommand.run(request.at(idAt), replace, inner);
+        Request withoutOptions = Request.ofBytes(
+                IntStream.range(0, optionsIndex).mapToObj(request::bytesAt).toArray(byte[][]::new));
+        Invocation strippedCall = new Invocation(withoutOptions, call.workspace(), call.client(), call.valueBytesMax());
+        Command replace = replaceCommand(expectedHash, expiresAt);
+        return idIndex == 0 ? replace.run(strippedCall) : OnceCommand.run(request.bytesAt(idIndex), replace, strippedCall);
     }
 
-    private static Command replacing(@Nullable Long expectedHash, long expiresAt) {
+    private static Command replaceCommand(@Nullable Long expectedHash, long expiresAt) {
         return call -> replace(call, expectedHash, expiresAt);
     }
 
@@ -107,7 +107,7 @@ final class ContextCommands {
                     "the value of the key does not match the context; not executed. Read it again with KV.GET.");
         }
         if (call.request().size() > 2) {
-            call.set(call.key(1), call.request().at(2), expiresAt);
+            call.set(call.key(1), call.request().bytesAt(2), expiresAt);
         } else {
             call.delete(call.key(1));
         }

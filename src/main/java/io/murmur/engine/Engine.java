@@ -33,7 +33,7 @@ import java.util.NoSuchElementException;
 /// workspace has collected. The engine is thread-safe if its [Extension] is.
 public final class Engine {
 
-    private static final int COMMANDS = 256;
+    private static final int COMMAND_TABLE_CAPACITY = 256;
 
     /// Registers additional commands, such as scripts and locks, that have dependencies which the engine does not
     /// have.
@@ -42,9 +42,9 @@ public final class Engine {
         void addTo(NameTable<Command> commands, Engine engine);
     }
 
-    private final NameTable<Command> commands = new NameTable<>(COMMANDS);
+    private final NameTable<Command> commands = new NameTable<>(COMMAND_TABLE_CAPACITY);
     private final int valueBytesMax;
-    private final SequencedReplies sequenced;
+    private final SequencedReplies sequencedReplies;
     private final Safeguards safeguards;
 
     /// Creates an engine without an extension.
@@ -61,7 +61,7 @@ public final class Engine {
     public Engine(int valueBytesMax, Extension extension, Safeguards safeguards) {
         this.valueBytesMax = valueBytesMax;
         this.safeguards = safeguards;
-        this.sequenced = new SequencedReplies(safeguards);
+        this.sequencedReplies = new SequencedReplies(safeguards);
         TextCommands.addTo(commands);
         BitCommands.addTo(commands);
         KeyCommands.addTo(commands);
@@ -75,29 +75,29 @@ public final class Engine {
         KeylessCommands.addTo(commands);
         ContextCommands.addTo(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
-        sequenced.addTo(commands, this);
+        sequencedReplies.addTo(commands, this);
         extension.addTo(commands, this);
     }
 
     /// Returns whether the engine has a command with this name.
-    public boolean knows(byte[] name) {
+    public boolean hasCommand(byte[] name) {
         return commands.get(name) != null;
     }
 
-    /// Executes a command and returns its reply. The changes are collected in `keys`. The caller must have checked
+    /// Executes a command and returns its reply. The changes are collected in `workspace`. The caller must have checked
     /// the number of arguments.
     ///
     /// @throws Aborted if the command exceeds a limit
     /// @throws CommandDefect if the command throws an unexpected exception
-    /// @throws IllegalArgumentException if [#knows] returns false for the name of the command
-    public Reply run(Request request, Workspace keys, Client client) {
-        Command command = commands.get(request.at(0));
+    /// @throws IllegalArgumentException if [#hasCommand] returns false for the name of the command
+    public Reply run(Request request, Workspace workspace, Client client) {
+        Command command = commands.get(request.bytesAt(0));
         if (command == null) {
             throw new IllegalArgumentException("no command " + request.text(0));
         }
-        keys.lookups().begin(request);
+        workspace.lookups().begin(request);
         try {
-            return command.run(new Invocation(request, keys, client, valueBytesMax));
+            return command.run(new Invocation(request, workspace, client, valueBytesMax));
         } catch (MalformedBytes malformed) {
             return Reply.error(String.valueOf(malformed.getMessage()));
         } catch (CommandError error) {
@@ -113,51 +113,51 @@ public final class Engine {
             // too.
             throw new CommandDefect(request.text(0), defect);
         } finally {
-            keys.lookups().end();
+            workspace.lookups().end();
         }
     }
 
     /// Executes a command like [#run], but throws [Aborted] if the command is unknown. Use this method for commands
     /// from other nodes, which may run a newer version.
-    public Reply runKnown(Request command, Workspace keys, Client client) {
-        if (!knows(command.at(0))) {
+    public Reply runOrAbortIfUnknown(Request command, Workspace workspace, Client client) {
+        if (!hasCommand(command.bytesAt(0))) {
             throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
         }
-        Reply reply = run(command, keys, client);
+        Reply reply = run(command, workspace, client);
         // In a namespace that commits across groups, a single script is a transaction too.
-        if (keys.environment().commitsAcrossGroups() && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
-            keys.checkTransaction();
+        if (workspace.environment().commitsAcrossGroups() && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
+            workspace.checkTransaction();
         }
         return reply;
     }
 
     /// Executes the commands of a transaction, and returns the list of their replies. A [Sequenced] transaction may
     /// return a single reply instead, such as an error.
-    public Reply runAll(List<Request> commands, Workspace keys, Client first) {
+    public Reply runAll(List<Request> commands, Workspace workspace, Client initialClient) {
         List<Reply> results = new ArrayList<>(commands.size());
-        long bytes = 0;
-        Client client = first;
+        long replyBytes = 0;
+        Client client = initialClient;
         for (Request command : commands) {
-            keys.checkTime();
-            if (Sequenced.opens(command)) {
+            workspace.checkTime();
+            if (Sequenced.isOpeningCommand(command)) {
                 // This command only carries the operation id. The remaining commands run as one operation, unless a
                 // retry finds their stored reply.
-                List<Request> rest = commands.subList(results.size() + 1, commands.size());
-                Reply reply = sequenced.run(command.at(1), keys, () -> runAll(rest, keys, first));
+                List<Request> remainingCommands = commands.subList(results.size() + 1, commands.size());
+                Reply reply = sequencedReplies.run(command.bytesAt(1), workspace, () -> runAll(remainingCommands, workspace, initialClient));
                 if (!(reply instanceof Reply.Array(var replies))) {
                     return reply;
                 }
                 results.addAll(replies);
                 break;
             }
-            results.add(runKnown(command, keys, client));
+            results.add(runOrAbortIfUnknown(command, workspace, client));
             if (safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
-                keys.checkTransaction();
+                workspace.checkTransaction();
             }
             // A command such as SELECT changes the client's state for the commands after it.
-            client = client.after(command, results.getLast());
-            bytes += Replies.weightOf(results.getLast());
-            keys.checkChangeLimit(bytes);
+            client = client.afterCommand(command, results.getLast());
+            replyBytes += Replies.estimateBytes(results.getLast());
+            workspace.checkChangeLimit(replyBytes);
         }
         return new Reply.Array(results);
     }

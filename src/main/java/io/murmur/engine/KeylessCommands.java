@@ -22,7 +22,7 @@ final class KeylessCommands {
 
     static void addTo(NameTable<Command> commands) {
         commands.put("PING", KeylessCommands::ping);
-        commands.put("ECHO", call -> Reply.bulk(call.request().at(1)));
+        commands.put("ECHO", call -> Reply.bulk(call.request().bytesAt(1)));
         commands.put("TIME", KeylessCommands::time);
         commands.put("PUBLISH", call -> publish(call, false));
         commands.put("SPUBLISH", call -> publish(call, true));
@@ -30,7 +30,7 @@ final class KeylessCommands {
         commands.put("SELECT", KeylessCommands::select);
     }
 
-    /// Only validates the database number. [io.murmur.engine.keyspace.Client#after] switches the database.
+    /// Only validates the database number. [io.murmur.engine.keyspace.Client#afterCommand] switches the database.
     private static Reply select(Invocation call) {
         long database = call.request().number(1);
         return database < 0 || database >= Key.DATABASES ? Reply.error("DB index is out of range") : Replies.OK;
@@ -41,21 +41,21 @@ final class KeylessCommands {
         if (request.size() > 2) {
             throw new CommandError("wrong number of arguments for 'ping' command");
         }
-        return request.size() == 2 ? Reply.bulk(request.at(1)) : PONG;
+        return request.size() == 2 ? Reply.bulk(request.bytesAt(1)) : PONG;
     }
 
     private static Reply time(Invocation call) {
-        long millis = call.keys().wallMillis();
+        long millis = call.workspace().wallMillis();
         return Reply.array(
                 Reply.bulk(Long.toString(millis / MILLIS_PER_SECOND)),
                 Reply.bulk(Long.toString(millis % MILLIS_PER_SECOND * MICROS_PER_MILLI)));
     }
 
     private static Reply publish(Invocation call, boolean isSharded) {
-        byte[] channel = call.request().at(1);
-        call.keys()
+        byte[] channel = call.request().bytesAt(1);
+        call.workspace()
                 .publish(new Notice.Published(
-                        Value.ofOwned(channel), Value.ofOwned(call.request().at(2)), isSharded));
-        return Reply.number(call.keys().environment().receivers(channel, isSharded));
+                        Value.ofOwned(channel), Value.ofOwned(call.request().bytesAt(2)), isSharded));
+        return Reply.number(call.workspace().environment().countSubscribers(channel, isSharded));
     }
 }

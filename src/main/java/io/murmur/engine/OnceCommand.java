@@ -29,21 +29,21 @@ record OnceCommand(NameTable<Command> commands) implements Command {
 
     static final String NAME = "KV.ONCE";
 
-    private static final int COMMAND_AT = 2;
+    private static final int COMMAND_INDEX = 2;
     private static final int FINGERPRINT_BYTES_MAX = 1_024;
     private static final long RETENTION_MILLIS = 3_600_000;
 
     @Override
     public Reply run(Invocation call) {
-        Request wrapped = call.request().from(COMMAND_AT);
-        Command command = commands.get(wrapped.at(0));
+        Request wrapped = call.request().subRequest(COMMAND_INDEX);
+        Command command = commands.get(wrapped.bytesAt(0));
         if (command == null || wrapped.is(0, NAME)) {
             throw new CommandError(wrapped.text(0) + " cannot be used with KV.ONCE");
         }
         return run(
-                call.request().at(1),
+                call.request().bytesAt(1),
                 command,
-                new Invocation(wrapped, call.keys(), call.client(), call.valueBytesMax()));
+                new Invocation(wrapped, call.workspace(), call.client(), call.valueBytesMax()));
     }
 
     /// Executes a command, or returns the stored reply if the command has already been executed with this id.
@@ -51,41 +51,41 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         if (id.length == 0 || id.length > Invocation.KEY_BYTES_MAX) {
             throw new CommandError("the operation id is empty, or longer than 64 KiB");
         }
-        Key key = HiddenKeys.answer(id);
+        Key key = HiddenKeys.storedReply(id);
         byte[] fingerprint = fingerprintOf(call.request(), call.database());
-        Item known = call.keys().find(key);
-        if (known != null && known.content() instanceof Content.Text(var answer)) {
-            BytesReader stored = new BytesReader(answer.bytes());
+        Item storedItem = call.workspace().find(key);
+        if (storedItem != null && storedItem.content() instanceof Content.Text(var replyRecord)) {
+            BytesReader stored = new BytesReader(replyRecord.bytes());
             if (!Arrays.equals(fingerprint, stored.bytes())) {
                 throw new CommandError("the operation id belongs to another command; not executed");
             }
             return ReplyFormat.read(stored);
         }
         Reply reply = command.run(call);
-        if (reply instanceof Reply.Failure && call.keys().changedBytes() == 0) {
+        if (reply instanceof Reply.Failure && call.workspace().changedBytes() == 0) {
             // Do not store an error that changed nothing. After NOSCRIPT, for example, the client may send the script
             // with the same id.
             return reply;
         }
-        BytesWriter answer = new BytesWriter(64).bytes(fingerprint);
-        ReplyFormat.write(reply, answer);
-        call.keys().put(key, Item.text(answer.toByteArray()).until(call.keys().wallMillis() + RETENTION_MILLIS));
+        BytesWriter replyRecord = new BytesWriter(64).bytes(fingerprint);
+        ReplyFormat.write(reply, replyRecord);
+        call.workspace().put(key, Item.text(replyRecord.toByteArray()).withExpiry(call.workspace().wallMillis() + RETENTION_MILLIS));
         return reply;
     }
 
     /// Returns the fingerprint of a command. It consists of a hash of the whole command and of its first bytes,
     /// which contain the keys.
     private static byte[] fingerprintOf(Request command, int database) {
-        BytesWriter words = new BytesWriter(64).varint(database);
-        words.bytes(Value.of(command.text(0).toUpperCase(Locale.ROOT)).bytes());
+        BytesWriter serialized = new BytesWriter(64).varint(database);
+        serialized.bytes(Value.of(command.text(0).toUpperCase(Locale.ROOT)).bytes());
         for (int i = 1; i < command.size(); i++) {
-            words.bytes(command.at(i));
+            serialized.bytes(command.bytesAt(i));
         }
-        byte[] all = words.toByteArray();
-        int start = Math.min(all.length, FINGERPRINT_BYTES_MAX);
-        return new BytesWriter(start + Long.BYTES)
-                .i64(XxHash64.hash(all, 0, all.length, 0))
-                .raw(Arrays.copyOf(all, start))
+        byte[] commandBytes = serialized.toByteArray();
+        int prefixLength = Math.min(commandBytes.length, FINGERPRINT_BYTES_MAX);
+        return new BytesWriter(prefixLength + Long.BYTES)
+                .i64(XxHash64.hash(commandBytes, 0, commandBytes.length, 0))
+                .raw(Arrays.copyOf(commandBytes, prefixLength))
                 .toByteArray();
     }
 }

@@ -24,81 +24,81 @@ import org.jspecify.annotations.Nullable;
 /// If the operation has already completed, each form returns the stored reply instead. See [SequencedReplies].
 ///
 /// @param row the hidden row that stores the last operation of the id
-/// @param mark a hash of the commands. It reveals when a client uses one number for two different operations
-public record Sequenced(Key row, long number, long mark) {
+/// @param commandHash a hash of the commands. It reveals when a client uses one number for two different operations
+public record Sequenced(Key row, long number, long commandHash) {
 
     public static final String RUN = "KV.SEQ";
     public static final String SETTLE = "KV.SETTLE";
 
     /// The position of the command that [#RUN] wraps.
-    public static final int COMMAND_AT = 2;
+    public static final int COMMAND_INDEX = 2;
 
     private static final byte[] RUN_NAME = Value.of(RUN).bytes();
 
     /// Creates the operation that executes these commands in a database.
     public static Sequenced of(byte[] id, long number, int database, List<Request> commands) {
-        long mark = database;
+        long commandHash = database;
         for (Request command : commands) {
             for (int i = 0; i < command.size(); i++) {
                 // Each hash is the seed of the next one, so the result depends on all arguments and their order.
-                mark = XxHash64.hash(command.at(i), 0, command.at(i).length, mark + i);
+                commandHash = XxHash64.hash(command.bytesAt(i), 0, command.bytesAt(i).length, commandHash + i);
             }
         }
-        return new Sequenced(HiddenKeys.lastOperation(id), number, mark);
+        return new Sequenced(HiddenKeys.lastOperation(id), number, commandHash);
     }
 
     /// Returns the operation of a [#RUN] command, or null for any other command.
     public static @Nullable Sequenced in(Request command) {
-        return command.is(0, RUN) ? read(command.at(1)) : null;
+        return command.is(0, RUN) ? read(command.bytesAt(1)) : null;
     }
 
-    /// Returns whether a command is the [#opening] of a transaction.
-    public static boolean opens(Request command) {
-        return command.size() == COMMAND_AT && command.is(0, RUN);
+    /// Returns whether a command is the [#openingCommand] of a transaction.
+    public static boolean isOpeningCommand(Request command) {
+        return command.size() == COMMAND_INDEX && command.is(0, RUN);
     }
 
     /// Returns the command that [#RUN] wraps. Any other command is returned unchanged.
     public static Request unwrap(Request command) {
-        return command.size() > COMMAND_AT && command.is(0, RUN) ? command.from(COMMAND_AT) : command;
+        return command.size() > COMMAND_INDEX && command.is(0, RUN) ? command.subRequest(COMMAND_INDEX) : command;
     }
 
     static Sequenced read(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         long number = in.varint();
-        long mark = in.i64();
-        return new Sequenced(Key.ofOwned(in.raw(in.remaining())), number, mark);
+        long commandHash = in.i64();
+        return new Sequenced(Key.ofOwned(in.raw(in.remaining())), number, commandHash);
     }
 
-    private byte[] encoded() {
+    private byte[] encode() {
         return new BytesWriter(2 * Long.BYTES + row.length())
                 .varint(number)
-                .i64(mark)
+                .i64(commandHash)
                 .raw(row.bytes())
                 .toByteArray();
     }
 
     /// Wraps a single command in [#RUN].
     public Request wrap(Request command) {
-        byte[][] words = new byte[COMMAND_AT + command.size()][];
-        words[0] = RUN_NAME;
-        words[1] = encoded();
+        byte[][] arguments = new byte[COMMAND_INDEX + command.size()][];
+        arguments[0] = RUN_NAME;
+        arguments[1] = encode();
         for (int i = 0; i < command.size(); i++) {
-            words[COMMAND_AT + i] = command.at(i);
+            arguments[COMMAND_INDEX + i] = command.bytesAt(i);
         }
-        return Request.ofBytes(words);
+        return Request.ofBytes(arguments);
     }
 
     /// Returns the command to put first in a transaction. It makes the remaining commands part of this operation.
-    public Request opening() {
-        return Request.ofBytes(RUN_NAME, encoded());
+    public Request openingCommand() {
+        return Request.ofBytes(RUN_NAME, encode());
     }
 
     /// Returns the command that completes the operation with `reply`, unless the operation has already completed.
     ///
     /// @param key the name of the operation's key. Only `paxos` namespaces need it
-    public Request settling(byte[] key, Reply reply) {
+    public Request settleCommand(byte[] key, Reply reply) {
         BytesWriter out = new BytesWriter(Long.BYTES);
         ReplyFormat.write(reply, out);
-        return Request.ofBytes(Value.of(SETTLE).bytes(), key, encoded(), out.toByteArray());
+        return Request.ofBytes(Value.of(SETTLE).bytes(), key, encode(), out.toByteArray());
     }
 }

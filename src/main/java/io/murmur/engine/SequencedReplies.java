@@ -23,30 +23,30 @@ record SequencedReplies(Safeguards safeguards) {
     /// index.
     private static final long EXPIRY_STEP_MILLIS = 60_000;
 
-    private static final Reply OTHER_COMMAND = Reply.error("the operation id belongs to another command; not executed");
+    private static final Reply ID_REUSED_ERROR = Reply.error("the operation id belongs to another command; not executed");
 
     void addTo(NameTable<Command> commands, Engine engine) {
         commands.put(Sequenced.RUN, call -> {
-            Request command = call.request().from(Sequenced.COMMAND_AT);
-            return run(call.request().at(1), call.keys(), () -> engine.runKnown(command, call.keys(), call.client()));
+            Request command = call.request().subRequest(Sequenced.COMMAND_INDEX);
+            return run(call.request().bytesAt(1), call.workspace(), () -> engine.runOrAbortIfUnknown(command, call.workspace(), call.client()));
         });
         commands.put(Sequenced.SETTLE, call -> {
-            Reply reply = ReplyFormat.read(new BytesReader(call.request().at(3)));
-            return run(call.request().at(2), call.keys(), () -> reply);
+            Reply reply = ReplyFormat.read(new BytesReader(call.request().bytesAt(3)));
+            return run(call.request().bytesAt(2), call.workspace(), () -> reply);
         });
     }
 
     /// Executes `commands` and stores their reply, unless this operation or a later one with the same id has
     /// already completed.
-    Reply run(byte[] encoded, Workspace keys, Supplier<Reply> commands) {
+    Reply run(byte[] encoded, Workspace workspace, Supplier<Reply> commands) {
         Sequenced operation = Sequenced.read(encoded);
-        Item last = keys.find(operation.row());
-        if (last != null) {
-            BytesReader stored = new BytesReader(last.content().value().bytes());
+        Item lastOperation = workspace.find(operation.row());
+        if (lastOperation != null) {
+            BytesReader stored = new BytesReader(lastOperation.content().value().bytes());
             long number = stored.varint();
             if (number == operation.number()) {
                 // The same number means a retry, unless the hash shows that the commands differ.
-                return stored.i64() == operation.mark() ? ReplyFormat.read(stored) : OTHER_COMMAND;
+                return stored.i64() == operation.commandHash() ? ReplyFormat.read(stored) : ID_REUSED_ERROR;
             } else if (number > operation.number() && safeguards.has(Safeguard.REFUSE_SUPERSEDED)) {
                 return new Reply.Failure(
                         "SUPERSEDED", "the operation id has reached the sequence number " + number + "; not executed");
@@ -55,12 +55,12 @@ record SequencedReplies(Safeguards safeguards) {
         Reply reply = commands.get();
         // The reply is stored even if nothing changed. Otherwise a delayed duplicate could take effect after the
         // client has received this reply.
-        if (keys.changedBytes() > 0 || safeguards.has(Safeguard.REMEMBER_WITHOUT_EFFECT)) {
-            BytesWriter out = new BytesWriter(32).varint(operation.number()).i64(operation.mark());
+        if (workspace.changedBytes() > 0 || safeguards.has(Safeguard.REMEMBER_WITHOUT_EFFECT)) {
+            BytesWriter out = new BytesWriter(32).varint(operation.number()).i64(operation.commandHash());
             ReplyFormat.write(reply, out);
             long expiresAt =
-                    Math.ceilDiv(keys.wallMillis() + RETENTION_MILLIS, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
-            keys.write(operation.row(), Item.text(out.toByteArray()).until(expiresAt));
+                    Math.ceilDiv(workspace.wallMillis() + RETENTION_MILLIS, EXPIRY_STEP_MILLIS) * EXPIRY_STEP_MILLIS;
+            workspace.write(operation.row(), Item.text(out.toByteArray()).withExpiry(expiresAt));
         }
         return reply;
     }

@@ -26,20 +26,20 @@ final class Advisor {
 
     private static final String NAMESPACE = "app";
 
-    private final List<LabResult.OfProtocol> measured;
+    private final List<LabResult.OfProtocol> measurements;
     private final List<LabResult.Fault> faults;
 
-    Advisor(List<LabResult.OfProtocol> measured, List<LabResult.Fault> faults) {
-        this.measured = List.copyOf(measured);
+    Advisor(List<LabResult.OfProtocol> measurements, List<LabResult.Fault> faults) {
+        this.measurements = List.copyOf(measurements);
         this.faults = List.copyOf(faults);
     }
 
     Recommendation recommend(Need need) {
         List<Recommendation.Alternative> alternatives = Stream.of(Need.values())
-                .filter(other -> other != need)
-                .flatMap(other -> choose(other).stream()
+                .filter(otherNeed -> otherNeed != need)
+                .flatMap(otherNeed -> choose(otherNeed).stream()
                         .map(best -> new Recommendation.Alternative(
-                                other, other.text(), best.protocol(), best.meanMillis())))
+                                otherNeed, otherNeed.description(), best.protocol(), best.meanMillis())))
                 .toList();
         return choose(need)
                 .map(best -> new Recommendation(
@@ -53,57 +53,57 @@ final class Advisor {
                 .orElseGet(() -> new Recommendation(
                         need,
                         null,
-                        List.of("No protocol of this run has passed its checks and suits " + need.text() + "."),
+                        List.of("No protocol of this run has passed its checks and suits " + need.description() + "."),
                         null,
                         null,
                         alternatives));
     }
 
     private Stream<LabResult.UnderFault> underFaults(Protocol protocol) {
-        return faults.stream().flatMap(fault -> fault.protocols().stream()).filter(one -> one.protocol() == protocol);
+        return faults.stream().flatMap(fault -> fault.protocols().stream()).filter(result -> result.protocol() == protocol);
     }
 
-    private boolean hasBlocked(Protocol protocol) {
+    private boolean blockedKeysUntilRestart(Protocol protocol) {
         return underFaults(protocol)
-                .anyMatch(one -> one.locked() != null && one.locked().untilRestart());
+                .anyMatch(result -> result.locked() != null && result.locked().untilRestart());
     }
 
     /// Returns the protocols that meet the need and have passed their checks, the fastest first.
     private List<LabResult.OfProtocol> candidates(Need need) {
-        return measured.stream()
-                .filter(one -> need.isMetBy(one.protocol()))
-                .filter(one -> underFaults(one.protocol())
+        return measurements.stream()
+                .filter(result -> need.isMetBy(result.protocol()))
+                .filter(result -> underFaults(result.protocol())
                         .allMatch(fault -> fault.check().passed()))
                 .sorted(Comparator.comparingDouble(LabResult.OfProtocol::meanMillis))
                 .toList();
     }
 
     private Optional<LabResult.OfProtocol> choose(Need need) {
-        List<LabResult.OfProtocol> all = candidates(need);
+        List<LabResult.OfProtocol> candidates = candidates(need);
         List<LabResult.OfProtocol> unblocked =
-                all.stream().filter(one -> !hasBlocked(one.protocol())).toList();
-        List<LabResult.OfProtocol> usable = unblocked.isEmpty() ? all : unblocked;
+                candidates.stream().filter(result -> !blockedKeysUntilRestart(result.protocol())).toList();
+        List<LabResult.OfProtocol> usable = unblocked.isEmpty() ? candidates : unblocked;
         // The list is sorted by latency. Among the protocols that tie with the fastest, take the preferred one.
         return usable.stream()
-                .filter(one ->
-                        one.meanMillis() <= TIE_FACTOR * usable.getFirst().meanMillis() + TIE_MILLIS)
-                .min(Comparator.comparingInt(one -> PREFERENCE.indexOf(one.protocol())));
+                .filter(result ->
+                        result.meanMillis() <= TIE_FACTOR * usable.getFirst().meanMillis() + TIE_MILLIS)
+                .min(Comparator.comparingInt(result -> PREFERENCE.indexOf(result.protocol())));
     }
 
     private List<String> reasons(Need need, LabResult.OfProtocol best) {
         List<String> reasons = new ArrayList<>();
         List<LabResult.OfProtocol> candidates = candidates(need);
-        reasons.add("You need " + need.text() + ". The mean latency of your mix is "
+        reasons.add("You need " + need.description() + ". The mean latency of your mix is "
                 + candidates.stream()
-                        .map(one -> Figures.brief(one.meanMillis()) + " ms with "
-                                + one.protocol().word())
+                        .map(result -> Figures.formatBrief(result.meanMillis()) + " ms with "
+                                + result.protocol().displayName())
                         .collect(Collectors.joining(", "))
                 + ".");
         for (LabResult.OfProtocol faster : candidates.subList(0, candidates.indexOf(best))) {
-            reasons.add(faster.protocol().word()
-                    + (hasBlocked(faster.protocol())
+            reasons.add(faster.protocol().displayName()
+                    + (blockedKeysUntilRestart(faster.protocol())
                             ? " is faster, but it blocked keys until the killed node returned."
-                            : " is only slightly faster, and " + best.protocol().word() + " offers more."));
+                            : " is only slightly faster, and " + best.protocol().displayName() + " offers more."));
         }
         reasons.add(tradeOffOf(best));
         return reasons;

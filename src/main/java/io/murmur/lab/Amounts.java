@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public final class Amounts {
 
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,9}(?:[.,]\\d{1,9})?) ?([a-z%]*)");
-    private static final Map<String, Double> BYTES = Map.of("", 1.0, "b", 1.0, "kb", 1e3, "k", 1024.0, "kib", 1024.0);
+    private static final Map<String, Double> BYTES_PER_UNIT = Map.of("", 1.0, "b", 1.0, "kb", 1e3, "k", 1024.0, "kib", 1024.0);
     private static final int VALUE_BYTES_MIN = 16;
     private static final int VALUE_BYTES_MAX = 256 << 10;
 
@@ -29,9 +29,9 @@ public final class Amounts {
     }
 
     public static int valueBytes(String text) {
-        double bytes = parse(text, BYTES);
-        boolean fits = bytes >= VALUE_BYTES_MIN && bytes <= VALUE_BYTES_MAX;
-        return (int) require(fits, bytes, text, "a size from 16 bytes to 256KiB, such as 100 or 4KiB");
+        double bytes = parse(text, BYTES_PER_UNIT);
+        boolean isValid = bytes >= VALUE_BYTES_MIN && bytes <= VALUE_BYTES_MAX;
+        return (int) require(isValid, bytes, text, "a size from 16 bytes to 256KiB, such as 100 or 4KiB");
     }
 
     /// Parses a number followed by one of the units, and multiplies it by the unit's factor. Returns NaN for any
@@ -45,8 +45,8 @@ public final class Amounts {
                 : Double.NaN;
     }
 
-    private static double require(boolean fits, double value, String text, String allowed) {
-        if (!fits) {
+    private static double require(boolean isValid, double value, String text, String allowed) {
+        if (!isValid) {
             throw new IllegalArgumentException("\"" + text + "\" is not " + allowed);
         }
         return value;

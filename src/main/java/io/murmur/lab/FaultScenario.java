@@ -38,8 +38,8 @@ final class FaultScenario {
     static final int STEPS = 2;
 
     private static final int KEYS = 12;
-    private static final long BEFORE_MILLIS = 1_500;
-    private static final long AFTER_MILLIS = 2_000;
+    private static final long BEFORE_FAULT_MILLIS = 1_500;
+    private static final long AFTER_FAULT_MILLIS = 2_000;
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_MILLIS = 50;
 
@@ -50,14 +50,14 @@ final class FaultScenario {
     private final Testbed testbed;
     private final List<Protocol> protocols;
     private final String kind;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<Protocol, SteadyLoad> loads = new EnumMap<>(Protocol.class);
-    private final Map<Protocol, Integer> differing = new EnumMap<>(Protocol.class);
+    private final Map<Protocol, Integer> differingKeyCounts = new EnumMap<>(Protocol.class);
     private final Map<Protocol, Future<List<Recorded>>> retries = new EnumMap<>(Protocol.class);
-    private final List<Recorded> interrupted = new ArrayList<>();
+    private final List<Recorded> interruptedWrites = new ArrayList<>();
 
     /// The namespaces in which nodes reported transactions that were waiting for the killed node.
-    private final Set<String> blocked = new TreeSet<>();
+    private final Set<String> blockedNamespaces = new TreeSet<>();
 
     private volatile @Nullable Long readyNanos;
 
@@ -74,41 +74,41 @@ final class FaultScenario {
                 .toList();
     }
 
-    private List<Item> shared(Protocol protocol) {
+    private List<Item> sharedItems(Protocol protocol) {
         return items(protocol, "");
     }
 
-    private List<Item> inFlight(Protocol protocol) {
+    private List<Item> inFlightItems(Protocol protocol) {
         return items(protocol, "-in-flight");
     }
 
     LabResult.Fault run(long faultMillis, Progress progress) throws IOException, InterruptedException {
         try {
             boolean isKill = kind.equals(LabResult.Fault.KILL);
-            progress.step(isKill ? "killing a node" : "cutting off a node");
-            long start = System.nanoTime();
+            progress.beginStep(isKill ? "killing a node" : "cutting off a node");
+            long startNanos = System.nanoTime();
             protocols.forEach(
-                    protocol -> loads.put(protocol, new SteadyLoad(testbed, shared(protocol), start, threads)));
-            Pause.millis(BEFORE_MILLIS);
+                    protocol -> loads.put(protocol, new SteadyLoad(testbed, sharedItems(protocol), startNanos, executor)));
+            Pause.millis(BEFORE_FAULT_MILLIS);
             int victim = testbed.leaderOf(
-                    Protocol.RAFT, shared(Protocol.RAFT).getFirst().key());
-            long from = isKill ? kill(victim) : cut(victim);
-            Pause.until(from + TimeUnit.MILLISECONDS.toNanos(faultMillis));
+                    Protocol.RAFT, sharedItems(Protocol.RAFT).getFirst().key());
+            long faultStartNanos = isKill ? kill(victim) : isolate(victim);
+            Pause.until(faultStartNanos + TimeUnit.MILLISECONDS.toNanos(faultMillis));
             loads.forEach((protocol, load) -> load.switchTo(items(protocol, "-after")));
-            progress.step(isKill ? "restarting the node" : "healing the network");
-            long until = isKill ? restart(victim) : heal(victim);
+            progress.beginStep(isKill ? "restarting the node" : "healing the network");
+            long faultEndNanos = isKill ? restart(victim) : heal(victim);
             if (isKill) {
                 testbed.awaitReady();
             }
-            long ready = isKill ? System.nanoTime() : until;
+            long ready = isKill ? System.nanoTime() : faultEndNanos;
             readyNanos = ready;
-            return finish(new FaultTimes(victim, start, from, until, ready));
+            return finish(new FaultTimes(victim, startNanos, faultStartNanos, faultEndNanos, ready));
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
-    private long cut(int victim) {
+    private long isolate(int victim) {
         testbed.cluster().proxy().isolate(victim, true);
         return System.nanoTime();
     }
@@ -117,15 +117,15 @@ final class FaultScenario {
         // Before comparing the replicas, let the last acknowledged writes reach the other replicas on their side of
         // the partition.
         Pause.millis(POLL_MILLIS + Math.round(2 * testbed.network().longestRoundTrip()));
-        List<Integer> counts = Parallel.map(protocols, this::differingKeys);
-        IntStream.range(0, protocols.size()).forEach(i -> differing.put(protocols.get(i), counts.get(i)));
+        List<Integer> counts = Parallel.map(protocols, this::countDifferingKeys);
+        IntStream.range(0, protocols.size()).forEach(i -> differingKeyCounts.put(protocols.get(i), counts.get(i)));
         testbed.cluster().proxy().isolate(victim, false);
         return System.nanoTime();
     }
 
-    private int differingKeys(Protocol protocol) throws InterruptedException {
+    private int countDifferingKeys(Protocol protocol) throws InterruptedException {
         int count = 0;
-        for (Item item : shared(protocol)) {
+        for (Item item : sharedItems(protocol)) {
             count += isEqualEverywhere(item) ? 0 : 1;
         }
         return count;
@@ -137,26 +137,26 @@ final class FaultScenario {
     /// others, because a read would reveal a partly applied transaction.
     private long kill(int victim) throws IOException, InterruptedException {
         List<Item> written = protocols.stream()
-                .flatMap(protocol -> inFlight(protocol).stream())
+                .flatMap(protocol -> inFlightItems(protocol).stream())
                 .toList();
-        interrupted.addAll(CrashDuringWrites.run(testbed.cluster(), victim, written, testbed::nextValue, SEND_MILLIS));
-        long killed = System.nanoTime();
+        interruptedWrites.addAll(CrashDuringWrites.run(testbed.cluster(), victim, written, testbed::nextValue, SEND_MILLIS));
+        long killNanos = System.nanoTime();
         int nearest = IntStream.range(0, testbed.network().size())
                 .filter(node -> node != victim)
                 .boxed()
                 .min(Comparator.comparingDouble(node -> testbed.network().roundTrip(victim, node)))
                 .orElseThrow();
         for (Protocol protocol : protocols) {
-            List<Item> items = inFlight(protocol);
+            List<Item> items = inFlightItems(protocol);
             retries.put(
                     protocol,
-                    threads.submit(() ->
+                    executor.submit(() ->
                             Parallel.times(KEYS, i -> retryUntilAcknowledged(nearest, items.get(i), i % 2 == 0))
                                     .stream()
                                     .flatMap(List::stream)
                                     .toList()));
         }
-        return killed;
+        return killNanos;
     }
 
     private long restart(int victim) throws IOException, InterruptedException {
@@ -164,7 +164,7 @@ final class FaultScenario {
         List<NodeStatus.BlockedTransactions> waiting = testbed.inspector()
                 .status((victim + 1) % testbed.network().size(), false)
                 .blockedTransactions();
-        Stream.ofNullable(waiting).flatMap(List::stream).forEach(one -> blocked.add(one.namespace()));
+        Stream.ofNullable(waiting).flatMap(List::stream).forEach(transactions -> blockedNamespaces.add(transactions.namespace()));
         testbed.cluster().start(victim);
         return System.nanoTime();
     }
@@ -189,8 +189,8 @@ final class FaultScenario {
     }
 
     private LabResult.Fault finish(FaultTimes times) throws IOException, InterruptedException {
-        List<OptionalLong> converged = Parallel.map(protocols, protocol -> awaitConvergence(protocol, times.ready()));
-        Pause.until(times.ready() + TimeUnit.MILLISECONDS.toNanos(AFTER_MILLIS));
+        List<OptionalLong> converged = Parallel.map(protocols, protocol -> awaitConvergence(protocol, times.readyNanos()));
+        Pause.until(times.readyNanos() + TimeUnit.MILLISECONDS.toNanos(AFTER_FAULT_MILLIS));
         loads.values().forEach(SteadyLoad::stop);
         List<FaultHistory> histories = Parallel.map(protocols, protocol -> historyOf(protocol, times));
         testbed.requireRunning();
@@ -198,20 +198,20 @@ final class FaultScenario {
         return new LabResult.Fault(
                 kind,
                 testbed.network().locations().get(times.victim()),
-                FaultTimes.seconds(SteadyLoad.TICK_NANOS),
-                FaultTimes.seconds(times.from() - times.start()),
-                FaultTimes.seconds(times.until() - times.start()),
-                FaultTimes.seconds(times.ready() - times.start()),
+                FaultTimes.toSeconds(SteadyLoad.TICK_NANOS),
+                FaultTimes.toSeconds(times.faultStartNanos() - times.startNanos()),
+                FaultTimes.toSeconds(times.faultEndNanos() - times.startNanos()),
+                FaultTimes.toSeconds(times.readyNanos() - times.startNanos()),
                 IntStream.range(0, protocols.size())
                         .mapToObj(i -> histories
                                 .get(i)
-                                .judge(
+                                .evaluate(
                                         KEYS,
-                                        blocked.contains(protocols.get(i).word()),
-                                        differing.get(protocols.get(i)),
+                                        blockedNamespaces.contains(protocols.get(i).displayName()),
+                                        differingKeyCounts.get(protocols.get(i)),
                                         converged.get(i).isEmpty()
                                                 ? null
-                                                : FaultTimes.seconds(
+                                                : FaultTimes.toSeconds(
                                                         converged.get(i).getAsLong())))
                         .toList());
     }
@@ -219,8 +219,8 @@ final class FaultScenario {
     /// Waits until all replicas of the shared keys are equal. Returns the time from `fromNanos` until the last
     /// differing key was seen to be equal, or empty if a key still differs at the timeout.
     private OptionalLong awaitConvergence(Protocol protocol, long fromNanos) throws InterruptedException {
-        long nanos = 0;
-        for (Item item : shared(protocol)) {
+        long convergenceNanos = 0;
+        for (Item item : sharedItems(protocol)) {
             boolean hasDiffered = false;
             while (!isEqualEverywhere(item)) {
                 if (isOverdue()) {
@@ -230,9 +230,9 @@ final class FaultScenario {
                 Pause.millis(POLL_MILLIS);
             }
             // A key that was equal at the first look does not extend the time, except that the first key sets it.
-            nanos = hasDiffered || nanos == 0 ? System.nanoTime() - fromNanos : nanos;
+            convergenceNanos = hasDiffered || convergenceNanos == 0 ? System.nanoTime() - fromNanos : convergenceNanos;
         }
-        return OptionalLong.of(nanos);
+        return OptionalLong.of(convergenceNanos);
     }
 
     private boolean isEqualEverywhere(Item item) throws InterruptedException {
@@ -258,11 +258,11 @@ final class FaultScenario {
                 Objects.requireNonNull(loads.get(protocol)).recorded();
         Future<List<Recorded>> retrying = retries.get(protocol);
         List<Recorded> retried = retrying == null ? List.of() : Parallel.resultOf(retrying);
-        List<Recorded> unanswered = interrupted.stream()
+        List<Recorded> unanswered = interruptedWrites.stream()
                 .filter(write -> write.item().protocol() == protocol)
                 .toList();
         List<Item> items = Stream.concat(
-                        shared(protocol).stream(), unanswered.stream().map(Recorded::item))
+                        sharedItems(protocol).stream(), unanswered.stream().map(Recorded::item))
                 .toList();
         List<Recorded> lastReads = Parallel.map(
                 items,

@@ -15,9 +15,9 @@ final class Figures {
         return sorted[Math.clamp((long) Math.ceil(share * sorted.length) - 1, 0, sorted.length - 1)];
     }
 
-    /// Returns `part` as a percentage of `all`, or 0 if `all` is 0.
-    static double percent(double part, double all) {
-        return all == 0 ? 0 : round(100 * part / all);
+    /// Returns `part` as a percentage of `total`, or 0 if `total` is 0.
+    static double percent(double part, double total) {
+        return total == 0 ? 0 : round(100 * part / total);
     }
 
     /// Rounds to three decimals. No measurement is more precise than that.
@@ -26,13 +26,13 @@ final class Figures {
     }
 
     /// Formats a value with one decimal if it is below 10, and otherwise without decimals.
-    static String brief(double value) {
+    static String formatBrief(double value) {
         // Values from 9.95 would round to "10.0".
         return String.format(Locale.ROOT, value < 9.95 ? "%.1f" : "%,.0f", value);
     }
 
     /// Formats a value with up to three decimals and no trailing zeros.
-    static String exact(double value) {
+    static String formatExact(double value) {
         return BigDecimal.valueOf(round(value)).stripTrailingZeros().toPlainString();
     }
 }

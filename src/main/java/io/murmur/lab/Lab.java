@@ -21,7 +21,7 @@ public record Lab(
         Network network, Mix mix, List<Protocol> protocols, Need need, Durations durations, List<String> command) {
 
     /// The CPU usage at or above which the result notes that this machine limited the throughput.
-    static final double BUSY_PERCENT = 75;
+    static final double BUSY_CPU_PERCENT = 75;
 
     private static final List<String> FAULTS = List.of(LabResult.Fault.PARTITION, LabResult.Fault.KILL);
     private static final List<String> MEMORY_FILE_SYSTEMS = List.of("tmpfs", "ramfs");
@@ -30,9 +30,9 @@ public record Lab(
         return durations.equals(Durations.QUICK);
     }
 
-    public int steps() {
+    public int stepCount() {
         // One step for starting the nodes, then the measurements, then the faults.
-        return 1 + Measurements.steps(protocols.size()) + FAULTS.size() * FaultScenario.STEPS;
+        return 1 + Measurements.stepCount(protocols.size()) + FAULTS.size() * FaultScenario.STEPS;
     }
 
     /// Starts the nodes, runs all steps, and kills the nodes.
@@ -42,19 +42,19 @@ public record Lab(
     public LabResult run(Path directory, List<String> program, Map<String, String> environment, Progress progress)
             throws IOException, InterruptedException {
         try (Testbed testbed = new Testbed(directory, network, mix, program, environment)) {
-            progress.step("starting " + network.size() + " nodes");
+            progress.beginStep("starting " + network.size() + " nodes");
             testbed.start();
             List<LabResult.OfProtocol> measured = new Measurements(testbed, protocols, durations, progress).run();
             List<LabResult.Fault> faults = new ArrayList<>();
             for (String kind : FAULTS) {
-                faults.add(new FaultScenario(testbed, protocols, kind).run(durations.fault(), progress));
+                faults.add(new FaultScenario(testbed, protocols, kind).run(durations.faultMillis(), progress));
             }
             String fileSystem = Files.getFileStore(directory).type();
             return new LabResult(
                     LabResult.FORMAT,
                     command,
                     Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                    machine(fileSystem),
+                    describeMachine(fileSystem),
                     network,
                     mix,
                     measured,
@@ -64,7 +64,7 @@ public record Lab(
         }
     }
 
-    private static String machine(String fileSystem) {
+    private static String describeMachine(String fileSystem) {
         return Runtime.getRuntime().availableProcessors() + " cores, " + System.getProperty("os.name") + " "
                 + System.getProperty("os.arch") + ", " + fileSystem + ", Java "
                 + Runtime.version().feature();
@@ -72,26 +72,26 @@ public record Lab(
 
     private List<String> notes(List<LabResult.OfProtocol> measured, String fileSystem) {
         List<String> notes = new ArrayList<>();
-        if (protocols.contains(Protocol.RAFT) && isUneven()) {
+        if (protocols.contains(Protocol.RAFT) && leaderLocationMatters()) {
             notes.add(leaderNote());
         }
-        String busy = namesOf(measured, one -> one.cpuPercent() >= BUSY_PERCENT);
-        if (!busy.isEmpty()) {
-            notes.add("This machine's processors limited the throughput of " + busy + ".");
+        String cpuBoundProtocols = namesOf(measured, result -> result.cpuPercent() >= BUSY_CPU_PERCENT);
+        if (!cpuBoundProtocols.isEmpty()) {
+            notes.add("This machine's processors limited the throughput of " + cpuBoundProtocols + ".");
         }
-        String unexpected = namesOf(
+        String mispredictedProtocols = namesOf(
                 measured,
-                one -> one.locations().stream()
-                        .anyMatch(at -> at.writes() != null && !at.writes().asPredicted()));
-        if (!unexpected.isEmpty()) {
-            notes.add("Writes of " + unexpected + " differ from their prediction by more than 20% plus 3 ms. The"
+                result -> result.locations().stream()
+                        .anyMatch(location -> location.writes() != null && !location.writes().asPredicted()));
+        if (!mispredictedProtocols.isEmpty()) {
+            notes.add("Writes of " + mispredictedProtocols + " differ from their prediction by more than 20% plus 3 ms. The"
                     + " prediction leaves out disks, lost packets, contention and other programs on this machine.");
         }
-        String failing = namesOf(
+        String failingProtocols = namesOf(
                 measured,
-                one -> one.locations().stream().anyMatch(at -> at.throughput().failedPercent() > 0));
-        if (!failing.isEmpty()) {
-            notes.add("Some commands of " + failing + " failed at full load. They do not count as throughput.");
+                result -> result.locations().stream().anyMatch(location -> location.throughput().failedPercent() > 0));
+        if (!failingProtocols.isEmpty()) {
+            notes.add("Some commands of " + failingProtocols + " failed at full load. They do not count as throughput.");
         }
         if (mix.readPercent() == 100 || mix.readPercent() == 0) {
             notes.add("Your mix does not both read and write, so the throughput test cannot find stale reads. The"
@@ -109,9 +109,9 @@ public record Lab(
     }
 
     /// Returns whether the predicted latency of `raft` depends on the location of its leader.
-    private boolean isUneven() {
+    private boolean leaderLocationMatters() {
         return IntStream.range(0, network.size())
-                        .mapToDouble(new Prediction(network)::meanThrough)
+                        .mapToDouble(new Prediction(network)::meanMillisViaLeader)
                         .distinct()
                         .count()
                 > 1;
@@ -121,7 +121,7 @@ public record Lab(
         Prediction prediction = new Prediction(network);
         return "You cannot choose where raft has its leader. Its round trips predict a mean of "
                 + IntStream.range(0, network.size())
-                        .mapToObj(leader -> Figures.brief(prediction.meanThrough(leader)) + " ms with the leader in "
+                        .mapToObj(leader -> Figures.formatBrief(prediction.meanMillisViaLeader(leader)) + " ms with the leader in "
                                 + network.locations().get(leader))
                         .collect(Collectors.joining(", "))
                 + ".";
@@ -130,7 +130,7 @@ public record Lab(
     private static String namesOf(List<LabResult.OfProtocol> measured, Predicate<LabResult.OfProtocol> filter) {
         return measured.stream()
                 .filter(filter)
-                .map(one -> one.protocol().word())
+                .map(result -> result.protocol().displayName())
                 .collect(Collectors.joining(", "));
     }
 }

@@ -19,23 +19,23 @@ public final class LabPage {
     /// Returns the template with its placeholders filled in. `{{text:path}}` inserts a file, `{{module:path}}`
     /// inserts a script as a data URL, and any other placeholder inserts the result as JSON. Inserted text is not
     /// searched for further placeholders.
-    public static String of(LabResult result) {
+    public static String render(LabResult result) {
         return PLACEHOLDER
-                .matcher(text("lab/report.html"))
+                .matcher(readResource("lab/report.html"))
                 .replaceAll(placeholder -> Matcher.quoteReplacement(
                         switch (placeholder.group(1)) {
-                            case "text" -> text(placeholder.group(2));
+                            case "text" -> readResource(placeholder.group(2));
                             case "module" ->
                                 "data:text/javascript;base64,"
                                         + Base64.getEncoder()
-                                                .encodeToString(text(placeholder.group(2))
+                                                .encodeToString(readResource(placeholder.group(2))
                                                         .getBytes(StandardCharsets.UTF_8));
                             // Escape `<`, so that the name of a key or location cannot close the script element.
-                            default -> Json.of(result).replace("<", "\\u003c");
+                            default -> Json.format(result).replace("<", "\\u003c");
                         }));
     }
 
-    private static String text(String path) {
+    private static String readResource(String path) {
         return Objects.requireNonNull(WebFile.find(path), path).text();
     }
 }

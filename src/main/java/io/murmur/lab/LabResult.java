@@ -176,6 +176,6 @@ public record LabResult(
     public boolean isPassed() {
         return faults.stream()
                 .flatMap(fault -> fault.protocols().stream())
-                .allMatch(one -> one.check().passed());
+                .allMatch(underFault -> underFault.check().passed());
     }
 }

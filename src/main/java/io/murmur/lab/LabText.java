@@ -19,58 +19,58 @@ public final class LabText {
         this.result = result;
     }
 
-    public static String of(LabResult result) {
+    public static String render(LabResult result) {
         LabText text = new LabText(result);
         return Stream.of(
-                        Stream.of(text.setup(), text.latencies(), text.costs()),
+                        Stream.of(text.formatSetup(), text.formatLatencies(), text.formatCosts()),
                         result.faults().stream().map(text::fault),
-                        Stream.of(text.notes(), text.recommendation()))
+                        Stream.of(text.formatNotes(), text.formatRecommendation()))
                 .flatMap(parts -> parts)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n"));
     }
 
-    private String setup() {
+    private String formatSetup() {
         Network network = result.network();
         List<String> links = new ArrayList<>();
         for (int one = 0; one < network.size(); one++) {
             for (int other = one + 1; other < network.size(); other++) {
                 links.add(network.locations().get(one) + " - "
-                        + network.locations().get(other) + " " + Figures.exact(network.roundTrip(one, other)) + " ms");
+                        + network.locations().get(other) + " " + Figures.formatExact(network.roundTrip(one, other)) + " ms");
             }
         }
-        String jitter = network.jitterMillis() == 0 ? "" : ", jitter " + Figures.exact(network.jitterMillis()) + " ms";
-        String loss = network.lossPercent() == 0 ? "" : ", loss " + Figures.exact(network.lossPercent()) + "%";
+        String jitter = network.jitterMillis() == 0 ? "" : ", jitter " + Figures.formatExact(network.jitterMillis()) + " ms";
+        String loss = network.lossPercent() == 0 ? "" : ", loss " + Figures.formatExact(network.lossPercent()) + "%";
         return "Round trips: " + String.join(", ", links) + jitter + loss + "\nMix: "
                 + result.mix().text() + "\nMachine: " + result.machine() + "\n";
     }
 
     /// Returns a table with one row for each protocol and location.
     private String table(
-            List<String> head, BiFunction<LabResult.OfProtocol, LabResult.AtLocation, Stream<String>> cells) {
+            List<String> headings, BiFunction<LabResult.OfProtocol, LabResult.AtLocation, Stream<String>> cells) {
         TextTable table = new TextTable();
-        table.row(Stream.concat(Stream.of("protocol", "client"), head.stream()).toList());
+        table.row(Stream.concat(Stream.of("protocol", "client"), headings.stream()).toList());
         for (LabResult.OfProtocol protocol : result.protocols()) {
-            for (LabResult.AtLocation at : protocol.locations()) {
-                String name = at.equals(protocol.locations().getFirst())
-                        ? protocol.protocol().word()
+            for (LabResult.AtLocation atLocation : protocol.locations()) {
+                String name = atLocation.equals(protocol.locations().getFirst())
+                        ? protocol.protocol().displayName()
                         : "";
-                String client = at.location() + (at.location().equals(protocol.leader()) ? " (leader)" : "");
-                table.row(Stream.concat(Stream.of(name, client), cells.apply(protocol, at))
+                String client = atLocation.location() + (atLocation.location().equals(protocol.leader()) ? " (leader)" : "");
+                table.row(Stream.concat(Stream.of(name, client), cells.apply(protocol, atLocation))
                         .toList());
             }
         }
         return table.text();
     }
 
-    private String latencies() {
-        List<String> head = List.of("write", "predicted", "network", "processing", "waiting", "p99", "read");
+    private String formatLatencies() {
+        List<String> headings = List.of("write", "predicted", "network", "processing", "waiting", "p99", "read");
         return "Median latency in ms, at low load. All columns but the last are for writes\n"
-                + table(head, (_, at) -> cellsOf(at.writes(), at.reads()));
+                + table(headings, (_, atLocation) -> cellsOf(atLocation.writes(), atLocation.reads()));
     }
 
     private static Stream<String> cellsOf(LabResult.@Nullable Latency writes, LabResult.@Nullable Latency reads) {
-        Stream<String> first = writes == null
+        Stream<String> writeCells = writes == null
                 ? Stream.of(NONE, NONE, NONE, NONE, NONE, NONE)
                 : Stream.of(
                                 writes.medianMillis(),
@@ -79,66 +79,66 @@ public final class LabText {
                                 writes.processingMillis(),
                                 writes.waitingMillis(),
                                 writes.p99Millis())
-                        .map(Figures::brief);
-        return Stream.concat(first, Stream.of(reads == null ? NONE : Figures.brief(reads.medianMillis())));
+                        .map(Figures::formatBrief);
+        return Stream.concat(writeCells, Stream.of(reads == null ? NONE : Figures.formatBrief(reads.medianMillis())));
     }
 
-    private String costs() {
-        List<String> head = List.of("commands/s", "stale reads", "conflicts", "messages", "bytes", "syncs");
+    private String formatCosts() {
+        List<String> headings = List.of("commands/s", "stale reads", "conflicts", "messages", "bytes", "syncs");
         return "Throughput with " + result.mix().connections()
                 + " connections per location, and the cost of one command\n"
                 + table(
-                        head,
-                        (_, at) -> Stream.of(
-                                Figures.brief(at.throughput().perSecond()),
-                                percent(at.throughput().stalePercent()),
-                                percent(at.throughput().conflictPercent()),
-                                Figures.brief(at.cost().messages()),
-                                Figures.brief(at.cost().bytes()),
-                                Figures.brief(at.cost().syncs())));
+                        headings,
+                        (_, atLocation) -> Stream.of(
+                                Figures.formatBrief(atLocation.throughput().perSecond()),
+                                percent(atLocation.throughput().stalePercent()),
+                                percent(atLocation.throughput().conflictPercent()),
+                                Figures.formatBrief(atLocation.cost().messages()),
+                                Figures.formatBrief(atLocation.cost().bytes()),
+                                Figures.formatBrief(atLocation.cost().syncs())));
     }
 
     /// Formats a percentage. A very small value is shown as `<0.1%`, so that a rare event does not look like zero.
     private static String percent(double value) {
-        return value == 0 ? "0" : value < 0.05 ? "<0.1%" : Figures.brief(value) + "%";
+        return value == 0 ? "0" : value < 0.05 ? "<0.1%" : Figures.formatBrief(value) + "%";
     }
 
     private String fault(LabResult.Fault fault) {
         boolean isKill = fault.kind().equals(LabResult.Fault.KILL);
-        TextTable clients = new TextTable();
-        clients.row(Stream.concat(Stream.of("protocol"), result.network().locations().stream())
+        TextTable clientTable = new TextTable();
+        clientTable.row(Stream.concat(Stream.of("protocol"), result.network().locations().stream())
                 .toList());
-        TextTable replicas = new TextTable();
-        replicas.row(List.of("protocol", isKill ? "interrupted keys" : "diverged keys", "converged in", "checker"));
+        TextTable replicaTable = new TextTable();
+        replicaTable.row(List.of("protocol", isKill ? "interrupted keys" : "diverged keys", "converged in", "checker"));
         for (LabResult.UnderFault one : fault.protocols()) {
-            clients.row(Stream.concat(
-                            Stream.of(one.protocol().word()),
-                            one.locations().stream().map(LabText::served))
+            clientTable.row(Stream.concat(
+                            Stream.of(one.protocol().displayName()),
+                            one.locations().stream().map(LabText::formatServed))
                     .toList());
-            replicas.row(List.of(
-                    one.protocol().word(),
-                    one.locked() == null ? diverged(one) : locked(one.locked()),
+            replicaTable.row(List.of(
+                    one.protocol().displayName(),
+                    one.locked() == null ? formatDiverged(one) : locked(one.locked()),
                     one.convergedSeconds() == null ? "never" : seconds(one.convergedSeconds()),
                     one.check().verdict()));
         }
-        String length = seconds(fault.untilSeconds() - fault.fromSeconds());
+        String duration = seconds(fault.untilSeconds() - fault.fromSeconds());
         return "The node in " + fault.location() + " is "
-                + (isKill ? "killed during writes, and started again after " : "cut off for ") + length
-                + ". Commands meanwhile:\n" + clients.text() + "\n" + replicas.text();
+                + (isKill ? "killed during writes, and started again after " : "cut off for ") + duration
+                + ". Commands meanwhile:\n" + clientTable.text() + "\n" + replicaTable.text();
     }
 
-    private static String served(LabResult.Served at) {
+    private static String formatServed(LabResult.Served atLocation) {
         return Stream.of(
-                        at.served() + " ok",
-                        at.waited() + " waited up to " + seconds(at.longestSeconds()),
-                        at.refused() + " refused",
-                        at.unknown() + " unknown")
+                        atLocation.served() + " ok",
+                        atLocation.waited() + " waited up to " + seconds(atLocation.longestSeconds()),
+                        atLocation.refused() + " refused",
+                        atLocation.unknown() + " unknown")
                 // Leave out the outcomes that did not occur.
                 .filter(part -> !part.startsWith("0 "))
                 .collect(Collectors.joining(", "));
     }
 
-    private static String diverged(LabResult.UnderFault one) {
+    private static String formatDiverged(LabResult.UnderFault one) {
         int conflicting = one.conflictingKeys().size();
         return one.differingKeys() + " of " + one.keys() + ", " + (conflicting == 0 ? "none" : conflicting)
                 + " written on both sides";
@@ -149,21 +149,21 @@ public final class LabText {
     }
 
     private static String seconds(double seconds) {
-        return Figures.brief(seconds) + " s";
+        return Figures.formatBrief(seconds) + " s";
     }
 
-    private String notes() {
+    private String formatNotes() {
         return result.notes().stream().map(note -> "Note: " + note + "\n").collect(Collectors.joining());
     }
 
-    private String recommendation() {
+    private String formatRecommendation() {
         Recommendation advice = result.recommendation();
         StringBuilder text = new StringBuilder("Recommendation: "
-                + (advice.protocol() == null ? "none" : advice.protocol().word()) + "\n");
+                + (advice.protocol() == null ? "none" : advice.protocol().displayName()) + "\n");
         advice.reasons().forEach(reason -> text.append("  " + reason + "\n"));
         for (Recommendation.Alternative other : advice.alternatives()) {
             text.append("  For " + other.description() + " (--needs "
-                    + other.need().word() + "): " + other.protocol().word() + ".\n");
+                    + other.need().word() + "): " + other.protocol().displayName() + ".\n");
         }
         return text + (advice.hocon() == null ? "" : "\n" + advice.hocon() + "\n");
     }

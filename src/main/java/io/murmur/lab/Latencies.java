@@ -25,7 +25,7 @@ final class Latencies {
     private static final int NEAREST_ONE_IN = 5;
 
     /// The minimum share of reads, and also of writes, so that both have enough samples.
-    private static final double KIND_PERCENT_MIN = 25;
+    private static final double READ_OR_WRITE_PERCENT_MIN = 25;
 
     /// The latency that is counted for a failed command, as if it had timed out. Otherwise fast failures would
     /// improve the mean.
@@ -35,21 +35,21 @@ final class Latencies {
 
     private final Testbed testbed;
     private final Protocol protocol;
-    private final List<Recorded> all;
+    private final List<Recorded> samples;
     /// The leader of each partition that the commands used.
-    private final Map<Integer, Integer> leaders = new TreeMap<>();
+    private final Map<Integer, Integer> leaderByPartition = new TreeMap<>();
 
     /// Runs a light load for `millis`, and looks up the leaders of the keys that it used.
     Latencies(Testbed testbed, Protocol protocol, long millis) throws IOException, InterruptedException {
         this.testbed = testbed;
         this.protocol = protocol;
-        double readPercent = Math.clamp(testbed.mix().readPercent(), KIND_PERCENT_MIN, 100 - KIND_PERCENT_MIN);
-        this.all = Load.light(testbed, protocol, testbed.mix().withReads(readPercent), TRACED_SHARE)
+        double readPercent = Math.clamp(testbed.mix().readPercent(), READ_OR_WRITE_PERCENT_MIN, 100 - READ_OR_WRITE_PERCENT_MIN);
+        this.samples = Load.light(testbed, protocol, testbed.mix().withReads(readPercent), TRACED_SHARE)
                 .run(millis);
         for (String key :
-                all.stream().flatMap(one -> one.item().keys().stream()).toList()) {
-            if (!leaders.containsKey(partitionOf(key))) {
-                leaders.put(partitionOf(key), testbed.leaderOf(protocol, key));
+                samples.stream().flatMap(sample -> sample.item().keys().stream()).toList()) {
+            if (!leaderByPartition.containsKey(partitionOf(key))) {
+                leaderByPartition.put(partitionOf(key), testbed.leaderOf(protocol, key));
             }
         }
     }
@@ -62,14 +62,14 @@ final class Latencies {
     @Nullable
     String leader() {
         return protocol == Protocol.RAFT
-                ? testbed.network().locations().get(leaders.values().iterator().next())
+                ? testbed.network().locations().get(leaderByPartition.values().iterator().next())
                 : null;
     }
 
     /// Returns the commands that were not traced. Tracing distorts the latency, because a traced transaction
     /// replies one round later.
     private Stream<Recorded> untraced() {
-        return all.stream().filter(one -> one.delays() == null);
+        return samples.stream().filter(sample -> sample.delays() == null);
     }
 
     /// Returns the mean latency, weighted by the user's share of reads. All locations have the same weight.
@@ -83,62 +83,62 @@ final class Latencies {
 
     private double meanOf(int location, boolean isWrite) {
         return untraced()
-                .filter(one -> one.node() == location && one.isWrite() == isWrite)
-                .mapToDouble(one -> one.isAcknowledged() ? one.millis() : FAILED_MILLIS)
+                .filter(sample -> sample.node() == location && sample.isWrite() == isWrite)
+                .mapToDouble(sample -> sample.isAcknowledged() ? sample.latencyMillis() : FAILED_MILLIS)
                 .average()
                 .orElse(FAILED_MILLIS);
     }
 
     /// Returns the latency of the writes or the reads at one location, or null if none of them was acknowledged.
-    LabResult.@Nullable Latency of(int location, boolean isWrite) {
+    LabResult.@Nullable Latency latencyAt(int location, boolean isWrite) {
         Predicate<Recorded> isWanted =
-                one -> one.node() == location && one.isWrite() == isWrite && one.isAcknowledged();
+                sample -> sample.node() == location && sample.isWrite() == isWrite && sample.isAcknowledged();
         List<Recorded> untraced = untraced().filter(isWanted).toList();
         if (untraced.isEmpty()) {
             return null;
         }
-        double median = quantile(untraced, Recorded::millis, 0.5);
-        List<Recorded.Delays> traced = all.stream()
+        double median = quantile(untraced, Recorded::latencyMillis, 0.5);
+        List<Recorded.Delays> traced = samples.stream()
                 .filter(isWanted)
                 .map(Recorded::delays)
                 .filter(Objects::nonNull)
-                .sorted(Comparator.comparingDouble(one -> Math.abs(one.totalMillis() - median)))
+                .sorted(Comparator.comparingDouble(sample -> Math.abs(sample.totalMillis() - median)))
                 .toList();
-        List<Recorded.Delays> middle = traced.subList(0, Math.ceilDiv(traced.size(), NEAREST_ONE_IN));
+        List<Recorded.Delays> nearMedian = traced.subList(0, Math.ceilDiv(traced.size(), NEAREST_ONE_IN));
         return new LabResult.Latency(
                 untraced.size(),
                 median,
-                quantile(untraced, Recorded::millis, 0.99),
-                quantile(untraced, this::predicted, 0.5),
-                mean(middle, Recorded.Delays::networkMillis),
-                mean(middle, Recorded.Delays::processingMillis),
-                mean(middle, Recorded.Delays::waitingMillis));
+                quantile(untraced, Recorded::latencyMillis, 0.99),
+                quantile(untraced, this::predictedMillis, 0.5),
+                mean(nearMedian, Recorded.Delays::networkMillis),
+                mean(nearMedian, Recorded.Delays::processingMillis),
+                mean(nearMedian, Recorded.Delays::waitingMillis));
     }
 
-    private double predicted(Recorded command) {
-        List<Integer> ofKeys = command.item().keys().stream()
+    private double predictedMillis(Recorded command) {
+        List<Integer> keyLeaders = command.item().keys().stream()
                 .map(Latencies::partitionOf)
                 .sorted()
-                .map(partition -> Objects.requireNonNull(leaders.get(partition)))
+                .map(partition -> Objects.requireNonNull(leaderByPartition.get(partition)))
                 .toList();
         return new Prediction(testbed.network())
-                .millis(
+                .predictMillis(
                         protocol,
                         command.isWrite(),
                         command.node(),
-                        ofKeys,
+                        keyLeaders,
                         testbed.replicasOf(command.item().key()));
     }
 
     /// Returns the write latency at each percentile for which there are enough samples.
-    List<LabResult.Point> tail() {
+    List<LabResult.Point> writePercentiles() {
         List<Recorded> writes =
-                untraced().filter(one -> one.isWrite() && one.isAcknowledged()).toList();
+                untraced().filter(sample -> sample.isWrite() && sample.isAcknowledged()).toList();
         return PERCENTILES.stream()
                 // Show a percentile only if at least one sample lies above it.
                 .filter(percentile -> writes.size() * (100 - percentile) >= 100)
                 .map(percentile ->
-                        new LabResult.Point(percentile, quantile(writes, Recorded::millis, percentile / 100)))
+                        new LabResult.Point(percentile, quantile(writes, Recorded::latencyMillis, percentile / 100)))
                 .toList();
     }
 

@@ -42,10 +42,10 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
     /// Returns the items of one connection. There is one item for each node, and that node is the item's preferred
     /// leader.
     private List<Item> itemsOf(int location, int connection) {
-        int size = testbed.network().size();
+        int nodeCount = testbed.network().size();
         // Each pair of connection and location gets its own block of consecutive item numbers.
-        int first = (connection * size + location) * size;
-        return IntStream.range(first, first + size)
+        int first = (connection * nodeCount + location) * nodeCount;
+        return IntStream.range(first, first + nodeCount)
                 .mapToObj(number -> testbed.item(protocol, "", number))
                 .toList();
     }
@@ -55,12 +55,12 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
     }
 
     /// Writes all keys once, so that reads find values and leaders are elected.
-    void fill() throws IOException, InterruptedException {
-        int size = testbed.network().size();
-        var _ = Parallel.times(size * Math.max(connections, LIGHT_CONNECTIONS), number -> {
-            try (Client client = testbed.client(number % size)) {
+    void populateKeys() throws IOException, InterruptedException {
+        int nodeCount = testbed.network().size();
+        var _ = Parallel.times(nodeCount * Math.max(connections, LIGHT_CONNECTIONS), number -> {
+            try (Client client = testbed.client(number % nodeCount)) {
                 Stream<Item> hot = number == 0 ? Stream.of(hotItem()) : Stream.empty();
-                return Stream.concat(hot, itemsOf(number % size, number / size).stream())
+                return Stream.concat(hot, itemsOf(number % nodeCount, number / nodeCount).stream())
                         .map(item -> client.write(item, testbed.nextValue()))
                         .toList();
             }
@@ -74,28 +74,28 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
 
     /// Sends commands from the given locations for `millis`, and then waits for the last replies.
     List<Recorded> run(List<Integer> locations, long millis) throws IOException, InterruptedException {
-        long start = System.nanoTime();
-        long spacing = TimeUnit.MILLISECONDS.toNanos(spacingMillis);
-        int count = locations.size() * connections;
-        List<AtomicLong> numbers =
+        long startNanos = System.nanoTime();
+        long spacingNanos = TimeUnit.MILLISECONDS.toNanos(spacingMillis);
+        int connectionCount = locations.size() * connections;
+        List<AtomicLong> commandCounters =
                 Stream.generate(AtomicLong::new).limit(testbed.network().size()).toList();
-        List<List<Recorded>> all = Parallel.times(count, number -> {
+        List<List<Recorded>> commandsByConnection = Parallel.times(connectionCount, number -> {
             // Stagger the connections evenly over one spacing interval.
-            Pause.until(start + spacing * number / count);
+            Pause.until(startNanos + spacingNanos * number / connectionCount);
             int location = locations.get(number % locations.size());
             return runConnection(
                     location,
                     number / locations.size(),
-                    numbers.get(location),
-                    start + TimeUnit.MILLISECONDS.toNanos(millis));
+                    commandCounters.get(location),
+                    startNanos + TimeUnit.MILLISECONDS.toNanos(millis));
         });
-        return all.stream().flatMap(List::stream).toList();
+        return commandsByConnection.stream().flatMap(List::stream).toList();
     }
 
     /// Runs one connection until `endNanos`.
     ///
-    /// @param numbers the counter that numbers the commands of the location
-    private List<Recorded> runConnection(int location, int connection, AtomicLong numbers, long endNanos)
+    /// @param commandCounters the counter that numbers the commands of the location
+    private List<Recorded> runConnection(int location, int connection, AtomicLong commandCounters, long endNanos)
             throws InterruptedException {
         List<Item> items = itemsOf(location, connection);
         Item hot = hotItem();
@@ -106,9 +106,9 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
         int writes = connection;
         try (Client client = testbed.client(location)) {
             while (System.nanoTime() - endNanos < 0) {
-                boolean isRead = mix.isRead(numbers.getAndIncrement());
-                Item own = items.get((isRead ? reads++ : writes++) % items.size());
-                Item item = 100 * random.nextDouble() < mix.contentionPercent() ? hot : own;
+                boolean isRead = mix.isRead(commandCounters.getAndIncrement());
+                Item ownItem = items.get((isRead ? reads++ : writes++) % items.size());
+                Item item = 100 * random.nextDouble() < mix.contentionPercent() ? hot : ownItem;
                 client.send(item, isRead ? null : testbed.nextValue(), random.nextDouble() < tracedShare);
                 recorded.add(client.receive());
                 Pause.until(recorded.getLast().sentNanos() + TimeUnit.MILLISECONDS.toNanos(spacingMillis));

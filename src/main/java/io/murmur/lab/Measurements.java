@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /// [Lab] runs these measurements before it injects faults.
 final class Measurements {
 
-    private static final List<Integer> AGES_MILLIS = List.of(0, 5, 10, 20, 50, 100, 200, 400);
+    private static final List<Integer> READ_DELAYS_MILLIS = List.of(0, 5, 10, 20, 50, 100, 200, 400);
     private static final List<Double> CONTENTION_PERCENTS = List.of(0.0, 10.0, 50.0, 100.0);
     private static final double MILLIS_PER_SECOND = 1_000;
 
@@ -36,7 +36,7 @@ final class Measurements {
 
     /// The messages, other than heartbeats, that nodes send even when no client is active. They do not count as the
     /// cost of a command.
-    private static final Set<MessageKind> BACKGROUND = EnumSet.of(
+    private static final Set<MessageKind> BACKGROUND_MESSAGES = EnumSet.of(
             MessageKind.GOSSIP_SUMMARY,
             MessageKind.GOSSIP_DIGEST,
             MessageKind.GOSSIP_DELTA,
@@ -58,7 +58,7 @@ final class Measurements {
     }
 
     /// Returns the number of progress steps that [#run] reports.
-    static int steps(int protocols) {
+    static int stepCount(int protocols) {
         // Each protocol has a step for warm-up, throughput, cost and latency. Freshness and each level of contention
         // have one for all protocols.
         return 4 * protocols + 1 + CONTENTION_PERCENTS.size();
@@ -68,33 +68,33 @@ final class Measurements {
         // Warm up before adding the network delays. More commands run that way, and the preferred leaders win their
         // elections.
         for (Protocol protocol : protocols) {
-            progress.step("warming up " + protocol.word());
-            Load.full(testbed, protocol).fill();
-            var _ = Load.full(testbed, protocol).run(durations.warmUp());
+            progress.beginStep("warming up " + protocol.displayName());
+            Load.full(testbed, protocol).populateKeys();
+            var _ = Load.full(testbed, protocol).run(durations.warmUpMillis());
         }
         testbed.network().applyTo(testbed.cluster().proxy());
         // Measure at full load first, so that the nodes learn the new round-trip times.
         List<FullLoad> fullLoads = new ArrayList<>();
         for (Protocol protocol : protocols) {
-            progress.step("throughput of " + protocol.word());
-            fullLoads.add(fullLoad(protocol));
+            progress.beginStep("throughput of " + protocol.displayName());
+            fullLoads.add(measureFullLoad(protocol));
         }
         List<List<LabResult.Cost>> costs = new ArrayList<>();
         for (Protocol protocol : protocols) {
-            progress.step("messages and syncs of " + protocol.word());
+            progress.beginStep("messages and syncs of " + protocol.displayName());
             costs.add(costs(protocol));
         }
-        progress.step("freshness of reads");
+        progress.beginStep("freshness of reads");
         List<List<LabResult.Point>> freshness = Parallel.map(protocols, this::freshness);
         List<Latencies> latencies = new ArrayList<>();
         for (Protocol protocol : protocols) {
-            progress.step("latency of " + protocol.word());
-            latencies.add(new Latencies(testbed, protocol, durations.latency()));
+            progress.beginStep("latency of " + protocol.displayName());
+            latencies.add(new Latencies(testbed, protocol, durations.latencyMillis()));
         }
         List<List<LabResult.Contended>> levels = new ArrayList<>();
         for (double percent : CONTENTION_PERCENTS) {
-            progress.step("contention of " + Figures.exact(percent) + "%");
-            levels.add(Parallel.map(protocols, protocol -> contended(protocol, percent)));
+            progress.beginStep("contention of " + Figures.formatExact(percent) + "%");
+            levels.add(Parallel.map(protocols, protocol -> measureContention(protocol, percent)));
         }
         testbed.requireRunning();
         return IntStream.range(0, protocols.size())
@@ -104,7 +104,7 @@ final class Measurements {
                         latencies.get(i).meanMillis(),
                         fullLoads.get(i).cpuPercent(),
                         byLocation(latencies.get(i), fullLoads.get(i), costs.get(i)),
-                        latencies.get(i).tail(),
+                        latencies.get(i).writePercentiles(),
                         freshness.get(i),
                         levels.stream().map(level -> level.get(i)).toList()))
                 .toList();
@@ -112,49 +112,49 @@ final class Measurements {
 
     private List<LabResult.AtLocation> byLocation(Latencies latencies, FullLoad full, List<LabResult.Cost> costs) {
         return IntStream.range(0, locations)
-                .mapToObj(at -> new LabResult.AtLocation(
-                        testbed.network().locations().get(at),
-                        latencies.of(at, true),
-                        latencies.of(at, false),
-                        full.locations().get(at),
-                        costs.get(at)))
+                .mapToObj(location -> new LabResult.AtLocation(
+                        testbed.network().locations().get(location),
+                        latencies.latencyAt(location, true),
+                        latencies.latencyAt(location, false),
+                        full.locations().get(location),
+                        costs.get(location)))
                 .toList();
     }
 
     private record FullLoad(double cpuPercent, List<LabResult.Throughput> locations) {}
 
-    private FullLoad fullLoad(Protocol protocol) throws IOException, InterruptedException {
+    private FullLoad measureFullLoad(Protocol protocol) throws IOException, InterruptedException {
         List<Double> retriesBefore = Parallel.times(locations, node -> retries(protocol, node));
         long cpuBefore = testbed.cpuNanos();
-        List<Recorded> all = Load.full(testbed, protocol).run(durations.throughput());
-        long nanos = TimeUnit.MILLISECONDS.toNanos(durations.throughput());
+        List<Recorded> commands = Load.full(testbed, protocol).run(durations.throughputMillis());
+        long nanos = TimeUnit.MILLISECONDS.toNanos(durations.throughputMillis());
         double cpuPercent = Figures.percent(
                 (double) (testbed.cpuNanos() - cpuBefore),
                 (double) nanos * Runtime.getRuntime().availableProcessors());
-        History history = new History(all);
-        List<LabResult.Throughput> found = new ArrayList<>();
+        History history = new History(commands);
+        List<LabResult.Throughput> throughputs = new ArrayList<>();
         for (int node = 0; node < locations; node++) {
             int location = node;
-            List<Recorded> here =
-                    all.stream().filter(one -> one.node() == location).toList();
-            List<Recorded> reads = here.stream()
-                    .filter(one -> !one.isWrite() && one.isAcknowledged())
+            List<Recorded> localCommands =
+                    commands.stream().filter(recorded -> recorded.node() == location).toList();
+            List<Recorded> reads = localCommands.stream()
+                    .filter(recorded -> !recorded.isWrite() && recorded.isAcknowledged())
                     .toList();
             double conflicts = protocol.isLeaderless()
                     ? count(reads, read -> read.values().size() > 1)
                     : retries(protocol, node) - retriesBefore.get(node);
             // Each connection is always busy, even while it waits for its last reply after the end of the run. So the
             // sum of the latencies gives the real duration.
-            double seconds = here.stream().mapToDouble(Recorded::millis).sum()
+            double seconds = localCommands.stream().mapToDouble(Recorded::latencyMillis).sum()
                     / MILLIS_PER_SECOND
                     / testbed.mix().connections();
-            found.add(new LabResult.Throughput(
-                    Figures.round(count(here, Recorded::isAcknowledged) / seconds),
+            throughputs.add(new LabResult.Throughput(
+                    Figures.round(count(localCommands, Recorded::isAcknowledged) / seconds),
                     Figures.percent(count(reads, history::isStale), reads.size()),
-                    Figures.percent(conflicts, here.size()),
-                    Figures.percent(count(here, one -> !one.isAcknowledged()), here.size())));
+                    Figures.percent(conflicts, localCommands.size()),
+                    Figures.percent(count(localCommands, recorded -> !recorded.isAcknowledged()), localCommands.size())));
         }
-        return new FullLoad(Math.min(100, cpuPercent), found);
+        return new FullLoad(Math.min(100, cpuPercent), throughputs);
     }
 
     /// Returns how often a node has retried a step because of a conflicting command on the same key.
@@ -175,36 +175,36 @@ final class Measurements {
     /// syncs belong to that location.
     private List<LabResult.Cost> costs(Protocol protocol) throws IOException, InterruptedException {
         List<LabResult.Cost> costs = new ArrayList<>();
-        settle();
+        awaitBackgroundWork();
         for (int location = 0; location < locations; location++) {
             LongAdder messages = new LongAdder();
             LongAdder bytes = new LongAdder();
-            long syncsBefore = syncs();
-            testbed.cluster().proxy().observe(transit -> {
-                long caused = transit.kinds().stream()
-                        .filter(kind -> kind.audience() != Audience.ANYONE && !BACKGROUND.contains(kind))
+            long syncsBefore = totalSyncs();
+            testbed.cluster().proxy().setObserver(transit -> {
+                long commandMessages = transit.kinds().stream()
+                        .filter(kind -> kind.audience() != Audience.ANYONE && !BACKGROUND_MESSAGES.contains(kind))
                         .count();
-                messages.add(caused);
-                bytes.add(caused == 0 ? 0 : transit.bytes());
+                messages.add(commandMessages);
+                bytes.add(commandMessages == 0 ? 0 : transit.bytes());
             });
             double commands = Load.light(testbed, protocol, testbed.mix(), 0)
-                    .run(List.of(location), durations.cost())
+                    .run(List.of(location), durations.costMillis())
                     .size();
-            settle();
-            testbed.cluster().proxy().observe(_ -> {});
+            awaitBackgroundWork();
+            testbed.cluster().proxy().setObserver(_ -> {});
             costs.add(new LabResult.Cost(
                     Figures.round(messages.sum() / commands),
                     Figures.round(bytes.sum() / commands),
-                    Figures.round((syncs() - syncsBefore) / commands)));
+                    Figures.round((totalSyncs() - syncsBefore) / commands)));
         }
         return costs;
     }
 
-    private void settle() throws InterruptedException {
+    private void awaitBackgroundWork() throws InterruptedException {
         Pause.millis(SETTLE_MILLIS + Math.round(2 * testbed.network().longestRoundTrip()));
     }
 
-    private long syncs() throws IOException, InterruptedException {
+    private long totalSyncs() throws IOException, InterruptedException {
         return Parallel.times(
                         locations,
                         node -> testbed.inspector()
@@ -223,10 +223,10 @@ final class Measurements {
             int writer = number % locations;
             // Go through all ordered pairs of different locations, twice.
             int reader = (writer + 1 + number % pairs / locations) % locations;
-            return seenAtEachAge(testbed.item(protocol, "fresh", number), writer, reader);
+            return visibilityByDelay(testbed.item(protocol, "fresh", number), writer, reader);
         });
         List<LabResult.Point> points = new ArrayList<>();
-        for (int millis : AGES_MILLIS) {
+        for (int millis : READ_DELAYS_MILLIS) {
             List<Boolean> reads = seen.stream()
                     .map(ages -> ages.get(millis))
                     .filter(Objects::nonNull)
@@ -241,13 +241,13 @@ final class Measurements {
 
     /// Returns, for each delay in milliseconds, whether a read after that delay saw the write. A delay is left out
     /// if its write or read failed, because a failure says nothing about staleness.
-    private Map<Integer, Boolean> seenAtEachAge(Item item, int writeAt, int readAt)
+    private Map<Integer, Boolean> visibilityByDelay(Item item, int writerLocation, int readerLocation)
             throws IOException, InterruptedException {
         Map<Integer, Boolean> seen = new HashMap<>();
-        try (Client writer = testbed.client(writeAt);
-                Client reader = testbed.client(readAt)) {
+        try (Client writer = testbed.client(writerLocation);
+                Client reader = testbed.client(readerLocation)) {
             reader.ping();
-            for (int millis : AGES_MILLIS) {
+            for (int millis : READ_DELAYS_MILLIS) {
                 Recorded write = writer.write(item, testbed.nextValue());
                 Pause.until(write.endNanos() + TimeUnit.MILLISECONDS.toNanos(millis));
                 Recorded read = reader.read(item);
@@ -261,13 +261,13 @@ final class Measurements {
 
     /// Measures one protocol with `percent` of the commands on the hot key. All protocols are measured at the same
     /// time.
-    private LabResult.Contended contended(Protocol protocol, double percent) throws IOException, InterruptedException {
+    private LabResult.Contended measureContention(Protocol protocol, double percent) throws IOException, InterruptedException {
         Mix mix = testbed.mix().withContention(percent);
-        List<Recorded> all = Load.light(testbed, protocol, mix, 0).run(durations.contention());
+        List<Recorded> commands = Load.light(testbed, protocol, mix, 0).run(durations.contentionMillis());
         return new LabResult.Contended(
                 percent,
                 Figures.round(
-                        all.stream().mapToDouble(Recorded::millis).average().orElse(0)),
-                Figures.percent(count(all, one -> !one.isAcknowledged()), all.size()));
+                        commands.stream().mapToDouble(Recorded::latencyMillis).average().orElse(0)),
+                Figures.percent(count(commands, recorded -> !recorded.isAcknowledged()), commands.size()));
     }
 }

@@ -24,7 +24,7 @@ public record Mix(double readPercent, int valueBytes, double contentionPercent, 
     }
 
     String text() {
-        return Figures.exact(readPercent) + "% reads, values of " + valueBytes + " bytes, "
-                + Figures.exact(contentionPercent) + "% of commands on one hot key";
+        return Figures.formatExact(readPercent) + "% reads, values of " + valueBytes + " bytes, "
+                + Figures.formatExact(contentionPercent) + "% of commands on one hot key";
     }
 }

@@ -24,13 +24,13 @@ public enum Need {
             Protocol.THREE_PHASE),
     TRANSACTIONS("transactions on several keys", Protocol.RAFT, Protocol.TWO_PHASE, Protocol.THREE_PHASE);
 
-    private final String text;
+    private final String description;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
     private final Set<Protocol> protocols;
 
-    Need(String text, Protocol... protocols) {
-        this.text = text;
+    Need(String description, Protocol... protocols) {
+        this.description = description;
         this.protocols = Set.of(protocols);
     }
 
@@ -39,8 +39,8 @@ public enum Need {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    String text() {
-        return text;
+    String description() {
+        return description;
     }
 
     boolean isMetBy(Protocol protocol) {

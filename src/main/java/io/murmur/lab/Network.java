@@ -46,7 +46,7 @@ public record Network(
 
     /// Three locations with the same round trip between all of them.
     public static Network uniform(double millis) {
-        return of(Figures.exact(millis) + " ms", List.of("site A", "site B", "site C"), millis, millis, millis);
+        return of(Figures.formatExact(millis) + " ms", List.of("site A", "site B", "site C"), millis, millis, millis);
     }
 
     /// Creates a network of three locations A, B and C from the round trips between each pair, in milliseconds.
@@ -55,7 +55,7 @@ public record Network(
                 name, locations, List.of(List.of(0.0, ab, ac), List.of(ab, 0.0, bc), List.of(ac, bc, 0.0)), 0, 0);
     }
 
-    public Network with(double jitter, double loss) {
+    public Network withJitterAndLoss(double jitter, double loss) {
         return new Network(name, locations, roundTripMillis, jitter, loss);
     }
 
@@ -63,12 +63,12 @@ public record Network(
         return locations.size();
     }
 
-    double roundTrip(int one, int other) {
-        return roundTripMillis.get(one).get(other);
+    double roundTrip(int from, int to) {
+        return roundTripMillis.get(from).get(to);
     }
 
     /// Returns the time until a node has replies from a majority, counting the node itself.
-    double toMajority(int node) {
+    double roundTripToMajority(int node) {
         // The sorted row starts with the node's own zero, so the middle entry completes a majority.
         return roundTripMillis.get(node).stream().sorted().toList().get(size() / 2);
     }
@@ -78,9 +78,9 @@ public record Network(
     }
 
     void applyTo(FaultProxy proxy) {
-        for (int one = 0; one < size(); one++) {
-            for (int other = 0; other < one; other++) {
-                proxy.set(one, other, new LinkQuality(roundTrip(one, other), jitterMillis, lossPercent / 100, false));
+        for (int from = 0; from < size(); from++) {
+            for (int to = 0; to < from; to++) {
+                proxy.setQuality(from, to, new LinkQuality(roundTrip(from, to), jitterMillis, lossPercent / 100, false));
             }
         }
     }

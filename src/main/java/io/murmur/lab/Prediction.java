@@ -25,44 +25,44 @@ final class Prediction {
     ///
     /// @param leaders the leaders of the command's keys, in the order of their Raft groups
     /// @param replicas the replicas of the command's first key, in the order of the partition map
-    double millis(Protocol protocol, boolean isWrite, int client, List<Integer> leaders, List<Integer> replicas) {
-        double slowest = leaders.stream()
-                .mapToDouble(leader -> through(client, leader))
+    double predictMillis(Protocol protocol, boolean isWrite, int client, List<Integer> leaders, List<Integer> replicas) {
+        double slowestMillis = leaders.stream()
+                .mapToDouble(leader -> millisViaLeader(client, leader))
                 .max()
                 .orElse(0);
         return switch (protocol) {
             case PASSIVE -> 0;
-            case ACTIVE -> isWrite ? network.toMajority(client) : quorumRead(client, replicas);
-            case RAFT, PAXOS -> slowest;
+            case ACTIVE -> isWrite ? network.roundTripToMajority(client) : quorumReadMillis(client, replicas);
+            case RAFT, PAXOS -> slowestMillis;
             // A read fetches the versions of its keys, and then their values.
-            case TWO_PHASE -> isWrite ? slowest : 2 * slowest;
+            case TWO_PHASE -> isWrite ? slowestMillis : 2 * slowestMillis;
             // The first group stores the decision.
-            case THREE_PHASE -> slowest + (isWrite ? through(client, leaders.getFirst()) : slowest);
+            case THREE_PHASE -> slowestMillis + (isWrite ? millisViaLeader(client, leaders.getFirst()) : slowestMillis);
         };
     }
 
     /// Returns the mean latency over all client locations if this node is the leader.
-    double meanThrough(int leader) {
+    double meanMillisViaLeader(int leader) {
         return IntStream.range(0, network.size())
-                .mapToDouble(client -> through(client, leader))
+                .mapToDouble(client -> millisViaLeader(client, leader))
                 .average()
                 .orElse(0);
     }
 
     /// Returns the latency of a quorum read. The read asks the replicas in the order of the partition map, not the
     /// nearest ones. It asks the remaining replicas only if the first ones are slow.
-    private double quorumRead(int client, List<Integer> replicas) {
-        double asked = replicas.stream()
+    private double quorumReadMillis(int client, List<Integer> replicas) {
+        double firstChoiceMillis = replicas.stream()
                 .filter(replica -> replica != client)
                 .limit(network.size() / 2)
                 .mapToDouble(replica -> network.roundTrip(client, replica))
                 .max()
                 .orElse(0);
-        return Math.min(asked, HEDGE_MILLIS + network.toMajority(client));
+        return Math.min(firstChoiceMillis, HEDGE_MILLIS + network.roundTripToMajority(client));
     }
 
     /// Returns the round trip from the client to the leader plus the round trip from the leader to a majority.
-    private double through(int client, int leader) {
-        return network.roundTrip(client, leader) + network.toMajority(leader);
+    private double millisViaLeader(int client, int leader) {
+        return network.roundTrip(client, leader) + network.roundTripToMajority(leader);
     }
 }

@@ -35,7 +35,7 @@ public final class RoundTripFile {
 
     private final Path file;
     private final List<String> locations = new ArrayList<>();
-    private final Map<List<String>, Double> millis = new LinkedHashMap<>();
+    private final Map<List<String>, Double> millisByPair = new LinkedHashMap<>();
     private boolean isFirstLine = true;
 
     private RoundTripFile(Path file) {
@@ -48,7 +48,7 @@ public final class RoundTripFile {
         for (int i = 0; i < lines.size(); i++) {
             reader.readLine(lines.get(i), "line " + (i + 1));
         }
-        return reader.network();
+        return reader.buildNetwork();
     }
 
     private CommandFailed usageError(String message) {
@@ -82,28 +82,28 @@ public final class RoundTripFile {
         return mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
-    private void readLine(String line, String where) throws CommandFailed {
+    private void readLine(String line, String lineLabel) throws CommandFailed {
         if (line.length() > LINE_CHARS_MAX) {
-            throw usageError(where + " is too long for two locations and a round trip, such as: " + EXAMPLE);
+            throw usageError(lineLabel + " is too long for two locations and a round trip, such as: " + EXAMPLE);
         } else if (line.chars().anyMatch(character -> Character.isISOControl(character) && character != '\t')) {
-            throw usageError(where + " has control characters; save the file as plain text in UTF-8");
+            throw usageError(lineLabel + " has control characters; save the file as plain text in UTF-8");
         }
-        List<String> fields = fieldsOf(line.replaceFirst("(^|\\s)#.*", "").strip());
+        List<String> fields = splitFields(line.replaceFirst("(^|\\s)#.*", "").strip());
         if (fields.isEmpty()) {
             return;
         } else if (fields.size() != FIELDS || fields.contains("")) {
-            throw usageError(where + " must have two locations and a round trip, such as: " + EXAMPLE
+            throw usageError(lineLabel + " must have two locations and a round trip, such as: " + EXAMPLE
                     + ". Write one pair per line, not a matrix, and decimals as in 18.5");
         }
         boolean isHeader = isFirstLine && fields.getLast().chars().noneMatch(Character::isDigit);
         isFirstLine = false;
         if (!isHeader) {
-            add(fields.subList(0, 2), fields.getLast(), where);
+            addRoundTrip(fields.subList(0, 2), fields.getLast(), lineLabel);
         }
     }
 
     /// Splits a line into fields. Removes the quotes and the empty trailing fields that spreadsheets add.
-    private static List<String> fieldsOf(String line) {
+    private static List<String> splitFields(String line) {
         String separator =
                 Stream.of("\t", ";", ",").filter(line::contains).findFirst().orElse(" ");
         // If spaces separate the fields, "18 ms" would count as two, so drop the unit.
@@ -120,17 +120,17 @@ public final class RoundTripFile {
         return fields;
     }
 
-    private void add(List<String> pair, String time, String where) throws CommandFailed {
+    private void addRoundTrip(List<String> pair, String time, String lineLabel) throws CommandFailed {
         if (pair.stream().anyMatch(name -> name.length() > NAME_CHARS_MAX)) {
-            throw usageError(where + " has a name of more than " + NAME_CHARS_MAX + " characters");
+            throw usageError(lineLabel + " has a name of more than " + NAME_CHARS_MAX + " characters");
         }
         try {
             double parsed = Amounts.millis(time.matches("[0-9.,]+") ? time + "ms" : time);
-            if (millis.put(List.copyOf(pair), parsed) != null) {
-                throw usageError(where + " repeats the round trip from " + pair.getFirst() + " to " + pair.getLast());
+            if (millisByPair.put(List.copyOf(pair), parsed) != null) {
+                throw usageError(lineLabel + " repeats the round trip from " + pair.getFirst() + " to " + pair.getLast());
             }
         } catch (IllegalArgumentException invalid) {
-            throw usageError(where + ": " + invalid.getMessage());
+            throw usageError(lineLabel + ": " + invalid.getMessage());
         }
         pair.stream()
                 .distinct()
@@ -139,7 +139,7 @@ public final class RoundTripFile {
                 .forEach(locations::add);
     }
 
-    private Network network() throws CommandFailed {
+    private Network buildNetwork() throws CommandFailed {
         if (locations.size() < LOCATIONS_MIN || locations.size() > LOCATIONS_MAX) {
             String found = locations.isEmpty()
                     ? "no round trips"
@@ -154,19 +154,19 @@ public final class RoundTripFile {
         for (String from : locations) {
             List<Double> row = new ArrayList<>();
             for (String to : locations) {
-                row.add(from.equals(to) ? 0 : between(from, to));
+                row.add(from.equals(to) ? 0 : meanRoundTrip(from, to));
             }
             matrix.add(row);
         }
         return new Network(String.valueOf(file.getFileName()), locations, matrix, 0, 0);
     }
 
-    private double between(String one, String other) throws CommandFailed {
-        return Stream.of(List.of(one, other), List.of(other, one))
-                .filter(millis::containsKey)
-                .mapToDouble(pair -> millis.getOrDefault(pair, 0.0))
+    private double meanRoundTrip(String from, String to) throws CommandFailed {
+        return Stream.of(List.of(from, to), List.of(to, from))
+                .filter(millisByPair::containsKey)
+                .mapToDouble(pair -> millisByPair.getOrDefault(pair, 0.0))
                 .average()
                 .orElseThrow(() -> usageError(
-                        "it has no round trip between " + one + " and " + other + "; its locations are " + locations));
+                        "it has no round trip between " + from + " and " + to + "; its locations are " + locations));
     }
 }

@@ -23,25 +23,25 @@ final class SteadyLoad {
     static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(125);
 
     private final Testbed testbed;
-    private final ExecutorService threads;
-    private final List<Future<List<Recorded>>> locations = new ArrayList<>();
+    private final ExecutorService executor;
+    private final List<Future<List<Recorded>>> resultsByLocation = new ArrayList<>();
     private volatile List<Item> items;
     private volatile boolean isStopped;
 
     /// Starts the load. Every second command is a read.
     ///
     /// @param items the items to read and write, which all locations share
-    SteadyLoad(Testbed testbed, List<Item> items, long startNanos, ExecutorService threads) {
+    SteadyLoad(Testbed testbed, List<Item> items, long startNanos, ExecutorService executor) {
         this.testbed = testbed;
         this.items = List.copyOf(items);
-        this.threads = threads;
+        this.executor = executor;
         IntStream.range(0, testbed.network().size())
-                .forEach(at -> locations.add(threads.submit(() -> run(at, startNanos))));
+                .forEach(locationIndex -> resultsByLocation.add(executor.submit(() -> run(locationIndex, startNanos))));
     }
 
     /// Switches to other items. The previous items get no further commands.
-    void switchTo(List<Item> others) {
-        items = List.copyOf(others);
+    void switchTo(List<Item> newItems) {
+        items = List.copyOf(newItems);
     }
 
     void stop() {
@@ -51,39 +51,39 @@ final class SteadyLoad {
     /// Waits for the last replies, and returns the commands of each location, one for each tick. Call [#stop]
     /// first.
     List<List<Recorded>> recorded() throws IOException, InterruptedException {
-        List<List<Recorded>> all = new ArrayList<>();
-        for (Future<List<Recorded>> location : locations) {
-            all.add(Parallel.resultOf(location));
+        List<List<Recorded>> commandsByLocation = new ArrayList<>();
+        for (Future<List<Recorded>> location : resultsByLocation) {
+            commandsByLocation.add(Parallel.resultOf(location));
         }
-        return all;
+        return commandsByLocation;
     }
 
     private List<Recorded> run(int location, long startNanos) throws IOException, InterruptedException {
-        Queue<Client> idle = new ConcurrentLinkedQueue<>();
+        Queue<Client> idleClients = new ConcurrentLinkedQueue<>();
         List<Future<Recorded>> sent = new ArrayList<>();
         for (int tick = 0; !isStopped; tick++) {
             Pause.until(startNanos + tick * TICK_NANOS);
             boolean isWrite = tick % 2 == 0;
-            List<Item> shared = items;
+            List<Item> currentItems = items;
             // At any moment, the locations write different keys. Each location reads the key that the next location
             // has just written.
             int writer = isWrite ? location : location + 1;
-            Item item = shared.get(
-                    (tick / 2 + writer * shared.size() / testbed.network().size()) % shared.size());
-            sent.add(threads.submit(() -> send(location, item, isWrite, idle)));
+            Item item = currentItems.get(
+                    (tick / 2 + writer * currentItems.size() / testbed.network().size()) % currentItems.size());
+            sent.add(executor.submit(() -> send(location, item, isWrite, idleClients)));
         }
         List<Recorded> recorded = new ArrayList<>();
-        for (Future<Recorded> one : sent) {
-            recorded.add(Parallel.resultOf(one));
+        for (Future<Recorded> future : sent) {
+            recorded.add(Parallel.resultOf(future));
         }
-        idle.forEach(Client::close);
+        idleClients.forEach(Client::close);
         return recorded;
     }
 
-    private Recorded send(int location, Item item, boolean isWrite, Queue<Client> idle) {
-        Client client = Objects.requireNonNullElseGet(idle.poll(), () -> testbed.client(location));
+    private Recorded send(int location, Item item, boolean isWrite, Queue<Client> idleClients) {
+        Client client = Objects.requireNonNullElseGet(idleClients.poll(), () -> testbed.client(location));
         Recorded recorded = isWrite ? client.write(item, testbed.nextValue()) : client.read(item);
-        idle.add(client);
+        idleClients.add(client);
         return recorded;
     }
 }

@@ -33,7 +33,7 @@ final class Testbed implements AutoCloseable {
     /// The partitions of the cluster. There are only a few, so that all leaders are elected during the warm-up.
     static final Partitions PARTITIONS = new Partitions(16);
 
-    private static final long READY_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long READY_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long POLL_MILLIS = 100;
 
     private final LocalCluster cluster;
@@ -54,22 +54,22 @@ final class Testbed implements AutoCloseable {
         this.mix = mix;
         List<DevNode> nodes = new ArrayList<>();
         for (int number = 1; number <= network.size(); number++) {
-            nodes.add(DevNode.in(
+            nodes.add(DevNode.inDirectory(
                     directory,
                     number,
-                    new DevNode.Ports(ports.next(nodes), ports.next(nodes), ports.next(nodes), ports.next(nodes))));
+                    new DevNode.Ports(ports.reserveNext(nodes), ports.reserveNext(nodes), ports.reserveNext(nodes), ports.reserveNext(nodes))));
         }
-        String shared = Stream.of(Protocol.values())
-                        .map(protocol -> protocol.hocon(protocol.word()) + "\n")
+        String sharedSettings = Stream.of(Protocol.values())
+                        .map(protocol -> protocol.hocon(protocol.displayName()) + "\n")
                         .collect(Collectors.joining())
                 + "murmur.cluster.partitions = " + PARTITIONS.count() + "\n";
         for (DevNode node : nodes) {
-            Files.writeString(node.config(), shared + node.settings(nodes, nodes.size()));
+            Files.writeString(node.config(), sharedSettings + node.settings(nodes, nodes.size()));
         }
         // The user's MURMUR_ variables would override the settings of the lab.
-        Map<String, String> withoutSettings = new TreeMap<>(environment);
-        withoutSettings.keySet().removeIf(name -> name.startsWith("MURMUR_"));
-        this.cluster = new LocalCluster(nodes, program, withoutSettings, true);
+        Map<String, String> nodeEnvironment = new TreeMap<>(environment);
+        nodeEnvironment.keySet().removeIf(name -> name.startsWith("MURMUR_"));
+        this.cluster = new LocalCluster(nodes, program, nodeEnvironment, true);
         this.inspector = new Inspector(nodes);
     }
 
@@ -82,7 +82,7 @@ final class Testbed implements AutoCloseable {
     }
 
     void awaitReady() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + READY_NANOS;
+        long deadline = System.nanoTime() + READY_TIMEOUT_NANOS;
         for (int node = 0; node < network.size(); node++) {
             while (!inspector.isReady(node) || !reachesAll(node)) {
                 requireRunning();
@@ -108,8 +108,8 @@ final class Testbed implements AutoCloseable {
         }
     }
 
-    private String failureMessage(int node, String what) {
-        return "the node in " + network.locations().get(node) + " " + what + ". Its log ends with:\n  "
+    private String failureMessage(int node, String problem) {
+        return "the node in " + network.locations().get(node) + " " + problem + ". Its log ends with:\n  "
                 + String.join(
                         "\n  ", Objects.requireNonNull(cluster.child(node)).lastLogLines());
     }
@@ -144,19 +144,19 @@ final class Testbed implements AutoCloseable {
     Item item(Protocol protocol, String series, int number) {
         int size = network.size();
         String name = mix.key() + "-" + series + number;
-        String key = keyLedBy(number % size, number / size, protocol, name);
-        return protocol.isCommit()
-                ? new Item(protocol, List.of(key, keyLedBy((number + 1) % size, number / size, protocol, name)))
+        String key = keyWithLeader(number % size, number / size, protocol, name);
+        return protocol.isCommitProtocol()
+                ? new Item(protocol, List.of(key, keyWithLeader((number + 1) % size, number / size, protocol, name)))
                 : new Item(protocol, List.of(key));
     }
 
     /// Returns a key whose preferred leader is `node`. `turn` cycles through the partitions of that node.
-    private String keyLedBy(int node, int turn, Protocol protocol, String name) {
+    private String keyWithLeader(int node, int turn, Protocol protocol, String name) {
         List<Integer> partitions = IntStream.range(0, PARTITIONS.count())
                 .filter(partition -> preferredLeaders.get(partition) == node)
                 .boxed()
                 .toList();
-        return Item.keyIn(partitions.get(turn % partitions.size()), PARTITIONS, protocol.word(), name);
+        return Item.keyInPartition(partitions.get(turn % partitions.size()), PARTITIONS, protocol.displayName(), name);
     }
 
     /// Returns the replicas of a key, in the order in which nodes query them.
@@ -175,10 +175,10 @@ final class Testbed implements AutoCloseable {
 
     /// Returns the total CPU time that the nodes and this process have used.
     long cpuNanos() {
-        Duration own = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        Duration ownCpuTime = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
         return cluster.children().stream()
                 .map(ChildNode::cpuTime)
-                .reduce(own, Duration::plus)
+                .reduce(ownCpuTime, Duration::plus)
                 .toNanos();
     }
 

@@ -15,23 +15,23 @@ final class Answers {
     private Answers() {}
 
     /// Returns whether the reply `observed`, which a client received, is equivalent to the engine's reply `expected`.
-    static boolean fit(Reply expected, Reply observed) {
+    static boolean matches(Reply expected, Reply observed) {
         return switch (expected) {
             case Reply.Array(var elements) -> {
-                List<Reply> others = elementsOf(observed);
-                yield others != null && fitInOrder(elements, others);
+                List<Reply> observedElements = elementsOf(observed);
+                yield observedElements != null && matchInOrder(elements, observedElements);
             }
             case Reply.Set(var elements) -> {
-                List<Reply> others = elementsOf(observed);
-                yield others != null && fitInAnyOrder(elements, others, 1);
+                List<Reply> observedElements = elementsOf(observed);
+                yield observedElements != null && matchInAnyOrder(elements, observedElements, 1);
             }
             case Reply.Map(var elements) -> {
-                List<Reply> others = elementsOf(observed);
-                yield others != null && fitInAnyOrder(elements, others, 2);
+                List<Reply> observedElements = elementsOf(observed);
+                yield observedElements != null && matchInAnyOrder(elements, observedElements, 2);
             }
             case Reply.Failure failure -> failure.equals(observed);
-            case Reply.Null() -> isNothing(observed);
-            case Reply.NullArray() -> isNothing(observed);
+            case Reply.Null() -> isNil(observed);
+            case Reply.NullArray() -> isNil(observed);
             case Reply.Int(var value) -> observed instanceof Reply.Int(var other) && value == other;
             case Reply.Bool(var value) -> observed.equals(expected) || observed.equals(Reply.number(value ? 1 : 0));
             case Reply.Bulk _, Reply.Simple _, Reply.Verbatim _, Reply.Real _ -> {
@@ -41,7 +41,7 @@ final class Answers {
         };
     }
 
-    static boolean isNothing(Reply reply) {
+    static boolean isNil(Reply reply) {
         return reply instanceof Reply.Null || reply instanceof Reply.NullArray;
     }
 
@@ -81,12 +81,12 @@ final class Answers {
         };
     }
 
-    private static boolean fitInOrder(List<Reply> expected, List<Reply> observed) {
+    private static boolean matchInOrder(List<Reply> expected, List<Reply> observed) {
         if (expected.size() != observed.size()) {
             return false;
         }
         for (int i = 0; i < expected.size(); i++) {
-            if (!fit(expected.get(i), observed.get(i))) {
+            if (!matches(expected.get(i), observed.get(i))) {
                 return false;
             }
         }
@@ -96,24 +96,24 @@ final class Answers {
     /// Compares two lists as multisets.
     ///
     /// @param width the number of consecutive elements that form one entry: 1 for sets and 2 for maps
-    private static boolean fitInAnyOrder(List<Reply> expected, List<Reply> observed, int width) {
+    private static boolean matchInAnyOrder(List<Reply> expected, List<Reply> observed, int width) {
         if (expected.size() != observed.size()) {
             return false;
         }
-        List<List<Reply>> left = new ArrayList<>();
+        List<List<Reply>> unmatched = new ArrayList<>();
         for (int i = 0; i < observed.size(); i += width) {
-            left.add(observed.subList(i, i + width));
+            unmatched.add(observed.subList(i, i + width));
         }
         for (int i = 0; i < expected.size(); i += width) {
-            List<Reply> one = expected.subList(i, i + width);
-            int found = 0;
-            while (found < left.size() && !fitInOrder(one, left.get(found))) {
-                found++;
+            List<Reply> entry = expected.subList(i, i + width);
+            int matchIndex = 0;
+            while (matchIndex < unmatched.size() && !matchInOrder(entry, unmatched.get(matchIndex))) {
+                matchIndex++;
             }
-            if (found == left.size()) {
+            if (matchIndex == unmatched.size()) {
                 return false;
             }
-            left.remove(found);
+            unmatched.remove(matchIndex);
         }
         return true;
     }

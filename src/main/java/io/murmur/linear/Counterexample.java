@@ -16,38 +16,38 @@ final class Counterexample {
 
     /// The budget for testing one candidate, in runs of an operation on the model. If it is exceeded, the removed
     /// chunk is kept.
-    private static final long RUNS_MAX = 500_000;
-    private static final long ALL_RUNS_MAX = 1_000_000;
+    private static final long CANDIDATE_RUNS_MAX = 500_000;
+    private static final long TOTAL_RUNS_MAX = 1_000_000;
 
     private final List<Operation> operations;
-    private final Operation last;
-    private final Set<String> possible;
+    private final Operation failingOperation;
+    private final Set<String> possibleStates;
     private long runs;
 
     private Counterexample(List<Operation> operations, Search search) {
         this.operations = operations;
-        this.last = search.latest();
-        this.possible = search.latestStates();
+        this.failingOperation = search.latest();
+        this.possibleStates = search.latestStates();
     }
 
     /// Builds the verdict for a failure.
     ///
-    /// @param mistakes the number of other groups that are not linearizable
-    static Verdict.Wrong of(Failure failure, int mistakes) {
+    /// @param otherFailingGroups the number of other groups that are not linearizable
+    static Verdict.NotLinearizable of(Failure failure, int otherFailingGroups) {
         Search search = failure.search();
-        Operation last = search.latest();
-        List<Operation> before = failure.operations().stream()
-                .filter(operation -> operation.sentNanos() <= last.endNanos())
+        Operation failingOperation = search.latest();
+        List<Operation> earlierOperations = failure.operations().stream()
+                .filter(operation -> operation.sentNanos() <= failingOperation.endNanos())
                 .sorted(Comparator.comparingLong(Operation::sentNanos))
                 .toList();
-        List<Operation> stretch = new Counterexample(before, search).find();
-        return new Verdict.Wrong(
-                stretch, last, List.copyOf(search.latestStates()), search.fitsAfter(before.reversed()), mistakes);
+        List<Operation> counterexample = new Counterexample(earlierOperations, search).shrink();
+        return new Verdict.NotLinearizable(
+                counterexample, failingOperation, List.copyOf(search.latestStates()), search.fitsAfter(earlierOperations.reversed()), otherFailingGroups);
     }
 
-    private List<Operation> find() {
+    private List<Operation> shrink() {
         List<Operation> others = operations.reversed().stream()
-                .filter(operation -> !operation.equals(last))
+                .filter(operation -> !operation.equals(failingOperation))
                 .toList();
         int count = 0;
         // Double the number of recent operations until they reproduce the failure.
@@ -56,34 +56,34 @@ final class Counterexample {
         }
         List<Operation> kept = new ArrayList<>(others.subList(0, count));
         // Try to remove each chunk, then repeat with chunks of half the size.
-        for (int part = (count + 1) / 2; part > 0; part /= 2) {
-            for (int to = kept.size(); to > 0; to -= part) {
-                List<Operation> less = new ArrayList<>(kept);
-                less.subList(Math.max(0, to - part), to).clear();
-                kept = reproducesFailure(less) ? less : kept;
+        for (int chunkSize = (count + 1) / 2; chunkSize > 0; chunkSize /= 2) {
+            for (int to = kept.size(); to > 0; to -= chunkSize) {
+                List<Operation> candidate = new ArrayList<>(kept);
+                candidate.subList(Math.max(0, to - chunkSize), to).clear();
+                kept = reproducesFailure(candidate) ? candidate : kept;
             }
         }
-        return with(kept);
+        return withFailingOperation(kept);
     }
 
     /// Returns the failing operation and `others`, in the order in which they were sent.
-    private List<Operation> with(List<Operation> others) {
+    private List<Operation> withFailingOperation(List<Operation> others) {
         // Compare by identity, because two distinct operations may be equal.
         Set<Operation> all = Collections.newSetFromMap(new IdentityHashMap<>());
         all.addAll(others);
-        all.add(last);
+        all.add(failingOperation);
         return operations.stream().filter(all::contains).toList();
     }
 
     private boolean reproducesFailure(List<Operation> others) {
-        if (runs > ALL_RUNS_MAX) {
+        if (runs > TOTAL_RUNS_MAX) {
             return false;
         }
-        Search search = new Search(with(others), RUNS_MAX);
+        Search search = new Search(withFailingOperation(others), CANDIDATE_RUNS_MAX);
         Search.Result result = search.run();
         runs += search.runs();
         return result == Search.Result.NO_ORDER
-                && search.latest().equals(last)
-                && search.latestStates().equals(possible);
+                && search.latest().equals(failingOperation)
+                && search.latestStates().equals(possibleStates);
     }
 }

@@ -36,14 +36,14 @@ final class Events {
         firstEquivalent = new int[operations.size()];
         changedNothing = new boolean[operations.size()];
         List<Event> sorted = new ArrayList<>();
-        Map<String, Integer> unanswered = new HashMap<>();
+        Map<String, Integer> firstUnansweredByText = new HashMap<>();
         for (int i = 0; i < keys.length; i++) {
             Operation operation = operations.get(i);
             keys[i] = Facts.keysOf(operation).stream().mapToInt(model::indexOf).toArray();
             changedNothing[i] = Facts.changedNothing(operation);
             int number = i;
             firstEquivalent[i] =
-                    operation.isAnswered() ? i : unanswered.computeIfAbsent(textOf(operation), _ -> number);
+                    operation.isAnswered() ? i : firstUnansweredByText.computeIfAbsent(textOf(operation), _ -> number);
             sorted.add(new Event(operation.sentNanos(), i, false));
             if (operation.isAnswered()) {
                 sorted.add(new Event(operation.endNanos(), i, true));
@@ -61,7 +61,7 @@ final class Events {
         for (Request command : operation.commands()) {
             text.append(command.size());
             for (int i = 0; i < command.size(); i++) {
-                text.append(' ').append(HexFormat.of().formatHex(command.at(i)));
+                text.append(' ').append(HexFormat.of().formatHex(command.bytesAt(i)));
             }
         }
         return text.toString();

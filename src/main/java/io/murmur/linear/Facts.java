@@ -43,13 +43,13 @@ final class Facts {
     /// Rejects an operation that the engine cannot run, or that accesses another database.
     ///
     /// @throws IllegalArgumentException with the reason
-    static void check(Operation operation, Engine engine) {
+    static void requireSupported(Operation operation, Engine engine) {
         for (Request command : operation.commands()) {
             String name = command.size() == 0 ? "" : command.text(0);
             CommandFacts facts = TABLE.find(name);
-            if (facts == null || !engine.knows(command.at(0))) {
+            if (facts == null || !engine.hasCommand(command.bytesAt(0))) {
                 throw new IllegalArgumentException("the engine has no command \"" + name + "\"");
-            } else if (!facts.accepts(command.size())) {
+            } else if (!facts.acceptsArgumentCount(command.size())) {
                 throw new IllegalArgumentException(name + " takes another number of arguments");
             } else if (command.is(0, "MOVE") || (command.is(0, "COPY") && hasOption(command, "DB"))) {
                 throw new IllegalArgumentException(name + " into another database: a history has one");
@@ -76,7 +76,7 @@ final class Facts {
 
     static Set<Key> keysOf(Request command) {
         Set<Key> keys = new LinkedHashSet<>();
-        factsOf(command).keys().in(command).forEach(at -> keys.add(Key.ofOwned(command.at(at))));
+        factsOf(command).keys().positionsIn(command).forEach(index -> keys.add(Key.ofOwned(command.bytesAt(index))));
         return keys;
     }
 
@@ -109,13 +109,13 @@ final class Facts {
     private static boolean changedNothing(Request command, Reply answer) {
         return isReadOnly(command)
                 || answer instanceof Reply.Failure
-                || (answer.equals(Replies.ZERO) && ZERO_IF_UNCHANGED.get(command.at(0)) != null)
+                || (answer.equals(Replies.ZERO) && ZERO_IF_UNCHANGED.get(command.bytesAt(0)) != null)
                 // A conditional `SET` replies nil if it was not applied. With `GET`, nil only means that there was no
                 // old value.
-                || (Answers.isNothing(answer) && command.is(0, "SET") && !hasOption(command, "GET"));
+                || (Answers.isNil(answer) && command.is(0, "SET") && !hasOption(command, "GET"));
     }
 
     private static CommandFacts factsOf(Request command) {
-        return Objects.requireNonNull(TABLE.find(command.at(0)));
+        return Objects.requireNonNull(TABLE.find(command.bytesAt(0)));
     }
 }

@@ -19,7 +19,7 @@ public final class LinearizabilityChecker {
     public static final long RUNS_MAX = 10_000_000;
 
     /// The budget of the first, quick search: the number of runs on the model for each operation.
-    private static final long QUICK_RUNS = 30;
+    private static final long QUICK_RUNS_PER_OPERATION = 30;
 
     private final long runsMax;
 
@@ -38,11 +38,11 @@ public final class LinearizabilityChecker {
     public Verdict check(List<Operation> history) {
         List<String> undecided = new ArrayList<>();
         Failure earliest = null;
-        int others = 0;
+        int otherFailingGroups = 0;
         for (List<Operation> group : groupsOf(history)) {
             // Try a quick search first. Most histories are linearizable, and finding their order is faster than
             // checking all projections.
-            if (new Search(group, Math.min(runsMax, QUICK_RUNS * group.size())).run() == Search.Result.FOUND) {
+            if (new Search(group, Math.min(runsMax, QUICK_RUNS_PER_OPERATION * group.size())).run() == Search.Result.FOUND) {
                 continue;
             }
             // A projection onto a few keys often shows a violation much faster than the full search.
@@ -50,27 +50,27 @@ public final class LinearizabilityChecker {
             Search search = new Search(group, runsMax);
             Search.Result result = failure == null ? search.run() : Search.Result.NO_ORDER;
             if (result == Search.Result.UNDECIDED) {
-                undecided.add(reason(group, search));
+                undecided.add(undecidedReason(group, search));
             } else if (result == Search.Result.NO_ORDER) {
                 Failure found = failure == null ? new Failure(group, search) : failure;
-                others += earliest == null ? 0 : 1;
-                earliest = earliest == null || found.nanos() < earliest.nanos() ? found : earliest;
+                otherFailingGroups += earliest == null ? 0 : 1;
+                earliest = earliest == null || found.failedAtNanos() < earliest.failedAtNanos() ? found : earliest;
             }
         }
         if (earliest != null) {
-            return Counterexample.of(earliest, others);
+            return Counterexample.of(earliest, otherFailingGroups);
         }
-        return undecided.isEmpty() ? new Verdict.Right() : new Verdict.Undecided(undecided);
+        return undecided.isEmpty() ? new Verdict.Linearizable() : new Verdict.Undecided(undecided);
     }
 
-    private String reason(List<Operation> group, Search search) {
-        String where = group.size() + " operations on keys linked with "
-                + Texts.word(Facts.keysOf(group.getFirst()).iterator().next().bytes()) + ": ";
+    private String undecidedReason(List<Operation> group, Search search) {
+        String prefix = group.size() + " operations on keys linked with "
+                + Texts.quoteIfNeeded(Facts.keysOf(group.getFirst()).iterator().next().bytes()) + ": ";
         Operation expiring = search.expiring();
-        return where
+        return prefix
                 + (expiring == null
                         ? "given up after running " + runsMax + " operations"
-                        : "time is not judged, and a key expires by " + Texts.of(expiring));
+                        : "time is not judged, and a key expires by " + Texts.format(expiring));
     }
 
     /// Returns the operations that may have taken effect, split into groups that have no key in common.
@@ -78,7 +78,7 @@ public final class LinearizabilityChecker {
         Map<Key, Key> parents = new HashMap<>();
         List<Operation> relevant = new ArrayList<>();
         for (Operation operation : history) {
-            Facts.check(operation, Model.ENGINE);
+            Facts.requireSupported(operation, Model.ENGINE);
             boolean isRefused = operation.outcome() instanceof Operation.Outcome.Refused;
             if (!isRefused && (operation.isAnswered() || !Facts.isReadOnly(operation))) {
                 relevant.add(operation);

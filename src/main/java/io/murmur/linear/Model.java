@@ -41,7 +41,7 @@ final class Model {
     }
 
     /// Returns the initial state, in which no key exists.
-    State start() {
+    State initialState() {
         return State.empty(indexes.size());
     }
 
@@ -65,16 +65,16 @@ final class Model {
     @Nullable
     State run(State before, Operation operation) {
         runs++;
-        Workspace workspace = new Workspace(key -> before.at(indexOf(key)), 0);
+        Workspace workspace = new Workspace(key -> before.get(indexOf(key)), 0);
         List<Reply> answers = new ArrayList<>(operation.commands().size());
         boolean setsExpiry = false;
         for (Request command : operation.commands()) {
-            answers.add(ENGINE.run(command, workspace, Client.in(0)));
+            answers.add(ENGINE.run(command, workspace, Client.forDatabase(0)));
             setsExpiry |= workspace.changes().values().stream().anyMatch(item -> item != null && item.expires());
         }
         // Within a transaction, an expiry may already affect the replies of later commands.
-        boolean isTimeless = !setsExpiry || !operation.isTransaction();
-        if (isTimeless && !fits(operation, answers)) {
+        boolean areRepliesComparable = !setsExpiry || !operation.isTransaction();
+        if (areRepliesComparable && !matchesObservedReply(operation, answers)) {
             return null;
         } else if (setsExpiry) {
             expiring = operation;
@@ -87,21 +87,21 @@ final class Model {
         return after;
     }
 
-    private static boolean fits(Operation operation, List<Reply> answers) {
+    private static boolean matchesObservedReply(Operation operation, List<Reply> answers) {
         Reply answer = operation.isTransaction() ? new Reply.Array(answers) : answers.getFirst();
         return !(operation.outcome() instanceof Operation.Outcome.Answered(_, var observed))
-                || Answers.fit(answer, observed);
+                || Answers.matches(answer, observed);
     }
 
     /// Returns the values of the keys of `operation` as readable text.
     String textOf(State state, Operation operation) {
         StringJoiner text = new StringJoiner(", ");
         for (Key key : Facts.keysOf(operation)) {
-            Item item = state.at(indexOf(key));
+            Item item = state.get(indexOf(key));
             String content = item == null
                     ? "nothing"
-                    : Texts.quoted(item.content().value().bytes());
-            text.add(Texts.word(key.bytes()) + " = " + content);
+                    : Texts.quote(item.content().value().bytes());
+            text.add(Texts.quoteIfNeeded(key.bytes()) + " = " + content);
         }
         return text.toString();
     }

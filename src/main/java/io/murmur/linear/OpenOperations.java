@@ -9,10 +9,10 @@ final class OpenOperations {
     /// The index of a sentinel node, which links the last operation to the first.
     private final int end;
 
-    OpenOperations(int operations) {
-        end = operations;
-        next = new int[operations + 1];
-        previous = new int[operations + 1];
+    OpenOperations(int operationCount) {
+        end = operationCount;
+        next = new int[operationCount + 1];
+        previous = new int[operationCount + 1];
         next[end] = end;
         previous[end] = end;
     }
@@ -33,17 +33,17 @@ final class OpenOperations {
     void append(int operation) {
         next[operation] = end;
         previous[operation] = previous[end];
-        putBack(operation);
+        restore(operation);
     }
 
-    /// Unlinks an operation. Its own links stay intact, so that [#putBack] can insert it again.
+    /// Unlinks an operation. Its own links stay intact, so that [#restore] can insert it again.
     void remove(int operation) {
         next[previous[operation]] = next[operation];
         previous[next[operation]] = previous[operation];
     }
 
     /// Undoes the latest [#remove].
-    void putBack(int operation) {
+    void restore(int operation) {
         next[previous[operation]] = operation;
         previous[next[operation]] = operation;
     }

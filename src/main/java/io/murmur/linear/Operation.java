@@ -48,8 +48,8 @@ public record Operation(String client, List<Request> commands, boolean isTransac
     }
 
     /// Returns this operation with another outcome.
-    public Operation with(Outcome other) {
-        return new Operation(client, commands, isTransaction, sentNanos, other);
+    public Operation withOutcome(Outcome newOutcome) {
+        return new Operation(client, commands, isTransaction, sentNanos, newOutcome);
     }
 
     /// Returns the time of the reply, or `Long.MAX_VALUE` if there was none.

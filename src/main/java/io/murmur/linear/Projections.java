@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
 final class Projections {
 
     private final Map<Key, List<Operation>> byKey = new HashMap<>();
-    private final Set<Set<Key>> parts = new LinkedHashSet<>();
+    private final Set<Set<Key>> keySubsets = new LinkedHashSet<>();
 
     Projections(List<Operation> group) {
         for (Operation operation : group) {
             Set<Key> keys = Facts.keysOf(operation);
             for (Key key : keys) {
                 byKey.computeIfAbsent(key, _ -> new ArrayList<>()).add(operation);
-                parts.add(Set.of(key));
+                keySubsets.add(Set.of(key));
             }
         }
-        group.forEach(operation -> parts.add(Facts.keysOf(operation)));
+        group.forEach(operation -> keySubsets.add(Facts.keysOf(operation)));
         if (byKey.size() == 1) {
             // The only projection would be the whole group.
-            parts.clear();
+            keySubsets.clear();
         }
     }
 
@@ -44,7 +44,7 @@ final class Projections {
     @Nullable
     Failure find(long runsMax) {
         long runs = 0;
-        for (Set<Key> keys : parts) {
+        for (Set<Key> keys : keySubsets) {
             List<Operation> projected = projectedOn(keys);
             Search search = new Search(projected, runsMax - runs);
             if (!projected.isEmpty() && search.run() == Search.Result.NO_ORDER) {
@@ -62,30 +62,30 @@ final class Projections {
     /// other keys may have changed one of `keys`.
     private List<Operation> projectedOn(Set<Key> keys) {
         Set<Operation> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        List<Operation> touching = new ArrayList<>();
+        List<Operation> operationsOnKeys = new ArrayList<>();
         for (Key key : keys) {
-            byKey.getOrDefault(key, List.of()).stream().filter(seen::add).forEach(touching::add);
+            byKey.getOrDefault(key, List.of()).stream().filter(seen::add).forEach(operationsOnKeys::add);
         }
         List<Operation> projected = new ArrayList<>();
-        for (Operation operation : touching) {
+        for (Operation operation : operationsOnKeys) {
             List<Request> commands = new ArrayList<>();
             List<Reply> answers = new ArrayList<>();
-            List<Reply> all = answersOf(operation);
+            List<Reply> allReplies = answersOf(operation);
             for (int i = 0; i < operation.commands().size(); i++) {
                 Request command = operation.commands().get(i);
-                Set<Key> used = Facts.keysOf(command);
-                if (keys.containsAll(used)) {
+                Set<Key> commandKeys = Facts.keysOf(command);
+                if (keys.containsAll(commandKeys)) {
                     commands.add(command);
                     // If the replies are unknown, this is a placeholder that is never compared.
-                    answers.add(all.isEmpty() ? Reply.number(0) : all.get(i));
-                } else if (!Facts.isReadOnly(command) && !Collections.disjoint(keys, used)) {
+                    answers.add(allReplies.isEmpty() ? Reply.number(0) : allReplies.get(i));
+                } else if (!Facts.isReadOnly(command) && !Collections.disjoint(keys, commandKeys)) {
                     return List.of();
                 }
             }
             if (commands.size() == operation.commands().size()) {
                 projected.add(operation);
             } else if (!commands.isEmpty()) {
-                Operation.Outcome outcome = all.isEmpty()
+                Operation.Outcome outcome = allReplies.isEmpty()
                         ? new Operation.Outcome.Unanswered()
                         : new Operation.Outcome.Answered(operation.endNanos(), new Reply.Array(answers));
                 projected.add(new Operation(operation.client(), commands, true, operation.sentNanos(), outcome));

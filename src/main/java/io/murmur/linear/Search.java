@@ -36,13 +36,13 @@ final class Search {
         UNDECIDED
     }
 
-    private static final int FAILED_MAX = 1_000_000;
+    private static final int FAILED_POINTS_MAX = 1_000_000;
     private static final int STATES_MAX = 100;
-    private static final int BURST_BITS = 20;
+    private static final int CHOICE_INDEX_BITS = 20;
 
-    /// A point of the search, for memoization. `placed` is a hash of the set of placed operations. Two sets collide
+    /// A point of the search, for memoization. `placedHash` is a hash of the set of placed operations. Two sets collide
     /// with a probability of 2^-64.
-    private record Point(int event, long placed, State state) {}
+    private record Point(int event, long placedHash, State state) {}
 
     private final Model model;
     private final Events events;
@@ -50,7 +50,7 @@ final class Search {
 
     private final List<Frame> frames = new ArrayList<>();
     /// The points from which no valid order continues, each with the keys that caused the failure.
-    private final Map<Point, BitSet> failed = new HashMap<>();
+    private final Map<Point, BitSet> failedPoints = new HashMap<>();
     /// The most recent choices, keyed by the event and the position among the choices at that event.
     private final Map<Long, Integer> preferred = new HashMap<>();
     private final boolean[] isPlaced;
@@ -63,7 +63,7 @@ final class Search {
 
     private int event;
     private State state;
-    private long placed;
+    private long placedHash;
 
     /// The furthest event at which the search had to make a choice.
     private int latest = Frame.NONE;
@@ -79,7 +79,7 @@ final class Search {
                 new SplittableRandom(operations.size()).longs(operations.size()).toArray();
         answered = new OpenOperations(operations.size());
         unanswered = new OpenOperations(operations.size());
-        state = model.start();
+        state = model.initialState();
     }
 
     Result run() {
@@ -101,7 +101,7 @@ final class Search {
     /// Returns the values that the keys of [#latest] had in the failed attempts to place it.
     Set<String> latestStates() {
         Set<String> texts = new LinkedHashSet<>();
-        latestStates.forEach(found -> texts.add(model.textOf(found, latest())));
+        latestStates.forEach(failedState -> texts.add(model.textOf(failedState, latest())));
         return texts;
     }
 
@@ -109,8 +109,8 @@ final class Search {
     @Nullable
     Operation fitsAfter(List<Operation> candidates) {
         for (Operation candidate : candidates) {
-            for (State found : latestStates) {
-                State after = model.run(found, candidate.with(new Operation.Outcome.Unanswered()));
+            for (State failedState : latestStates) {
+                State after = model.run(failedState, candidate.withOutcome(new Operation.Outcome.Unanswered()));
                 if (!candidate.equals(latest()) && after != null && model.run(after, latest()) != null) {
                     return candidate;
                 }
@@ -137,8 +137,8 @@ final class Search {
         for (; event < events.size(); event++) {
             int operation = events.operationAt(event);
             if (!events.isAnswerAt(event)) {
-                openOf(operation).append(operation);
-                record(operation * 2);
+                openListOf(operation).append(operation);
+                pushTrail(operation * 2);
                 placeIfChangesNothing(operation);
             } else if (!isPlaced[operation]) {
                 return true;
@@ -147,11 +147,11 @@ final class Search {
         return false;
     }
 
-    private OpenOperations openOf(int operation) {
+    private OpenOperations openListOf(int operation) {
         return events.operations.get(operation).isAnswered() ? answered : unanswered;
     }
 
-    private void record(int change) {
+    private void pushTrail(int change) {
         if (trailLength == trail.length) {
             trail = Arrays.copyOf(trail, trailLength * 2);
         }
@@ -166,38 +166,38 @@ final class Search {
     }
 
     private void place(int operation) {
-        openOf(operation).remove(operation);
+        openListOf(operation).remove(operation);
         isPlaced[operation] = true;
-        placed += operationHashes[operation];
-        record(operation * 2 + 1);
+        placedHash += operationHashes[operation];
+        pushTrail(operation * 2 + 1);
     }
 
     /// Pushes a frame for the reply at the current event.
     private void open() {
         int due = events.operationAt(event);
-        Frame before = frames.isEmpty() ? null : frames.getLast();
-        int burst = before != null && before.event == event ? before.burst + 1 : 0;
+        Frame previous = frames.isEmpty() ? null : frames.getLast();
+        int choicesAtEvent = previous != null && previous.event == event ? previous.choicesAtEvent + 1 : 0;
         if (event > latest) {
             latest = event;
             latestStates.clear();
         }
-        Integer first = preferred.get(choiceAt(event, burst));
+        Integer first = preferred.get(choiceKey(event, choicesAtEvent));
         boolean isOpen = first != null && !isPlaced[first];
-        frames.add(new Frame(event, due, isOpen ? first : due, state, trailLength, burst, placed));
+        frames.add(new Frame(event, due, isOpen ? first : due, state, trailLength, choicesAtEvent, placedHash));
     }
 
-    private static long choiceAt(int event, int burst) {
-        return ((long) event << BURST_BITS) + burst;
+    private static long choiceKey(int event, int choicesAtEvent) {
+        return ((long) event << CHOICE_INDEX_BITS) + choicesAtEvent;
     }
 
     /// Places one more operation, and backtracks first if necessary.
     ///
     /// @return false if there is no valid order, or the budget is used up
     private boolean choose() {
-        BitSet known = failed.get(pointOf(frames.getLast()));
-        if (known != null) {
+        BitSet cachedConflictKeys = failedPoints.get(pointOf(frames.getLast()));
+        if (cachedConflictKeys != null) {
             frames.removeLast();
-            backjump((BitSet) known.clone());
+            backjump((BitSet) cachedConflictKeys.clone());
         }
         while (!frames.isEmpty() && model.runs() <= runsMax) {
             Frame frame = frames.getLast();
@@ -206,8 +206,8 @@ final class Search {
                 if (place(frame, next)) {
                     return true;
                 }
-            } else if (frame.needsOthers()) {
-                frame.setOthers(othersOf(frame));
+            } else if (frame.needsAlternatives()) {
+                frame.setAlternatives(alternativesOf(frame));
             } else {
                 popFailed(frame, frame.conflictKeys);
                 backjump((BitSet) frame.conflictKeys.clone());
@@ -217,25 +217,25 @@ final class Search {
     }
 
     private static Point pointOf(Frame frame) {
-        return new Point(frame.event, frame.placed, frame.state);
+        return new Point(frame.event, frame.placedHash, frame.state);
     }
 
     /// Tries to place `operation` as the frame's choice, and returns whether it fits.
     private boolean place(Frame frame, int operation) {
         State next = model.run(frame.state, events.operations.get(operation));
-        if (next == null && operation == frame.due && frame.event == latest && latestStates.size() < STATES_MAX) {
+        if (next == null && operation == frame.dueOperation && frame.event == latest && latestStates.size() < STATES_MAX) {
             latestStates.add(frame.state);
         }
         boolean hasNoEffect =
                 frame.state.equals(next) && !events.operations.get(operation).isAnswered();
-        if (next == null || hasNoEffect || isPointless(frame, operation, next)) {
+        if (next == null || hasNoEffect || isRedundant(frame, operation, next)) {
             return false;
         }
         frame.chosen = operation;
-        if (operation == frame.due) {
-            preferred.remove(choiceAt(frame.event, frame.burst));
+        if (operation == frame.dueOperation) {
+            preferred.remove(choiceKey(frame.event, frame.choicesAtEvent));
         } else {
-            preferred.put(choiceAt(frame.event, frame.burst), operation);
+            preferred.put(choiceKey(frame.event, frame.choicesAtEvent), operation);
         }
         place(operation);
         state = next;
@@ -248,8 +248,8 @@ final class Search {
         return true;
     }
 
-    private static boolean shareKey(int[] some, int[] others) {
-        for (int key : some) {
+    private static boolean shareKey(int[] keys, int[] others) {
+        for (int key : keys) {
             for (int other : others) {
                 if (key == other) {
                     return true;
@@ -261,25 +261,25 @@ final class Search {
 
     /// Returns whether placing the previous operation before `operation` was unnecessary. That is so if the
     /// previous operation has no reply and leaves no trace, or if it could equally follow the due operation.
-    private boolean isPointless(Frame frame, int operation, State next) {
-        Frame before = frame.burst == 0 ? null : frames.get(frames.size() - 2);
+    private boolean isRedundant(Frame frame, int operation, State next) {
+        Frame previous = frame.choicesAtEvent == 0 ? null : frames.get(frames.size() - 2);
         // The check applies only if the previous choice, and nothing else, was placed since the previous frame.
-        if (before == null || frame.trail != before.trail + 1) {
+        if (previous == null || frame.trailLength != previous.trailLength + 1) {
             return false;
         }
-        Operation earlier = events.operations.get(before.chosen);
-        State without = model.run(before.state, events.operations.get(operation));
-        boolean isPointless = without != null
-                && ((!earlier.isAnswered() && without.equals(next))
-                        || (operation == frame.due && next.equals(model.run(without, earlier))));
-        if (isPointless) {
+        Operation earlier = events.operations.get(previous.chosen);
+        State stateWithoutPrevious = model.run(previous.state, events.operations.get(operation));
+        boolean isRedundant = stateWithoutPrevious != null
+                && ((!earlier.isAnswered() && stateWithoutPrevious.equals(next))
+                        || (operation == frame.dueOperation && next.equals(model.run(stateWithoutPrevious, earlier))));
+        if (isRedundant) {
             frame.isPartial = true;
-            mark(frame.conflictKeys, before.chosen);
+            addKeysOf(frame.conflictKeys, previous.chosen);
         }
-        return isPointless;
+        return isRedundant;
     }
 
-    private void mark(BitSet keys, int operation) {
+    private void addKeysOf(BitSet keys, int operation) {
         for (int key : events.keys[operation]) {
             keys.set(key);
         }
@@ -287,28 +287,28 @@ final class Search {
 
     /// Returns the operations that may have to precede the due operation: those that share a key with it, directly
     /// or transitively. Of several identical operations without a reply, only the oldest is returned.
-    private int[] othersOf(Frame frame) {
+    private int[] alternativesOf(Frame frame) {
         BitSet keys = new BitSet();
-        mark(keys, frame.due);
-        int before;
+        addKeysOf(keys, frame.dueOperation);
+        int previous;
         do {
-            before = keys.cardinality();
-            reach(answered, keys);
-            reach(unanswered, keys);
-        } while (keys.cardinality() > before);
+            previous = keys.cardinality();
+            addConnectedKeys(answered, keys);
+            addConnectedKeys(unanswered, keys);
+        } while (keys.cardinality() > previous);
         frame.conflictKeys.or(keys);
-        Set<Integer> twins = new HashSet<>(List.of(events.firstEquivalent[frame.due]));
-        twins.add(events.firstEquivalent[frame.preferred]);
+        Set<Integer> seenEquivalents = new HashSet<>(List.of(events.firstEquivalent[frame.dueOperation]));
+        seenEquivalents.add(events.firstEquivalent[frame.preferred]);
         return IntStream.concat(touching(answered, keys), touching(unanswered, keys))
-                .filter(operation -> twins.add(events.firstEquivalent[operation]))
+                .filter(operation -> seenEquivalents.add(events.firstEquivalent[operation]))
                 .toArray();
     }
 
     /// Adds to `keys` the keys of all operations that share a key with it.
-    private void reach(OpenOperations open, BitSet keys) {
+    private void addConnectedKeys(OpenOperations open, BitSet keys) {
         for (int operation = open.first(); operation != open.end(); operation = open.after(operation)) {
             if (touches(operation, keys)) {
-                mark(keys, operation);
+                addKeysOf(keys, operation);
             }
         }
     }
@@ -329,8 +329,8 @@ final class Search {
 
     /// Records that no valid order continues from `frame`, which must be the top frame, and pops it.
     private void popFailed(Frame frame, BitSet conflictKeys) {
-        if (!frame.isPartial && failed.size() < FAILED_MAX) {
-            failed.put(pointOf(frame), (BitSet) conflictKeys.clone());
+        if (!frame.isPartial && failedPoints.size() < FAILED_POINTS_MAX) {
+            failedPoints.put(pointOf(frame), (BitSet) conflictKeys.clone());
         }
         frames.removeLast();
     }
@@ -339,8 +339,8 @@ final class Search {
     private void backjump(BitSet conflictKeys) {
         while (!frames.isEmpty()) {
             Frame frame = frames.getLast();
-            boolean matters = undo(frame, conflictKeys);
-            if (matters) {
+            boolean isRelevant = undo(frame, conflictKeys);
+            if (isRelevant) {
                 frame.conflictKeys.or(conflictKeys);
                 return;
             }
@@ -354,24 +354,24 @@ final class Search {
     ///     are added
     /// @return whether the operation chosen in `frame` touches these keys
     private boolean undo(Frame frame, BitSet conflictKeys) {
-        boolean matters = false;
-        while (trailLength > frame.trail) {
+        boolean isRelevant = false;
+        while (trailLength > frame.trailLength) {
             int change = trail[--trailLength];
             int operation = change / 2;
             if (change % 2 == 0) {
-                openOf(operation).remove(operation);
+                openListOf(operation).remove(operation);
                 continue;
             }
-            openOf(operation).putBack(operation);
+            openListOf(operation).restore(operation);
             isPlaced[operation] = false;
-            placed -= operationHashes[operation];
+            placedHash -= operationHashes[operation];
             if (touches(operation, conflictKeys)) {
-                mark(conflictKeys, operation);
-                matters = operation == frame.chosen;
+                addKeysOf(conflictKeys, operation);
+                isRelevant = operation == frame.chosen;
             }
         }
         event = frame.event;
         state = frame.state;
-        return matters;
+        return isRelevant;
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// because a group may have thousands of keys, and a history may have a hundred thousand changes.
 final class State {
 
-    private static final int ROW = 32;
+    private static final int ROW_SIZE = 32;
 
     private final @Nullable Item[][] rows;
     private final int hash;
@@ -20,31 +20,31 @@ final class State {
         this.hash = hash;
     }
 
-    /// Returns a state with `keys` keys, none of which has a value.
-    static State empty(int keys) {
-        return new State(new Item[(keys + ROW - 1) / ROW][ROW], 0);
+    /// Returns a state with `keyCount` keys, none of which has a value.
+    static State empty(int keyCount) {
+        return new State(new Item[(keyCount + ROW_SIZE - 1) / ROW_SIZE][ROW_SIZE], 0);
     }
 
     @Nullable
-    Item at(int key) {
-        return rows[key / ROW][key % ROW];
+    Item get(int keyIndex) {
+        return rows[keyIndex / ROW_SIZE][keyIndex % ROW_SIZE];
     }
 
-    /// Returns a state in which `key` has `item`. Returns this state if that is already so.
-    State with(int key, @Nullable Item item) {
-        Item before = at(key);
-        if (before == null ? item == null : before.equals(item)) {
+    /// Returns a state in which `keyIndex` has `item`. Returns this state if that is already so.
+    State with(int keyIndex, @Nullable Item item) {
+        Item previous = get(keyIndex);
+        if (previous == null ? item == null : previous.equals(item)) {
             return this;
         }
         @Nullable Item[][] changed = rows.clone();
-        changed[key / ROW] = rows[key / ROW].clone();
-        changed[key / ROW][key % ROW] = item;
+        changed[keyIndex / ROW_SIZE] = rows[keyIndex / ROW_SIZE].clone();
+        changed[keyIndex / ROW_SIZE][keyIndex % ROW_SIZE] = item;
         // The hash is a sum over the keys, so only this key's term is replaced.
-        return new State(changed, hash - hashOf(key, before) + hashOf(key, item));
+        return new State(changed, hash - hashOf(keyIndex, previous) + hashOf(keyIndex, item));
     }
 
-    private static int hashOf(int key, @Nullable Item item) {
-        return item == null ? 0 : (item.hashCode() + key) * 0x9E3779B1;
+    private static int hashOf(int keyIndex, @Nullable Item item) {
+        return item == null ? 0 : (item.hashCode() + keyIndex) * 0x9E3779B1;
     }
 
     @Override

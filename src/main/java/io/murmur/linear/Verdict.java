@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Verdict {
 
     /// The history is linearizable: some order gives every client the reply that it received.
-    record Right() implements Verdict {
+    record Linearizable() implements Verdict {
 
         @Override
         public String toString() {
@@ -17,22 +17,22 @@ public sealed interface Verdict {
 
     /// The history is not linearizable.
     ///
-    /// @param stretch the smallest counterexample found, in the order in which its operations were sent
-    /// @param last the operation whose reply fits no order
-    /// @param possible the values that the keys of `last` could have had at that time
-    /// @param fitting an operation after which `last` would have fitted, or null. It is often the write of a stale
-    ///     value
-    /// @param mistakes the number of other groups of keys that are not linearizable either
-    record Wrong(
-            List<Operation> stretch,
-            Operation last,
-            List<String> possible,
-            @Nullable Operation fitting,
-            int mistakes) implements Verdict {
+    /// @param counterexample the smallest counterexample found, in the order in which its operations were sent
+    /// @param failingOperation the operation whose reply fits no order
+    /// @param possibleStates the values that the keys of `failingOperation` could have had at that time
+    /// @param fittingPredecessor an operation after which `failingOperation` would have fitted, or null. It is often
+    ///     the write of a stale value
+    /// @param otherFailingGroups the number of other groups of keys that are not linearizable either
+    record NotLinearizable(
+            List<Operation> counterexample,
+            Operation failingOperation,
+            List<String> possibleStates,
+            @Nullable Operation fittingPredecessor,
+            int otherFailingGroups) implements Verdict {
 
-        public Wrong {
-            stretch = List.copyOf(stretch);
-            possible = List.copyOf(possible);
+        public NotLinearizable {
+            counterexample = List.copyOf(counterexample);
+            possibleStates = List.copyOf(possibleStates);
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.murmur.linear;
 
 import java.util.List;
 
-/// Formats the counterexample of a [Verdict.Wrong] as a table.
+/// Formats the counterexample of a [Verdict.NotLinearizable] as a table.
 final class WrongText {
 
     private static final int STATES_MAX = 5;
@@ -10,15 +10,15 @@ final class WrongText {
 
     private WrongText() {}
 
-    static String of(Verdict.Wrong wrong) {
+    static String of(Verdict.NotLinearizable wrong) {
         StringBuilder text = new StringBuilder("wrong: ");
-        boolean isOne = wrong.stretch().size() == 1;
-        text.append(isOne ? "this answer is impossible" : "no order of these operations gives every client its answer");
+        boolean isSingleOperation = wrong.counterexample().size() == 1;
+        text.append(isSingleOperation ? "this answer is impossible" : "no order of these operations gives every client its answer");
         text.append("\n\n");
-        int left = Math.max(0, wrong.stretch().size() - ROWS_MAX);
-        List<String[]> rows = wrong.stretch().stream()
-                .skip(left)
-                .map(operation -> row(operation, operation.equals(wrong.last()) && !isOne))
+        int omittedRows = Math.max(0, wrong.counterexample().size() - ROWS_MAX);
+        List<String[]> rows = wrong.counterexample().stream()
+                .skip(omittedRows)
+                .map(operation -> row(operation, operation.equals(wrong.failingOperation()) && !isSingleOperation))
                 .toList();
         int[] widths = new int[4];
         for (String[] row : rows) {
@@ -30,38 +30,38 @@ final class WrongText {
         String format = "  %" + Math.max(4, widths[0]) + "s  %" + Math.max(8, widths[1]) + "s  %-"
                 + Math.max(6, widths[2]) + "s  %-" + Math.max(7, widths[3]) + "s  %s%n";
         text.append(format.formatted("sent", "answered", "client", "command", "answer"));
-        text.append(left > 0 ? "  (" + left + " earlier ones)\n" : "");
+        text.append(omittedRows > 0 ? "  (" + omittedRows + " earlier ones)\n" : "");
         rows.forEach(row -> text.append(format.formatted((Object[]) row)));
-        text.append("\nWhen ").append(Texts.of(wrong.last())).append(" was answered, there could only be:");
-        wrong.possible().stream()
+        text.append("\nWhen ").append(Texts.format(wrong.failingOperation())).append(" was answered, there could only be:");
+        wrong.possibleStates().stream()
                 .limit(STATES_MAX)
                 .forEach(state -> text.append("\n  ").append(state));
-        int more = wrong.possible().size() - STATES_MAX;
-        text.append(more > 0 ? "\n  and " + more + " more" : "");
-        Operation fitting = wrong.fitting();
+        int omittedStates = wrong.possibleStates().size() - STATES_MAX;
+        text.append(omittedStates > 0 ? "\n  and " + omittedStates + " more" : "");
+        Operation fitting = wrong.fittingPredecessor();
         if (fitting != null) {
-            text.append("\nIts answer would fit right after: ").append(Texts.of(fitting));
+            text.append("\nIts answer would fit right after: ").append(Texts.format(fitting));
             text.append(" (")
                     .append(fitting.client())
                     .append(", sent at ")
                     .append(fitting.sentNanos())
                     .append(')');
         }
-        if (wrong.mistakes() > 0) {
-            text.append("\n\nOther groups of keys that are also wrong: ").append(wrong.mistakes());
+        if (wrong.otherFailingGroups() > 0) {
+            text.append("\n\nOther groups of keys that are also wrong: ").append(wrong.otherFailingGroups());
         }
         return text.toString();
     }
 
     private static String[] row(Operation operation, boolean isMarked) {
         String answer = operation.outcome() instanceof Operation.Outcome.Answered(_, var reply)
-                ? Texts.of(reply)
+                ? Texts.format(reply)
                 : "no answer";
         return new String[] {
             Long.toString(operation.sentNanos()),
             operation.isAnswered() ? Long.toString(operation.endNanos()) : "-",
             operation.client(),
-            Texts.of(operation),
+            Texts.format(operation),
             answer + (isMarked ? "   <- fits nowhere" : "")
         };
     }

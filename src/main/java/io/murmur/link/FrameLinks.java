@@ -41,14 +41,14 @@ public final class FrameLinks implements AutoCloseable {
 
     /// The connect timeout. It is short, because a node that has moved may first be tried at its old address, where
     /// nothing responds. The node's next heartbeat triggers the next attempt.
-    private static final int CONNECT_MILLIS_MAX = 1_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
     /// The time without any data after which an incoming connection is closed. The other end sends heartbeats more
     /// often than this.
-    private static final int SILENCE_SECONDS_MAX = 10;
+    private static final int READ_TIMEOUT_SECONDS = 10;
     /// The limits of the write buffer, for a node that does not read. At the upper mark, frames are rejected until
     /// the buffer has drained to the lower mark.
     private static final WriteBufferWaterMark WRITE_BUFFER_LIMITS = new WriteBufferWaterMark(4 << 20, 8 << 20);
-    private static final long CLOSE_MILLIS_MAX = 1_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
     /// How long a connection is kept that may lead to the wrong node. DNS returns the old address of a moved node
     /// for about this long.
     private static final long UNVERIFIED_MILLIS_MAX = 30_000;
@@ -83,10 +83,10 @@ public final class FrameLinks implements AutoCloseable {
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER_LIMITS)
                 .option(ChannelOption.MESSAGE_SIZE_ESTIMATOR, new FrameSizes())
-                .handler(new Outgoing(connections));
+                .handler(new OutgoingInitializer(connections));
     }
 
     /// The limits and the encryption of the connections.
@@ -103,43 +103,43 @@ public final class FrameLinks implements AutoCloseable {
     ///
     /// @param host the local address to listen on
     /// @param port the port, or 0 for any free one
-    /// @param intakes creates the receiver for the frames of a connection. The receiver runs on the thread of the
-    ///     links, and must neither block nor throw
+    /// @param receiverFactory creates the receiver for the frames of a connection. The receiver runs on the thread of
+    ///     the links, and must neither block nor throw
     /// @throws IOException when the address cannot be bound
-    public static FrameLinks listen(String host, int port, Rules rules, Supplier<Consumer<Frame>> intakes)
+    public static FrameLinks listen(String host, int port, Rules rules, Supplier<Consumer<Frame>> receiverFactory)
             throws IOException {
-        return listen(host, port, rules, intakes, UNVERIFIED_MILLIS_MAX);
+        return listen(host, port, rules, receiverFactory, UNVERIFIED_MILLIS_MAX);
     }
 
     /// Starts to listen, with a custom time limit for tests.
     ///
     /// @param unverifiedMillisMax how long a connection is kept that may lead to the wrong node
     static FrameLinks listen(
-            String host, int port, Rules rules, Supplier<Consumer<Frame>> intakes, long unverifiedMillisMax)
+            String host, int port, Rules rules, Supplier<Consumer<Frame>> receiverFactory, long unverifiedMillisMax)
             throws IOException {
         EventLoopGroup loop =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("murmur-links"), NioIoHandler.newFactory());
         ChannelGroup connections = new DefaultChannelGroup(loop.next(), true);
         Map<String, Link> links = new ConcurrentHashMap<>();
         BooleanSupplier isAnyPaused = () -> links.values().stream().anyMatch(Link::isPaused);
-        ChannelFuture bound = new ServerBootstrap()
+        ChannelFuture bindFuture = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .childHandler(new Incoming(connections, rules, intakes, isAnyPaused))
+                .childHandler(new IncomingInitializer(connections, rules, receiverFactory, isAnyPaused))
                 .bind(host, port)
                 .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            end(loop);
+        if (!bindFuture.isSuccess()) {
+            shutDown(loop);
             throw new IOException(
                     "cannot listen for links from other nodes on " + host + ":" + port
                             + " (murmur.node.bind, murmur.ports.links): "
-                            + bound.cause().getMessage(),
-                    bound.cause());
+                            + bindFuture.cause().getMessage(),
+                    bindFuture.cause());
         }
-        return new FrameLinks(loop, bound.channel(), connections, links, rules.tls(), unverifiedMillisMax);
+        return new FrameLinks(loop, bindFuture.channel(), connections, links, rules.tls(), unverifiedMillisMax);
     }
 
     /// Returns the port on which this node listens.
@@ -154,7 +154,7 @@ public final class FrameLinks implements AutoCloseable {
     /// Sends a frame, unless there is no connection or its buffer is full. An accepted frame may still be lost
     /// without notice.
     ///
-    /// @param node the name of the node, as in [#reach]
+    /// @param node the name of the node, as in [#ensureConnected]
     /// @return whether the frame was accepted
     public boolean send(String node, Frame frame) {
         Link link = links.get(node);
@@ -192,19 +192,19 @@ public final class FrameLinks implements AutoCloseable {
     ///
     /// @param node the name of the node for [#send]
     /// @param boot the boot number of the node's process; a connection to an earlier process is replaced
-    /// @param ended called when the process has closed the connection and refuses new ones
-    public void reach(String node, long boot, Place place, Runnable ended) {
-        links.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, false, unverifiedMillisMax))
-                .reach(boot, place, ended);
+    /// @param onProcessEnded called when the process has closed the connection and refuses new ones
+    public void ensureConnected(String node, long boot, Place place, Runnable onProcessEnded) {
+        links.computeIfAbsent(node, name -> new Link(name, bootstrap, tls, false, unverifiedMillisMax))
+                .ensureConnected(boot, place, onProcessEnded);
     }
 
     /// Sends a frame to an address at which a node may accept direct connections, although it has not announced
     /// that. The first frames are lost while the connection is being opened.
     public void tryToSend(String node, Place place, Frame frame) {
         Link link =
-                trialLinks.computeIfAbsent(node, fresh -> new Link(fresh, bootstrap, tls, true, unverifiedMillisMax));
+                trialLinks.computeIfAbsent(node, name -> new Link(name, bootstrap, tls, true, unverifiedMillisMax));
         // The boot number of the process is not known yet, so 0 stands for it.
-        link.reach(0, place, () -> {});
+        link.ensureConnected(0, place, () -> {});
         var _ = link.send(frame);
     }
 
@@ -232,19 +232,19 @@ public final class FrameLinks implements AutoCloseable {
         Runnable closeConnections = () -> {
             var _ = connections.close();
         };
-        loop.schedule(closeConnections, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
-        end(loop);
+        loop.schedule(closeConnections, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS);
+        shutDown(loop);
     }
 
-    private static void end(EventLoopGroup loop) {
-        loop.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+    private static void shutDown(EventLoopGroup loop) {
+        loop.shutdownGracefully(0, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 
-    private static final class Outgoing extends ChannelInitializer<Channel> {
+    private static final class OutgoingInitializer extends ChannelInitializer<Channel> {
         private final ChannelGroup connections;
         private final FrameWriter writer = new FrameWriter();
 
-        private Outgoing(ChannelGroup connections) {
+        private OutgoingInitializer(ChannelGroup connections) {
             this.connections = connections;
         }
 
@@ -257,11 +257,11 @@ public final class FrameLinks implements AutoCloseable {
 
     /// Closes an incoming connection that is silent, unless any link is paused. The connection may then belong to
     /// the busy node, because this handler does not know which node is at the other end.
-    private static final class SilenceLimit extends ReadTimeoutHandler {
+    private static final class IdleTimeoutHandler extends ReadTimeoutHandler {
         private final BooleanSupplier isAnyPaused;
 
-        private SilenceLimit(BooleanSupplier isAnyPaused) {
-            super(SILENCE_SECONDS_MAX);
+        private IdleTimeoutHandler(BooleanSupplier isAnyPaused) {
+            super(READ_TIMEOUT_SECONDS);
             this.isAnyPaused = isAnyPaused;
         }
 
@@ -273,44 +273,44 @@ public final class FrameLinks implements AutoCloseable {
         }
     }
 
-    private static final class Incoming extends ChannelInitializer<Channel> {
-        private final AtomicInteger open = new AtomicInteger();
+    private static final class IncomingInitializer extends ChannelInitializer<Channel> {
+        private final AtomicInteger openCount = new AtomicInteger();
         private final ChannelGroup connections;
         private final Rules rules;
-        private final Supplier<Consumer<Frame>> intakes;
+        private final Supplier<Consumer<Frame>> receiverFactory;
         private final BooleanSupplier isAnyPaused;
         private final FrameWriter writer = new FrameWriter();
 
-        private Incoming(
-                ChannelGroup connections, Rules rules, Supplier<Consumer<Frame>> intakes, BooleanSupplier isAnyPaused) {
+        private IncomingInitializer(
+                ChannelGroup connections, Rules rules, Supplier<Consumer<Frame>> receiverFactory, BooleanSupplier isAnyPaused) {
             this.isAnyPaused = isAnyPaused;
             this.connections = connections;
             this.rules = rules;
-            this.intakes = intakes;
+            this.receiverFactory = receiverFactory;
         }
 
         @Override
         protected void initChannel(Channel channel) {
             connections.add(channel);
             // Register the decrement first, so that a connection that is rejected below is also subtracted.
-            var _ = channel.closeFuture().addListener(_ -> open.decrementAndGet());
-            if (open.incrementAndGet() > rules.connectionsMax().getAsInt()) {
+            var _ = channel.closeFuture().addListener(_ -> openCount.decrementAndGet());
+            if (openCount.incrementAndGet() > rules.connectionsMax().getAsInt()) {
                 var _ = channel.close();
                 return;
             }
             NodeTls tls = rules.tls();
             if (tls != null) {
-                InetSocketAddress other = (InetSocketAddress) channel.remoteAddress();
-                String from = "from " + other.getAddress().getHostAddress();
+                InetSocketAddress remoteAddress = (InetSocketAddress) channel.remoteAddress();
+                String from = "from " + remoteAddress.getAddress().getHostAddress();
                 channel.pipeline()
                         .addLast(
                                 tls.isRequired()
-                                        ? new SslHandler(tls.accepting(from))
-                                        : new TlsDetector(() -> new SslHandler(tls.accepting(from))));
+                                        ? new SslHandler(tls.incomingEngine(from))
+                                        : new TlsDetector(() -> new SslHandler(tls.incomingEngine(from))));
             }
             channel.pipeline()
                     .addLast(
-                            new SilenceLimit(isAnyPaused),
+                            new IdleTimeoutHandler(isAnyPaused),
                             // Each frame is preceded by its length. The decoder strips this prefix.
                             new LengthFieldBasedFrameDecoder(
                                     FrameWriter.LENGTH_BYTES + rules.frameBytesMax(),
@@ -319,7 +319,7 @@ public final class FrameLinks implements AutoCloseable {
                                     0,
                                     FrameWriter.LENGTH_BYTES),
                             writer,
-                            new FrameReader(intakes.get()));
+                            new FrameReader(receiverFactory.get()));
         }
     }
 }

@@ -14,10 +14,10 @@ final class FrameReader extends SimpleChannelInboundHandler<ByteBuf> {
 
     private static final Logger LOG = LoggerFactory.getLogger(FrameReader.class);
 
-    private final Consumer<Frame> intake;
+    private final Consumer<Frame> receiver;
 
-    FrameReader(Consumer<Frame> intake) {
-        this.intake = intake;
+    FrameReader(Consumer<Frame> receiver) {
+        this.receiver = receiver;
     }
 
     @Override
@@ -29,7 +29,7 @@ final class FrameReader extends SimpleChannelInboundHandler<ByteBuf> {
         }
         byte[] bytes = new byte[body.readableBytes()];
         body.readBytes(bytes);
-        intake.accept(Frame.ofOwned(bytes));
+        receiver.accept(Frame.ofOwned(bytes));
     }
 
     /// Closes the connection after invalid data or a long silence. A healthy node reconnects.

@@ -8,10 +8,10 @@ import io.netty.channel.MessageSizeEstimator;
 /// buffer limits.
 final class FrameSizes implements MessageSizeEstimator {
 
-    private static final Handle OTHERS = DefaultMessageSizeEstimator.DEFAULT.newHandle();
+    private static final Handle DEFAULT_ESTIMATOR = DefaultMessageSizeEstimator.DEFAULT.newHandle();
 
     @Override
     public Handle newHandle() {
-        return message -> message instanceof Frame frame ? frame.length() : OTHERS.size(message);
+        return message -> message instanceof Frame frame ? frame.length() : DEFAULT_ESTIMATOR.size(message);
     }
 }

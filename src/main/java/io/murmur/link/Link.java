@@ -26,9 +26,9 @@ final class Link {
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
     /// The maximum number of probes that check whether a node's process has ended after its connection was closed.
-    private static final int PROBES = 12;
+    private static final int PROBES_MAX = 12;
     /// The pause after the first probe. It doubles after every second probe.
-    private static final int PROBE_MILLIS = 20;
+    private static final int FIRST_PROBE_PAUSE_MILLIS = 20;
 
     private final String name;
     private final Bootstrap bootstrap;
@@ -100,31 +100,31 @@ final class Link {
     /// Connects to the process with the boot number `currentBoot`, unless the link already leads to it. Does not
     /// block.
     ///
-    /// @param ended called when the process has closed the connection and refuses new ones
-    void reach(long currentBoot, FrameLinks.Place place, Runnable ended) {
+    /// @param onProcessEnded called when the process has closed the connection and refuses new ones
+    void ensureConnected(long currentBoot, FrameLinks.Place place, Runnable onProcessEnded) {
         synchronized (this) {
             if (connecting || (isOpen() && boot == currentBoot)) {
                 return;
             }
             connecting = true;
         }
-        Channel before = channel;
-        if (before != null) {
-            var _ = before.close();
+        Channel oldChannel = channel;
+        if (oldChannel != null) {
+            var _ = oldChannel.close();
         }
         // Resolving a host name may take seconds.
-        Thread.startVirtualThread(() -> connect(currentBoot, place, ended));
+        Thread.startVirtualThread(() -> connect(currentBoot, place, onProcessEnded));
     }
 
-    private void connect(long currentBoot, FrameLinks.Place place, Runnable ended) {
-        InetSocketAddress where = new InetSocketAddress(place.host(), place.port());
+    private void connect(long currentBoot, FrameLinks.Place place, Runnable onProcessEnded) {
+        InetSocketAddress target = new InetSocketAddress(place.host(), place.port());
         InetSocketAddress announced = announcedAddress(place);
         // DNS may still return an old address, which may belong to another node by now.
-        boolean isElsewhere = announced != null && !announced.equals(where);
-        Attempt attempt = new Attempt(currentBoot, where, announced, ended, isTrial || isElsewhere);
-        if (where.isUnresolved()) {
+        boolean resolvesElsewhere = announced != null && !announced.equals(target);
+        Attempt attempt = new Attempt(currentBoot, target, announced, onProcessEnded, isTrial || resolvesElsewhere);
+        if (target.isUnresolved()) {
             // Netty would resolve the name again, on the thread of all links.
-            notConnected(attempt, new UnknownHostException("the name has no address"));
+            onConnectFailed(attempt, new UnknownHostException("the name has no address"));
         } else {
             open(attempt, tls != null);
         }
@@ -148,69 +148,69 @@ final class Link {
 
     /// An attempt to connect to one process.
     ///
-    /// @param fallback the address to try if `where` is unreachable; null if there is none
-    /// @param isUnverified whether another node may be listening at `where`
+    /// @param fallback the address to try if `target` is unreachable; null if there is none
+    /// @param isUnverified whether another node may be listening at `target`
     private record Attempt(
             long boot,
-            InetSocketAddress where,
+            InetSocketAddress target,
             @Nullable InetSocketAddress fallback,
-            Runnable ended,
+            Runnable onProcessEnded,
             boolean isUnverified) {}
 
-    private void notConnected(Attempt attempt, Throwable cause) {
+    private void onConnectFailed(Attempt attempt, Throwable cause) {
         InetSocketAddress fallback = attempt.fallback();
-        if (fallback == null || fallback.equals(attempt.where())) {
-            failed(attempt.where(), cause);
+        if (fallback == null || fallback.equals(attempt.target())) {
+            recordFailure(attempt.target(), cause);
         } else {
-            open(new Attempt(attempt.boot(), fallback, null, attempt.ended(), true), tls != null);
+            open(new Attempt(attempt.boot(), fallback, null, attempt.onProcessEnded(), true), tls != null);
         }
     }
 
     private void open(Attempt attempt, boolean isEncrypted) {
-        bootstrap.connect(attempt.where()).addListener((ChannelFuture done) -> {
-            NodeTls secured = isEncrypted ? tls : null;
-            if (!done.isSuccess()) {
-                notConnected(attempt, done.cause());
-            } else if (secured == null) {
-                opened(done.channel(), attempt);
+        bootstrap.connect(attempt.target()).addListener((ChannelFuture future) -> {
+            NodeTls activeTls = isEncrypted ? tls : null;
+            if (!future.isSuccess()) {
+                onConnectFailed(attempt, future.cause());
+            } else if (activeTls == null) {
+                onConnected(future.channel(), attempt);
             } else {
-                encrypt(done.channel(), attempt, secured);
+                encrypt(future.channel(), attempt, activeTls);
             }
         });
     }
 
     /// Starts the TLS handshake. The link opens once the other end has presented its certificate. If the handshake
     /// fails and TLS is optional, the link reconnects without TLS.
-    private void encrypt(Channel connected, Attempt attempt, NodeTls secured) {
-        InetSocketAddress where = attempt.where();
-        SslHandler handler = new SslHandler(secured.connecting(where.getHostString(), where.getPort()));
+    private void encrypt(Channel connected, Attempt attempt, NodeTls activeTls) {
+        InetSocketAddress target = attempt.target();
+        SslHandler handler = new SslHandler(activeTls.outgoingEngine(target.getHostString(), target.getPort()));
         connected.pipeline().addFirst(handler);
-        handler.handshakeFuture().addListener(done -> {
-            if (done.isSuccess()) {
-                opened(connected, attempt);
-            } else if (secured.isRequired()) {
-                failed(where, done.cause());
+        handler.handshakeFuture().addListener(future -> {
+            if (future.isSuccess()) {
+                onConnected(connected, attempt);
+            } else if (activeTls.isRequired()) {
+                recordFailure(target, future.cause());
             } else {
                 open(attempt, false);
             }
         });
     }
 
-    private void opened(Channel fresh, Attempt attempt) {
+    private void onConnected(Channel newChannel, Attempt attempt) {
         synchronized (this) {
-            channel = fresh;
+            channel = newChannel;
             boot = attempt.boot();
             connecting = false;
             hasWarned = false;
         }
         LOG.debug("Frames for {} use a direct link", name);
-        fresh.closeFuture().addListener(_ -> probe(fresh, attempt, 0));
+        newChannel.closeFuture().addListener(_ -> probe(newChannel, attempt, 0));
         if (attempt.isUnverified()) {
             // The next heartbeat reopens the link. By then the host name resolves to the right node.
-            Runnable end = () -> {
-                var _ = fresh.close();
+            Runnable closeTask = () -> {
+                var _ = newChannel.close();
             };
-            var _ = fresh.eventLoop().schedule(end, unverifiedMillisMax, TimeUnit.MILLISECONDS);
+            var _ = newChannel.eventLoop().schedule(closeTask, unverifiedMillisMax, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -221,26 +221,26 @@ final class Link {
     ///
     /// The kernel closes the sockets of a killed process in any order. For a moment, its port may still accept a
     /// connection, reset it, or drop the request. The probes therefore continue until one is refused.
-    private void probe(Channel closed, Attempt attempt, int earlier) {
-        if (closed.eventLoop().isShuttingDown() || earlier == PROBES || isOpen()) {
+    private void probe(Channel closedChannel, Attempt attempt, int probesDone) {
+        if (closedChannel.eventLoop().isShuttingDown() || probesDone == PROBES_MAX || isOpen()) {
             return;
         }
-        bootstrap.connect(attempt.where()).addListener((ChannelFuture done) -> {
+        bootstrap.connect(attempt.target()).addListener((ChannelFuture future) -> {
             // A refused connection proves that the process has ended. A timeout does not, and Netty's exception for
             // it is a subclass.
-            if (done.cause() instanceof ConnectException && !(done.cause() instanceof ConnectTimeoutException)) {
-                attempt.ended().run();
+            if (future.cause() instanceof ConnectException && !(future.cause() instanceof ConnectTimeoutException)) {
+                attempt.onProcessEnded().run();
                 return;
             }
-            var _ = done.channel().close();
-            if (!closed.eventLoop().isShuttingDown()) {
-                Runnable again = () -> probe(closed, attempt, earlier + 1);
-                var _ = closed.eventLoop().schedule(again, PROBE_MILLIS << (earlier / 2), TimeUnit.MILLISECONDS);
+            var _ = future.channel().close();
+            if (!closedChannel.eventLoop().isShuttingDown()) {
+                Runnable nextProbe = () -> probe(closedChannel, attempt, probesDone + 1);
+                var _ = closedChannel.eventLoop().schedule(nextProbe, FIRST_PROBE_PAUSE_MILLIS << (probesDone / 2), TimeUnit.MILLISECONDS);
             }
         });
     }
 
-    private synchronized void failed(InetSocketAddress where, Throwable cause) {
+    private synchronized void recordFailure(InetSocketAddress target, Throwable cause) {
         connecting = false;
         if (!hasWarned && !isTrial) {
             hasWarned = true;
@@ -248,7 +248,7 @@ final class Link {
                     "{} cannot be reached at {} (its murmur.ports.links): {}. Messages to that node go through"
                             + " murmur.ports.internal instead, which takes more CPU time",
                     name,
-                    where.getHostString() + ":" + where.getPort(),
+                    target.getHostString() + ":" + target.getPort(),
                     cause.getMessage());
         }
     }

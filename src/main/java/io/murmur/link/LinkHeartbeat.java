@@ -20,22 +20,22 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     static final Frame PING = Frame.ofOwned(new byte[0]);
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkHeartbeat.class);
-    private static final long EVERY_MILLIS = 1_000;
+    private static final long INTERVAL_MILLIS = 1_000;
     /// The number of missed replies after which the connection is closed. It gives a busy node time to reply,
     /// without making operations wait too long.
-    private static final int UNANSWERED_MAX = 3;
+    private static final int MISSED_REPLIES_MAX = 3;
 
-    private final AtomicInteger unanswered = new AtomicInteger();
+    private final AtomicInteger missedReplies = new AtomicInteger();
     private @Nullable ScheduledFuture<?> pingTask;
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
         pingTask = context.executor()
-                .scheduleWithFixedDelay(() -> ping(context), EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(() -> ping(context), INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void ping(ChannelHandlerContext context) {
-        if (unanswered.getAndIncrement() >= UNANSWERED_MAX) {
+        if (missedReplies.getAndIncrement() >= MISSED_REPLIES_MAX) {
             LOG.info(
                     "Closing the link to {}: heartbeats get no reply",
                     context.channel().remoteAddress());
@@ -54,7 +54,7 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     /// Resets the count of missed replies, because the other end is known to be alive. May be called from any
     /// thread.
     void markAlive() {
-        unanswered.set(0);
+        missedReplies.set(0);
     }
 
     @Override

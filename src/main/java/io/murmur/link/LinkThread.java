@@ -6,10 +6,10 @@ import java.util.concurrent.ScheduledExecutorService;
 /// The thread that serves the connections to other nodes. Components that send many frames, such as the shard, also
 /// run on it, which avoids handing frames from thread to thread.
 ///
-/// @param loops an event loop group with only this thread
-public record LinkThread(EventLoopGroup loops) {
+/// @param eventLoopGroup an event loop group with only this thread
+public record LinkThread(EventLoopGroup eventLoopGroup) {
 
     public ScheduledExecutorService executor() {
-        return loops.next();
+        return eventLoopGroup.next();
     }
 }

@@ -15,20 +15,20 @@ final class TlsDetector extends ByteToMessageDecoder {
     /// and frames are smaller.
     private static final int HANDSHAKE_RECORD = 0x16;
 
-    private final Supplier<ChannelHandler> tls;
+    private final Supplier<ChannelHandler> tlsHandlerFactory;
 
     /// Creates a detector.
     ///
-    /// @param tls creates the handler of an encrypted connection
-    TlsDetector(Supplier<ChannelHandler> tls) {
-        this.tls = tls;
+    /// @param tlsHandlerFactory creates the handler of an encrypted connection
+    TlsDetector(Supplier<ChannelHandler> tlsHandlerFactory) {
+        this.tlsHandlerFactory = tlsHandlerFactory;
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         // Peek at the byte without consuming it. Netty passes the buffered bytes on when this handler is removed.
         if (in.getByte(in.readerIndex()) == HANDSHAKE_RECORD) {
-            context.pipeline().replace(this, null, tls.get());
+            context.pipeline().replace(this, null, tlsHandlerFactory.get());
         } else {
             context.pipeline().remove(this);
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///   Nothing more is written, synced or reported as durable, and every later call fails.
 /// - Running -> Closed.
 ///
-/// A full disk does not fail the log, because [#hasRoom] reports in advance that no further segment is ready.
+/// A full disk does not fail the log, because [#hasSpace] reports in advance that no further segment is ready.
 public final class Log implements AutoCloseable {
 
     private static final int BUFFER_SECTORS = 512;
@@ -57,27 +57,27 @@ public final class Log implements AutoCloseable {
     /// The segments whose records are still needed, oldest first. New records go to the last segment.
     private final Deque<Segment> segments = new ArrayDeque<>();
     /// The segments that were written to since the last sync.
-    private final List<Segment> unsynced = new ArrayList<>();
+    private final List<Segment> unsyncedSegments = new ArrayList<>();
     private final Sector sector = new Sector();
     private final ByteBuffer buffer;
     /// The number of this *opening*: each time the log is opened, it gets a higher number. This distinguishes the
     /// records of this process from unsynced records that an earlier process left behind.
     private final int opening;
-    private Segment current;
-    private long last;
+    private Segment currentSegment;
+    private long lastRecord;
     private long synced;
 
-    private Log(LogSettings settings, Listener listener, LogFailure failure, LogOpener.Start start) {
+    private Log(LogSettings settings, Listener listener, LogFailure failure, LogOpener.InitialState start) {
         this.settings = settings;
         this.listener = listener;
         this.failure = failure;
         this.buffer = ByteBuffer.allocateDirect(Math.min(BUFFER_SECTORS, settings.sectors()) * Sector.BYTES);
         this.supply = start.supply();
         this.opening = start.opening();
-        this.last = start.last();
-        this.synced = last;
+        this.lastRecord = start.lastRecord();
+        this.synced = lastRecord;
         this.segments.addAll(start.segments());
-        this.current = segments.getLast();
+        this.currentSegment = segments.getLast();
     }
 
     /// Opens the log in `directory` and replays its records. A missing or empty directory gives a new log.
@@ -85,32 +85,33 @@ public final class Log implements AutoCloseable {
     /// The caller must not act on a record before this method returns, because the record may not be durable until
     /// then. If the method throws, the caller must discard the replayed records.
     ///
-    /// @param known the last record that the caller knows from its own storage to have been synced, or 0 if none
+    /// @param knownSyncedRecord the last record that the caller knows from its own storage to have been synced, or 0
+    ///     if none
     /// @throws DamagedLog if data is missing that was once on disk
-    public static Log open(Path directory, LogSettings settings, long known, Reader reader, Listener listener)
+    public static Log open(Path directory, LogSettings settings, long knownSyncedRecord, Reader reader, Listener listener)
             throws IOException {
-        long log = RandomGenerator.getDefault().nextLong();
-        return open(new LogDirectory(directory), settings, log, known, reader, listener);
+        long logId = RandomGenerator.getDefault().nextLong();
+        return open(new LogDirectory(directory), settings, logId, knownSyncedRecord, reader, listener);
     }
 
     /// Opens a log on the given disk, which may be simulated.
     ///
-    /// @param log the id to give to a new log. The log recognizes its own files by this id
-    public static Log open(LogDisk disk, LogSettings settings, long log, long known, Reader reader, Listener listener)
+    /// @param logId the id to give to a new log. The log recognizes its own files by this id
+    public static Log open(LogDisk disk, LogSettings settings, long logId, long knownSyncedRecord, Reader reader, Listener listener)
             throws IOException {
         LogFailure failure = new LogFailure(listener, settings.safeguards());
-        LogOpener opener = new LogOpener(disk, settings, failure, log, known);
+        LogOpener opener = new LogOpener(disk, settings, failure, logId, knownSyncedRecord);
         return new Log(settings, listener, failure, opener.open(reader));
     }
 
     /// Returns the number of the last record, synced or not. Returns 0 for a new log.
-    public long last() {
-        return last;
+    public long lastRecord() {
+        return lastRecord;
     }
 
     /// Returns the first record of the segment that is being written. Only earlier records can be released.
-    public long firstOfSegment() {
-        return current.firstRecord();
+    public long firstRecordOfSegment() {
+        return currentSegment.firstRecord();
     }
 
     /// Returns the maximum length of a record, which must fit into one segment.
@@ -119,19 +120,19 @@ public final class Log implements AutoCloseable {
     }
 
     /// Returns whether there is certainly space for the next record, whatever its length. While this is false, the
-    /// caller should reject all writes that it can, and call [#makeRoom] periodically.
-    public boolean hasRoom() {
-        return supply.isReady();
+    /// caller should reject all writes that it can, and call [#prepareSegments] periodically.
+    public boolean hasSpace() {
+        return supply.hasReadySegment();
     }
 
     /// Returns the error of the last attempt to create a segment, or null if there was enough space.
-    public @Nullable IOException shortage() {
-        return supply.shortage();
+    public @Nullable IOException spaceError() {
+        return supply.spaceError();
     }
 
     /// Starts creating spare segments in the background. The log also does this whenever it begins or releases a
     /// segment.
-    public void makeRoom() {
+    public void prepareSegments() {
         supply.refill();
     }
 
@@ -140,23 +141,23 @@ public final class Log implements AutoCloseable {
     ///
     /// @throws LogFull if the disk is full. Nothing was written, and the log stays usable
     public long append(ByteBuffer record) throws IOException {
-        failure.check();
+        failure.throwIfStopped();
         Invariant.check(record.remaining() <= recordBytesMax(), "a record must fit into a segment of the log");
-        int count = Sector.countOf(record.remaining());
-        if (!current.hasRoomFor(count)) {
+        int sectorCount = Sector.sectorsFor(record.remaining());
+        if (!currentSegment.hasSpaceFor(sectorCount)) {
             beginSegment();
         }
-        if (unsynced.isEmpty() || unsynced.getLast() != current) {
-            unsynced.add(current);
+        if (unsyncedSegments.isEmpty() || unsyncedSegments.getLast() != currentSegment) {
+            unsyncedSegments.add(currentSegment);
         }
-        last++;
+        lastRecord++;
         try {
-            write(record, count);
+            write(record, sectorCount);
         } catch (IOException cause) {
             failure.fail(cause);
             throw cause;
         }
-        return last;
+        return lastRecord;
     }
 
     private void beginSegment() throws LogFull {
@@ -165,40 +166,40 @@ public final class Log implements AutoCloseable {
             supply.refill();
             throw new LogFull();
         }
-        next.begin(last + 1);
+        next.setFirstRecord(lastRecord + 1);
         segments.add(next);
-        current = next;
+        currentSegment = next;
         supply.refill();
     }
 
     /// Splits a record into sectors, and writes them at the end of the current segment, one buffer at a time.
-    private void write(ByteBuffer record, int count) throws IOException {
-        int from = record.position();
-        for (int done = 0; done < count; done += BUFFER_SECTORS) {
-            int part = Math.min(BUFFER_SECTORS, count - done);
+    private void write(ByteBuffer record, int sectorCount) throws IOException {
+        int recordOffset = record.position();
+        for (int writtenSectors = 0; writtenSectors < sectorCount; writtenSectors += BUFFER_SECTORS) {
+            int chunkSectors = Math.min(BUFFER_SECTORS, sectorCount - writtenSectors);
             // Write whole pages. Linux would read an uncached page from disk before changing a part of it.
-            buffer.clear().limit(Sector.roundUpToPage(part) * Sector.BYTES);
-            for (int i = part; i < Sector.roundUpToPage(part); i++) {
-                Sector.blank(buffer, i * Sector.BYTES);
+            buffer.clear().limit(Sector.roundUpToPage(chunkSectors) * Sector.BYTES);
+            for (int i = chunkSectors; i < Sector.roundUpToPage(chunkSectors); i++) {
+                Sector.clear(buffer, i * Sector.BYTES);
             }
-            for (int i = 0; i < part; i++) {
-                Sector.fill(buffer, i * Sector.BYTES, record, from);
-                long place = Sector.placeOf(current.number(), current.end() + done + i);
-                sector.seal(buffer, i * Sector.BYTES, place, opening, last, synced);
-                from += Sector.PAYLOAD_BYTES;
+            for (int i = 0; i < chunkSectors; i++) {
+                Sector.fill(buffer, i * Sector.BYTES, record, recordOffset);
+                long place = Sector.placeOf(currentSegment.number(), currentSegment.end() + writtenSectors + i);
+                sector.seal(buffer, i * Sector.BYTES, place, opening, lastRecord, synced);
+                recordOffset += Sector.PAYLOAD_BYTES;
             }
-            current.file().write(buffer, (long) (current.end() + done) * Sector.BYTES);
+            currentSegment.file().write(buffer, (long) (currentSegment.end() + writtenSectors) * Sector.BYTES);
         }
-        current.add(count);
+        currentSegment.advanceEnd(sectorCount);
     }
 
     /// Makes all appended records durable. Calls [Listener#synced] on success and [Listener#failed] on failure.
     public void sync() throws IOException {
-        failure.check();
-        long upTo = last;
+        failure.throwIfStopped();
+        long lastToSync = lastRecord;
         // Only tests disable this rule, to show that reporting before the sync loses records.
         if (!settings.safeguards().has(Safeguard.ANSWER_AFTER_SYNC)) {
-            listener.synced(upTo);
+            listener.synced(lastToSync);
         }
         try {
             syncSegments();
@@ -206,17 +207,17 @@ public final class Log implements AutoCloseable {
             failure.fail(cause);
             return;
         }
-        synced = upTo;
-        listener.synced(upTo);
+        synced = lastToSync;
+        listener.synced(lastToSync);
     }
 
     private void syncSegments() throws IOException {
         // Only tests disable this rule. Then only the newest segment is synced.
-        boolean all = settings.safeguards().has(Safeguard.SYNC_EVERY_SEGMENT);
-        for (int i = all ? 0 : Math.max(0, unsynced.size() - 1); i < unsynced.size(); i++) {
-            unsynced.get(i).file().sync();
+        boolean syncAll = settings.safeguards().has(Safeguard.SYNC_EVERY_SEGMENT);
+        for (int i = syncAll ? 0 : Math.max(0, unsyncedSegments.size() - 1); i < unsyncedSegments.size(); i++) {
+            unsyncedSegments.get(i).file().sync();
         }
-        unsynced.clear();
+        unsyncedSegments.clear();
     }
 
     /// Declares that the records before `record` are not needed any more. A segment is reused only when all of its
@@ -225,16 +226,16 @@ public final class Log implements AutoCloseable {
     /// @param record at most the number of the last synced record plus 1
     public void release(long record) {
         Invariant.check(record <= synced + 1, "only synced records can be released");
-        boolean isReleased = false;
+        boolean releasedAny = false;
         // A segment can be released if its successor begins at or before `record`. The last segment always stays.
         Segment oldest = segments.removeFirst();
         while (!segments.isEmpty() && segments.getFirst().firstRecord() <= record) {
             supply.release(oldest, segments.getFirst());
             oldest = segments.removeFirst();
-            isReleased = true;
+            releasedAny = true;
         }
         segments.addFirst(oldest);
-        if (isReleased) {
+        if (releasedAny) {
             supply.refill();
         }
     }

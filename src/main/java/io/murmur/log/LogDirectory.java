@@ -26,7 +26,7 @@ final class LogDirectory implements LogDisk {
     }
 
     @Override
-    public List<String> names() throws IOException {
+    public List<String> fileNames() throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
@@ -77,28 +77,28 @@ final class LogDirectory implements LogDisk {
         }
 
         @Override
-        public void read(ByteBuffer into, long at) throws IOException {
+        public void read(ByteBuffer target, long position) throws IOException {
             // The file offset that corresponds to index 0 of the buffer.
-            long from = at - into.position();
+            long from = position - target.position();
             int read = 0;
             try {
-                while (read >= 0 && into.hasRemaining()) {
-                    read = channel.read(into, from + into.position());
+                while (read >= 0 && target.hasRemaining()) {
+                    read = channel.read(target, from + target.position());
                 }
             } catch (IOException cause) {
-                throw failed("cannot read", cause);
+                throw withPath("cannot read", cause);
             }
         }
 
         @Override
-        public void write(ByteBuffer from, long at) throws IOException {
-            long start = at - from.position();
+        public void write(ByteBuffer from, long position) throws IOException {
+            long start = position - from.position();
             try {
                 while (from.hasRemaining()) {
                     channel.write(from, start + from.position());
                 }
             } catch (IOException cause) {
-                throw failed("cannot write", cause);
+                throw withPath("cannot write", cause);
             }
         }
 
@@ -108,13 +108,13 @@ final class LogDirectory implements LogDisk {
                 // The data and the file's length must be durable, but not other metadata (fdatasync).
                 channel.force(false);
             } catch (IOException cause) {
-                throw failed("cannot sync", cause);
+                throw withPath("cannot sync", cause);
             }
         }
 
         /// Adds the path of the file to an error, because Java's own message lacks it.
-        private IOException failed(String what, IOException cause) {
-            return new IOException(what + " " + path + ": " + cause.getMessage(), cause);
+        private IOException withPath(String action, IOException cause) {
+            return new IOException(action + " " + path + ": " + cause.getMessage(), cause);
         }
 
         @Override

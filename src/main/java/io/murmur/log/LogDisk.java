@@ -7,7 +7,7 @@ import java.util.List;
 /// The directory that holds the files of a log. Tests use an implementation that simulates power failures.
 public interface LogDisk {
 
-    List<String> names() throws IOException;
+    List<String> fileNames() throws IOException;
 
     /// Opens a file for reading and writing, and creates it if needed.
     File open(String name) throws IOException;
@@ -27,11 +27,11 @@ public interface LogDisk {
 
         long size() throws IOException;
 
-        /// Reads until `into` is full or the file ends.
-        void read(ByteBuffer into, long at) throws IOException;
+        /// Reads until `target` is full or the file ends.
+        void read(ByteBuffer target, long position) throws IOException;
 
         /// Writes everything that remains in `from`.
-        void write(ByteBuffer from, long at) throws IOException;
+        void write(ByteBuffer from, long position) throws IOException;
 
         /// Makes the contents and the length of the file durable.
         void sync() throws IOException;

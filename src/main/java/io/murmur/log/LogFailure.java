@@ -30,7 +30,7 @@ final class LogFailure {
     }
 
     /// Throws if the log has failed or is closed.
-    void check() throws IOException {
+    void throwIfStopped() throws IOException {
         IOException failure = cause.get();
         // Only tests disable the safeguard.
         if (failure != null && safeguards.has(Safeguard.STOP_AFTER_FAILURE)) {

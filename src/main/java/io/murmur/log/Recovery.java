@@ -36,25 +36,25 @@ import java.util.List;
 final class Recovery {
 
     /// The position of a record that no later record reports as synced.
-    private record Mark(long number, int segment, int sector) {}
+    private record RecordPosition(long number, int segment, int sector) {}
 
     private final LogDisk disk;
     private final Safeguards safeguards;
     private final Log.Reader reader;
     private final List<Segment> segments;
-    private final SectorReader sectors;
+    private final SectorReader sectorReader;
     /// The replayed records that may not be on disk yet, oldest first.
-    private final Deque<Mark> unconfirmed = new ArrayDeque<>();
-    /// The record that [#find] read last.
+    private final Deque<RecordPosition> unconfirmed = new ArrayDeque<>();
+    /// The record that [#readRecordAt] read last.
     private byte[] record = new byte[0];
     private int length;
     /// The opening that wrote the last replayed record. Each time the log is opened, it gets a higher opening
     /// number.
     private int opening;
-    /// The sector at which [#find] found damage.
-    private int damaged;
-    private long last;
-    private int current;
+    /// The sector at which [#readRecordAt] found damage.
+    private int damagedSector;
+    private long lastRecord;
+    private int currentIndex;
 
     /// @param segments all segments on the [SegmentList], oldest first
     /// @param firstRecord the number of the first record in the first segment
@@ -63,174 +63,174 @@ final class Recovery {
         this.safeguards = safeguards;
         this.reader = reader;
         this.segments = segments;
-        this.sectors = new SectorReader(
+        this.sectorReader = new SectorReader(
                 segments.stream().mapToInt(Segment::sectors).max().orElse(1));
-        this.last = firstRecord - 1;
+        this.lastRecord = firstRecord - 1;
     }
 
     /// Returns the number of the last record.
-    long last() {
-        return last;
+    long lastRecord() {
+        return lastRecord;
     }
 
     /// Returns the index of the segment in which the log continues.
-    int current() {
-        return current;
+    int currentIndex() {
+        return currentIndex;
     }
 
     /// Replays all records.
     ///
-    /// @param known the last record that the caller knows to have been synced
-    void run(long known) throws IOException {
+    /// @param knownSyncedRecord the last record that the caller knows to have been synced
+    void run(long knownSyncedRecord) throws IOException {
         if (segments.isEmpty()) {
             return;
         }
-        segments.getFirst().begin(last + 1);
-        Kind found = findNext();
-        while (found == Kind.WRITTEN) {
+        segments.getFirst().setFirstRecord(lastRecord + 1);
+        Kind result = readNextRecord();
+        while (result == Kind.WRITTEN) {
             replay();
-            found = findNext();
+            result = readNextRecord();
         }
-        if (found == Kind.DAMAGED && safeguards.has(Safeguard.REFUSE_DAMAGED_END)) {
-            throw damage(current, damaged, "record " + (last + 1) + " is corrupt");
+        if (result == Kind.DAMAGED && safeguards.has(Safeguard.REFUSE_DAMAGED_END)) {
+            throw damageError(currentIndex, damagedSector, "record " + (lastRecord + 1) + " is corrupt");
         }
         if (safeguards.has(Safeguard.CHECK_LATER_RECORDS)) {
-            refuseTooEarlyEnd(known);
+            checkNoSyncedRecordIsMissing(knownSyncedRecord);
         }
         if (safeguards.has(Safeguard.WRITE_AGAIN_AT_START)) {
-            writeAgain();
+            rewriteUnconfirmed();
         }
     }
 
     /// Looks for the next record directly after the last one. Then looks at the start of the next segment, where a
     /// record goes if it does not fit.
-    private Kind findNext() throws IOException {
-        Kind here = find(current, segments.get(current).end());
-        if (here == Kind.WRITTEN || current + 1 == segments.size()) {
-            return here;
+    private Kind readNextRecord() throws IOException {
+        Kind resultHere = readRecordAt(currentIndex, segments.get(currentIndex).end());
+        if (resultHere == Kind.WRITTEN || currentIndex + 1 == segments.size()) {
+            return resultHere;
         }
-        int damagedHere = damaged;
-        Kind next = find(current + 1, Sector.PAGE);
-        if (next == Kind.WRITTEN || (next == Kind.DAMAGED && here == Kind.UNWRITTEN)) {
-            current++;
-            segments.get(current).begin(last + 1);
-            return next;
+        int damagedSectorHere = damagedSector;
+        Kind resultInNext = readRecordAt(currentIndex + 1, Sector.SECTORS_PER_PAGE);
+        if (resultInNext == Kind.WRITTEN || (resultInNext == Kind.DAMAGED && resultHere == Kind.UNWRITTEN)) {
+            currentIndex++;
+            segments.get(currentIndex).setFirstRecord(lastRecord + 1);
+            return resultInNext;
         }
         // The record is not in the next segment either, so report the result of the first attempt.
-        damaged = damagedHere;
-        return here;
+        damagedSector = damagedSectorHere;
+        return resultHere;
     }
 
     /// Reads the next record if it begins at sector `from` of the segment `index`.
-    private Kind find(int index, int from) throws IOException {
+    private Kind readRecordAt(int index, int from) throws IOException {
         Segment segment = segments.get(index);
-        damaged = from;
-        Kind found = from == segment.sectors() ? Kind.UNWRITTEN : sectors.kindOf(segment, from);
-        if (found != Kind.WRITTEN) {
-            return found;
+        damagedSector = from;
+        Kind result = from == segment.sectors() ? Kind.UNWRITTEN : sectorReader.classify(segment, from);
+        if (result != Kind.WRITTEN) {
+            return result;
         }
-        int at = sectors.load(segment, from);
-        int writtenIn = Sector.opening(sectors.buffer(), at);
+        int sectorOffset = sectorReader.load(segment, from);
+        int recordOpening = Sector.opening(sectorReader.buffer(), sectorOffset);
         // A record from an earlier opening than its predecessor is an unsynced leftover, which an earlier recovery
         // dropped.
-        boolean isLost = writtenIn < opening && safeguards.has(Safeguard.SKIP_LOST_RECORDS);
+        boolean isLeftover = recordOpening < opening && safeguards.has(Safeguard.SKIP_LOST_RECORDS);
         // The next segment may also begin with a later record than the one being searched for.
-        if (isLost || Sector.number(sectors.buffer(), at) != last + 1) {
+        if (isLeftover || Sector.recordNumber(sectorReader.buffer(), sectorOffset) != lastRecord + 1) {
             return Kind.UNWRITTEN;
         }
-        length = Sector.length(sectors.buffer(), at);
-        if (length < 0 || Sector.countOf(length) > segment.sectors() - from) {
+        length = Sector.length(sectorReader.buffer(), sectorOffset);
+        if (length < 0 || Sector.sectorsFor(length) > segment.sectors() - from) {
             return Kind.DAMAGED;
         }
         record = length <= record.length ? record : new byte[Math.max(length, 2 * record.length)];
-        for (int i = 0; i < Sector.countOf(length); i++) {
-            Kind part = partOf(segment, from + i, writtenIn);
-            if (part == Kind.UNWRITTEN) {
-                return part;
+        for (int i = 0; i < Sector.sectorsFor(length); i++) {
+            Kind sectorKind = classifySector(segment, from + i, recordOpening);
+            if (sectorKind == Kind.UNWRITTEN) {
+                return sectorKind;
             }
             // Keep reading after damage. If a later sector is unwritten, the record was never synced and the damage
             // is harmless.
-            if (part == Kind.DAMAGED && found == Kind.WRITTEN) {
-                damaged = from + i;
-                found = part;
+            if (sectorKind == Kind.DAMAGED && result == Kind.WRITTEN) {
+                damagedSector = from + i;
+                result = sectorKind;
             }
             int offset = i * Sector.PAYLOAD_BYTES;
-            int place = sectors.load(segment, from + i) + Sector.HEADER_BYTES;
-            sectors.buffer().get(place, record, offset, Math.min(Sector.PAYLOAD_BYTES, length - offset));
+            int payloadOffset = sectorReader.load(segment, from + i) + Sector.HEADER_BYTES;
+            sectorReader.buffer().get(payloadOffset, record, offset, Math.min(Sector.PAYLOAD_BYTES, length - offset));
         }
-        return found;
+        return result;
     }
 
-    /// Classifies a sector of the next record. `writtenIn` is the opening of the log that wrote the record's first
+    /// Classifies a sector of the next record. `recordOpening` is the opening of the log that wrote the record's first
     /// sector.
-    private Kind partOf(Segment segment, int number, int writtenIn) throws IOException {
-        Kind kind = sectors.kindOf(segment, number);
+    private Kind classifySector(Segment segment, int number, int recordOpening) throws IOException {
+        Kind kind = sectorReader.classify(segment, number);
         if (kind != Kind.WRITTEN) {
             return kind;
         }
-        int at = sectors.load(segment, number);
-        if (Sector.opening(sectors.buffer(), at) != writtenIn && safeguards.has(Safeguard.SKIP_LOST_RECORDS)) {
+        int sectorOffset = sectorReader.load(segment, number);
+        if (Sector.opening(sectorReader.buffer(), sectorOffset) != recordOpening && safeguards.has(Safeguard.SKIP_LOST_RECORDS)) {
             return Kind.UNWRITTEN;
         }
-        return Sector.number(sectors.buffer(), at) == last + 1 ? kind : Kind.DAMAGED;
+        return Sector.recordNumber(sectorReader.buffer(), sectorOffset) == lastRecord + 1 ? kind : Kind.DAMAGED;
     }
 
     private void replay() throws IOException {
-        Segment segment = segments.get(current);
-        int at = sectors.load(segment, segment.end());
-        long synced = Sector.synced(sectors.buffer(), at);
-        opening = Sector.opening(sectors.buffer(), at);
-        last++;
+        Segment segment = segments.get(currentIndex);
+        int sectorOffset = sectorReader.load(segment, segment.end());
+        long synced = Sector.syncedRecord(sectorReader.buffer(), sectorOffset);
+        opening = Sector.opening(sectorReader.buffer(), sectorOffset);
+        lastRecord++;
         while (!unconfirmed.isEmpty() && unconfirmed.getFirst().number() <= synced) {
             unconfirmed.removeFirst();
         }
-        unconfirmed.add(new Mark(last, current, segment.end()));
-        segment.add(Sector.countOf(length));
-        reader.record(last, ByteBuffer.wrap(record, 0, length).asReadOnlyBuffer());
+        unconfirmed.add(new RecordPosition(lastRecord, currentIndex, segment.end()));
+        segment.advanceEnd(Sector.sectorsFor(length));
+        reader.record(lastRecord, ByteBuffer.wrap(record, 0, length).asReadOnlyBuffer());
     }
 
     /// Throws if a sector after the end, or the caller, knows of a synced record beyond the last one that was
     /// found.
-    private void refuseTooEarlyEnd(long known) throws IOException {
-        for (int index = current; index < segments.size(); index++) {
+    private void checkNoSyncedRecordIsMissing(long knownSyncedRecord) throws IOException {
+        for (int index = currentIndex; index < segments.size(); index++) {
             Segment segment = segments.get(index);
             for (int i = segment.end(); i < segment.sectors(); i++) {
-                int at = sectors.load(segment, i);
-                if (Sector.synced(sectors.buffer(), at) > last && sectors.kindOf(segment, i) != Kind.DAMAGED) {
-                    throw tooEarly(Sector.synced(sectors.buffer(), at));
+                int sectorOffset = sectorReader.load(segment, i);
+                if (Sector.syncedRecord(sectorReader.buffer(), sectorOffset) > lastRecord && sectorReader.classify(segment, i) != Kind.DAMAGED) {
+                    throw missingRecordsError(Sector.syncedRecord(sectorReader.buffer(), sectorOffset));
                 }
             }
         }
-        if (known > last) {
-            throw tooEarly(known);
+        if (knownSyncedRecord > lastRecord) {
+            throw missingRecordsError(knownSyncedRecord);
         }
     }
 
-    private DamagedLog tooEarly(long synced) {
-        return damage(
-                current,
-                segments.get(current).end(),
-                "the records end with " + last + " here, but all up to " + synced + " had been synced");
+    private DamagedLog missingRecordsError(long synced) {
+        return damageError(
+                currentIndex,
+                segments.get(currentIndex).end(),
+                "the records end with " + lastRecord + " here, but all up to " + synced + " had been synced");
     }
 
-    private DamagedLog damage(int segment, int sector, String problem) {
+    private DamagedLog damageError(int segment, int sector, String problem) {
         String name = Segment.nameOf(segments.get(segment).number());
         return new DamagedLog(disk.pathOf(name), (long) sector * Sector.BYTES, problem);
     }
 
     /// Rewrites and syncs the unconfirmed records.
-    private void writeAgain() throws IOException {
+    private void rewriteUnconfirmed() throws IOException {
         if (unconfirmed.isEmpty()) {
             return;
         }
-        Mark first = unconfirmed.getFirst();
-        for (int index = first.segment(); index <= current; index++) {
+        RecordPosition first = unconfirmed.getFirst();
+        for (int index = first.segment(); index <= currentIndex; index++) {
             Segment segment = segments.get(index);
-            int from = index == first.segment() ? first.sector() : Sector.PAGE;
+            int from = index == first.segment() ? first.sector() : Sector.SECTORS_PER_PAGE;
             while (from < segment.end()) {
-                int at = sectors.load(segment, from);
-                int bytes = Math.min(sectors.buffer().limit() - at, (segment.end() - from) * Sector.BYTES);
-                segment.file().write(sectors.buffer().slice(at, bytes), (long) from * Sector.BYTES);
+                int sectorOffset = sectorReader.load(segment, from);
+                int bytes = Math.min(sectorReader.buffer().limit() - sectorOffset, (segment.end() - from) * Sector.BYTES);
+                segment.file().write(sectorReader.buffer().slice(sectorOffset, bytes), (long) from * Sector.BYTES);
                 from += bytes / Sector.BYTES;
             }
             segment.file().sync();

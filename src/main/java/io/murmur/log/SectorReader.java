@@ -20,30 +20,30 @@ final class SectorReader {
     }
 
     private final Sector sector = new Sector();
-    private final int sectors;
+    private final int capacitySectors;
     private final ByteBuffer buffer;
-    private @Nullable Segment segment;
-    private int first;
+    private @Nullable Segment loadedSegment;
+    private int firstLoadedSector;
 
-    /// @param segmentMax the number of sectors in the largest segment
-    SectorReader(int segmentMax) {
-        this.sectors = Math.min(SECTORS_MAX, segmentMax);
-        this.buffer = ByteBuffer.allocateDirect(sectors * Sector.BYTES);
+    /// @param segmentSectorsMax the number of sectors in the largest segment
+    SectorReader(int segmentSectorsMax) {
+        this.capacitySectors = Math.min(SECTORS_MAX, segmentSectorsMax);
+        this.buffer = ByteBuffer.allocateDirect(capacitySectors * Sector.BYTES);
     }
 
     /// Loads a sector into [#buffer] if needed, and returns its offset in the buffer.
-    int load(Segment wanted, int number) throws IOException {
-        if (wanted != segment || number < first || number >= first + sectors) {
-            segment = wanted;
-            first = number;
-            int count = Math.min(sectors, wanted.sectors() - number);
+    int load(Segment segmentToRead, int sectorIndex) throws IOException {
+        if (segmentToRead != loadedSegment || sectorIndex < firstLoadedSector || sectorIndex >= firstLoadedSector + capacitySectors) {
+            loadedSegment = segmentToRead;
+            firstLoadedSector = sectorIndex;
+            int count = Math.min(capacitySectors, segmentToRead.sectors() - sectorIndex);
             buffer.clear().limit(count * Sector.BYTES);
-            wanted.file().read(buffer, (long) number * Sector.BYTES);
+            segmentToRead.file().read(buffer, (long) sectorIndex * Sector.BYTES);
             if (buffer.hasRemaining()) {
                 throw new IOException("the segment ended while it was read");
             }
         }
-        return (number - first) * Sector.BYTES;
+        return (sectorIndex - firstLoadedSector) * Sector.BYTES;
     }
 
     ByteBuffer buffer() {
@@ -51,18 +51,18 @@ final class SectorReader {
     }
 
     /// Classifies a sector by its checksum and by the place (segment and index) that its header names.
-    Kind kindOf(Segment wanted, int number) throws IOException {
-        int at = load(wanted, number);
-        if (!sector.hasValidChecksum(buffer, at)) {
-            return Sector.isBlank(buffer, at) ? Kind.UNWRITTEN : Kind.DAMAGED;
+    Kind classify(Segment segmentToRead, int sectorIndex) throws IOException {
+        int offset = load(segmentToRead, sectorIndex);
+        if (!sector.hasValidChecksum(buffer, offset)) {
+            return Sector.isBlank(buffer, offset) ? Kind.UNWRITTEN : Kind.DAMAGED;
         }
-        long here = Sector.placeOf(wanted.number(), number);
-        long place = Sector.place(buffer, at);
-        if (place == here) {
+        long expectedPlace = Sector.placeOf(segmentToRead.number(), sectorIndex);
+        long place = Sector.place(buffer, offset);
+        if (place == expectedPlace) {
             return Kind.WRITTEN;
         }
         // A reused file keeps sectors with the same index and a lower segment number. Any other place is a
         // misdirected write.
-        return place < here && place % Sector.PLACES == number ? Kind.UNWRITTEN : Kind.DAMAGED;
+        return place < expectedPlace && place % Sector.SECTORS_PER_SEGMENT_MAX == sectorIndex ? Kind.UNWRITTEN : Kind.DAMAGED;
     }
 }

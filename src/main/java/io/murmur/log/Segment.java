@@ -8,20 +8,20 @@ import java.util.regex.Pattern;
 /// segment. Records begin in the next page.
 final class Segment {
 
-    static final Pattern NAME = Pattern.compile("\\d{12}\\.log");
+    static final Pattern NAME_PATTERN = Pattern.compile("\\d{12}\\.log");
 
     private static final long MAGIC = 0x4D55524D55524C47L; // MURMURLG
     private static final int FORMAT = 1;
-    private static final int MAGIC_AT = 8;
-    private static final int LOG_AT = 16;
-    private static final int NUMBER_AT = 24;
-    private static final int SECTORS_AT = 32;
+    private static final int MAGIC_OFFSET = 8;
+    private static final int LOG_ID_OFFSET = 16;
+    private static final int NUMBER_OFFSET = 24;
+    private static final int SECTORS_OFFSET = 32;
 
     private final long number;
     private final LogDisk.File file;
     private final int sectors;
     private long firstRecord;
-    private int end = Sector.PAGE;
+    private int end = Sector.SECTORS_PER_PAGE;
 
     /// @param sectors the number of sectors in the file, including the header
     Segment(long number, LogDisk.File file, int sectors) {
@@ -34,7 +34,7 @@ final class Segment {
         return String.format("%012d.log", number);
     }
 
-    static long numberIn(String name) {
+    static long parseNumber(String name) {
         return Long.parseLong(name.substring(0, name.indexOf('.')));
     }
 
@@ -56,7 +56,7 @@ final class Segment {
         return firstRecord;
     }
 
-    void begin(long record) {
+    void setFirstRecord(long record) {
         firstRecord = record;
     }
 
@@ -65,20 +65,20 @@ final class Segment {
         return end;
     }
 
-    /// Advances the end past a new record of `count` sectors.
-    void add(int count) {
-        end = Sector.roundUpToPage(end + count);
+    /// Advances the end past a new record of `sectorCount` sectors.
+    void advanceEnd(int sectorCount) {
+        end = Sector.roundUpToPage(end + sectorCount);
     }
 
-    boolean hasRoomFor(int count) {
-        return count <= sectors - end;
+    boolean hasSpaceFor(int sectorCount) {
+        return sectorCount <= sectors - end;
     }
 
     /// Writes the header that identifies the file as this segment. The header is durable after the next sync.
-    void writeHeader(long log) throws IOException {
+    void writeHeader(long logId) throws IOException {
         ByteBuffer header = ByteBuffer.allocateDirect(Sector.BYTES);
-        header.putInt(Integer.BYTES, FORMAT).putLong(MAGIC_AT, MAGIC);
-        header.putLong(LOG_AT, log).putLong(NUMBER_AT, number).putInt(SECTORS_AT, sectors);
+        header.putInt(Integer.BYTES, FORMAT).putLong(MAGIC_OFFSET, MAGIC);
+        header.putLong(LOG_ID_OFFSET, logId).putLong(NUMBER_OFFSET, number).putInt(SECTORS_OFFSET, sectors);
         new Sector().seal(header, 0);
         file.write(header, 0);
     }
@@ -86,38 +86,38 @@ final class Segment {
     /// Opens a segment that is on the [SegmentList].
     ///
     /// @throws DamagedLog if the file is missing, has the wrong size, or is not that segment
-    static Segment open(LogDisk disk, long number, long log) throws IOException {
+    static Segment open(LogDisk disk, long number, long logId) throws IOException {
         String name = nameOf(number);
-        if (!disk.names().contains(name)) {
+        if (!disk.fileNames().contains(name)) {
             throw new DamagedLog(disk.pathOf(name), 0, "the file is missing");
         }
         LogDisk.File file = disk.open(name);
         ByteBuffer header = ByteBuffer.allocateDirect(Sector.BYTES);
         file.read(header, 0);
-        String problem = headerProblem(header, number, log);
-        if (problem.isEmpty() && file.size() != (long) header.getInt(SECTORS_AT) * Sector.BYTES) {
+        String problem = headerProblem(header, number, logId);
+        if (problem.isEmpty() && file.size() != (long) header.getInt(SECTORS_OFFSET) * Sector.BYTES) {
             problem = "the file has " + file.size() + " bytes instead of "
-                    + (long) header.getInt(SECTORS_AT) * Sector.BYTES;
+                    + (long) header.getInt(SECTORS_OFFSET) * Sector.BYTES;
         }
         if (!problem.isEmpty()) {
             file.close();
             throw new DamagedLog(disk.pathOf(name), 0, problem);
         }
-        return new Segment(number, file, header.getInt(SECTORS_AT));
+        return new Segment(number, file, header.getInt(SECTORS_OFFSET));
     }
 
     /// Returns what is wrong with a header, or an empty string if it is valid.
-    private static String headerProblem(ByteBuffer header, long number, long log) {
-        if (header.hasRemaining() || !new Sector().hasValidChecksum(header, 0) || header.getLong(MAGIC_AT) != MAGIC) {
+    private static String headerProblem(ByteBuffer header, long number, long logId) {
+        if (header.hasRemaining() || !new Sector().hasValidChecksum(header, 0) || header.getLong(MAGIC_OFFSET) != MAGIC) {
             return "the file is not a log segment, or its first 512 bytes are damaged";
         }
         if (header.getInt(Integer.BYTES) != FORMAT) {
             return "the file was written by an unknown version of Murmur";
         }
-        if (header.getLong(LOG_AT) != log) {
+        if (header.getLong(LOG_ID_OFFSET) != logId) {
             return "the file belongs to another log";
         }
-        long found = header.getLong(NUMBER_AT);
-        return found == number ? "" : "the file is a copy of segment " + nameOf(found);
+        long storedNumber = header.getLong(NUMBER_OFFSET);
+        return storedNumber == number ? "" : "the file is a copy of segment " + nameOf(storedNumber);
     }
 }

@@ -25,24 +25,24 @@ final class SegmentSupply {
 
     private final LogDisk disk;
     private final LogSettings settings;
-    private final SegmentList list;
-    private final Consumer<IOException> failed;
+    private final SegmentList segmentList;
+    private final Consumer<IOException> onFailure;
     private final Queue<Segment> ready = new ConcurrentLinkedQueue<>();
     private final Queue<Segment> released = new ConcurrentLinkedQueue<>();
     /// The oldest segment that is still needed, or null if no segment was released since the log was opened.
-    private volatile @Nullable Segment oldest;
+    private volatile @Nullable Segment oldestNeeded;
     /// The reason why the last attempt to create a segment failed, or null if it succeeded.
-    private volatile @Nullable IOException shortage;
-    /// The released segments that wait for reuse. Guarded by this object's lock, which [#work] holds.
-    private final Deque<Segment> free = new ArrayDeque<>();
+    private volatile @Nullable IOException spaceError;
+    /// The released segments that wait for reuse. Guarded by this object's lock, which [#replenish] holds.
+    private final Deque<Segment> reusable = new ArrayDeque<>();
     private boolean closed;
 
-    /// @param failed called if the list could not be written. Its state on disk is then unknown
-    SegmentSupply(LogDisk disk, LogSettings settings, SegmentList list, Consumer<IOException> failed) {
+    /// @param onFailure called if the list could not be written. Its state on disk is then unknown
+    SegmentSupply(LogDisk disk, LogSettings settings, SegmentList segmentList, Consumer<IOException> onFailure) {
         this.disk = disk;
         this.settings = settings;
-        this.list = list;
-        this.failed = failed;
+        this.segmentList = segmentList;
+        this.onFailure = onFailure;
     }
 
     /// Adds an empty segment that is already on the list.
@@ -50,13 +50,13 @@ final class SegmentSupply {
         ready.add(segment);
     }
 
-    boolean isReady() {
+    boolean hasReadySegment() {
         return !ready.isEmpty();
     }
 
     @Nullable
-    IOException shortage() {
-        return shortage;
+    IOException spaceError() {
+        return spaceError;
     }
 
     /// Returns the next empty segment, or null if none is ready.
@@ -69,58 +69,58 @@ final class SegmentSupply {
     /// needed.
     void release(Segment segment, Segment next) {
         // Set this first, so that the segment is removed from the list before it is reused.
-        oldest = next;
+        oldestNeeded = next;
         released.add(segment);
     }
 
     /// Schedules the creation of missing segments in the background.
     void refill() {
-        settings.background().execute(this::work);
+        settings.background().execute(this::replenish);
     }
 
     /// Removes released segments from the list, and creates the missing spare segments. Blocks.
-    synchronized void work() {
+    synchronized void replenish() {
         try {
             if (!closed) {
-                collect();
+                collectReleased();
                 // Only tests disable this rule, to show that a file must leave the list before it is reused.
                 boolean listFirst = settings.safeguards().has(Safeguard.LIST_SEGMENTS_FIRST);
                 if (listFirst) {
-                    dropReleased();
+                    unlistReleased();
                 }
-                makeMissing();
+                createMissing();
                 if (!listFirst) {
-                    dropReleased();
+                    unlistReleased();
                 }
             }
         } catch (IOException cause) {
             closed = true;
-            failed.accept(cause);
+            onFailure.accept(cause);
         }
     }
 
-    private void collect() {
+    private void collectReleased() {
         for (Segment next = released.poll(); next != null; next = released.poll()) {
-            free.add(next);
+            reusable.add(next);
         }
     }
 
     /// Removes released segments from the list.
-    private void dropReleased() throws IOException {
-        Segment first = oldest;
-        SegmentList.Content now = list.content();
-        if (first != null && first.number() > now.first()) {
-            list.write(new SegmentList.Content(now.log(), first.number(), first.firstRecord(), now.last()));
+    private void unlistReleased() throws IOException {
+        Segment first = oldestNeeded;
+        SegmentList.Content content = segmentList.content();
+        if (first != null && first.number() > content.firstSegment()) {
+            segmentList.write(new SegmentList.Content(content.logId(), first.number(), first.firstRecord(), content.lastSegment()));
         }
     }
 
-    private void makeMissing() throws IOException {
-        boolean hasRoom = true;
-        while (hasRoom && ready.size() < settings.segmentsAhead()) {
-            hasRoom = makeNext();
+    private void createMissing() throws IOException {
+        boolean hasSpace = true;
+        while (hasSpace && ready.size() < settings.spareSegments()) {
+            hasSpace = createNext();
         }
-        while (free.size() > settings.segmentsKept()) {
-            delete(free.remove());
+        while (reusable.size() > settings.reusableSegments()) {
+            delete(reusable.remove());
         }
     }
 
@@ -130,40 +130,40 @@ final class SegmentSupply {
     }
 
     /// Creates a segment and adds it to the list. Returns false if the disk has too little space.
-    private boolean makeNext() throws IOException {
-        long number = list.content().last() + 1;
+    private boolean createNext() throws IOException {
+        long number = segmentList.content().lastSegment() + 1;
         String name = Segment.nameOf(number);
-        Segment old = free.poll();
+        Segment reused = reusable.poll();
         // The file has the size of an earlier configuration. Delete it; the caller then tries again.
-        if (old != null && old.sectors() != settings.sectors()) {
-            delete(old);
+        if (reused != null && reused.sectors() != settings.sectors()) {
+            delete(reused);
             return true;
         }
-        if (old == null && !settings.hasRoomFor().test(settings.segmentBytes())) {
-            shortage = new IOException("the disk has too little free space for another segment of the log");
+        if (reused == null && !settings.hasSpaceFor().test(settings.segmentBytes())) {
+            spaceError = new IOException("the disk has too little free space for another segment of the log");
             return false;
         }
-        if (old != null) {
-            disk.rename(Segment.nameOf(old.number()), name);
+        if (reused != null) {
+            disk.rename(Segment.nameOf(reused.number()), name);
         }
-        Segment segment = new Segment(number, old == null ? disk.open(name) : old.file(), settings.sectors());
+        Segment segment = new Segment(number, reused == null ? disk.open(name) : reused.file(), settings.sectors());
         try {
-            if (old == null) {
+            if (reused == null) {
                 writeZeros(segment.file());
             }
-            segment.writeHeader(list.content().log());
+            segment.writeHeader(segmentList.content().logId());
             segment.file().sync();
         } catch (IOException cause) {
             // The usual cause is a full disk. The file is not in use yet, so delete it instead of retrying the sync.
-            shortage = cause;
+            spaceError = cause;
             delete(segment);
             return false;
         }
         disk.sync();
-        SegmentList.Content now = list.content();
-        list.write(new SegmentList.Content(now.log(), now.first(), now.firstRecord(), number));
+        SegmentList.Content content = segmentList.content();
+        segmentList.write(new SegmentList.Content(content.logId(), content.firstSegment(), content.firstRecord(), number));
         ready.add(segment);
-        shortage = null;
+        spaceError = null;
         return true;
     }
 
@@ -171,9 +171,9 @@ final class SegmentSupply {
     /// new blocks.
     private void writeZeros(LogDisk.File file) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect((int) Math.min(ZEROS_BYTES, settings.segmentBytes()));
-        for (long at = 0; at < settings.segmentBytes(); at += zeros.capacity()) {
-            zeros.clear().limit((int) Math.min(zeros.capacity(), settings.segmentBytes() - at));
-            file.write(zeros, at);
+        for (long position = 0; position < settings.segmentBytes(); position += zeros.capacity()) {
+            zeros.clear().limit((int) Math.min(zeros.capacity(), settings.segmentBytes() - position));
+            file.write(zeros, position);
         }
     }
 
@@ -183,12 +183,12 @@ final class SegmentSupply {
         for (Segment segment : ready) {
             segment.file().close();
         }
-        for (Segment segment : free) {
+        for (Segment segment : reusable) {
             segment.file().close();
         }
         for (Segment segment : released) {
             segment.file().close();
         }
-        list.close();
+        segmentList.close();
     }
 }

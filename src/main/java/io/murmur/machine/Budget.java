@@ -22,13 +22,13 @@ public final class Budget {
     private static final long PAUSE_NANOS_MAX = NANOS_PER_SECOND / 2;
 
     /// The weight of the latest tick in the moving average, which covers about ten ticks.
-    private static final double WEIGHT = 0.1;
+    private static final double SMOOTHING_WEIGHT = 0.1;
 
     private final long bytesPerSecond;
-    private long bytes;
-    private long filledNanos;
+    private long availableBytes;
+    private long refilledNanos;
     private boolean isStarted;
-    private double clients;
+    private double averageClients;
     private long begunNanos;
     private long endedNanos;
     private long pauseNanos;
@@ -42,55 +42,55 @@ public final class Budget {
     ///
     /// @param inFlight the number of client operations in flight on this node
     public void tick(int inFlight) {
-        clients += WEIGHT * (inFlight - clients);
+        averageClients += SMOOTHING_WEIGHT * (inFlight - averageClients);
     }
 
     /// Returns whether more work may start now.
     public boolean mayProceed(Now now) {
-        fill(now);
-        return bytes > 0 && now.nanos() - endedNanos >= pauseNanos;
+        refill(now);
+        return availableBytes > 0 && now.nanos() - endedNanos >= pauseNanos;
     }
 
-    private void fill(Now now) {
-        long nanos = now.nanos() - filledNanos;
-        if (!isStarted || nanos >= NANOS_PER_SECOND) {
+    private void refill(Now now) {
+        long elapsedNanos = now.nanos() - refilledNanos;
+        if (!isStarted || elapsedNanos >= NANOS_PER_SECOND) {
             // The bucket may be overdrawn, so a second's worth of bytes does not always fill it.
-            bytes = isStarted ? Math.min(bytesPerSecond, bytes + bytesPerSecond) : bytesPerSecond;
+            availableBytes = isStarted ? Math.min(bytesPerSecond, availableBytes + bytesPerSecond) : bytesPerSecond;
             isStarted = true;
-            filledNanos = now.nanos();
+            refilledNanos = now.nanos();
         } else {
-            long earned = (long) ((double) nanos / NANOS_PER_SECOND * bytesPerSecond);
+            long earnedBytes = (long) ((double) elapsedNanos / NANOS_PER_SECOND * bytesPerSecond);
             // The time advances only with a whole byte, so that frequent calls do not round the rate down to zero.
-            if (earned > 0) {
-                bytes = Math.min(bytesPerSecond, bytes + earned);
-                filledNanos = now.nanos();
+            if (earnedBytes > 0) {
+                availableBytes = Math.min(bytesPerSecond, availableBytes + earnedBytes);
+                refilledNanos = now.nanos();
             }
         }
     }
 
     /// Returns whether there are hardly any client operations.
     public boolean hasNoClients() {
-        return clients < 0.5;
+        return averageClients < 0.5;
     }
 
     /// Begins a piece of work.
     ///
-    /// @param page the size that the piece would have without clients
+    /// @param pageSize the size that the piece would have without clients
     /// @return the size to use
-    public int begin(int page, Now now) {
+    public int begin(int pageSize, Now now) {
         begunNanos = now.nanos();
         pauseNanos = 0;
-        return hasNoClients() ? page : (int) (page / Math.min(PARTS_MAX, 1 + clients));
+        return hasNoClients() ? pageSize : (int) (pageSize / Math.min(PARTS_MAX, 1 + averageClients));
     }
 
     /// Ends the piece of work.
     public void end(Now now) {
         endedNanos = now.nanos();
-        pauseNanos = hasNoClients() ? 0 : Math.min(PAUSE_NANOS_MAX, (long) ((endedNanos - begunNanos) * clients));
+        pauseNanos = hasNoClients() ? 0 : Math.min(PAUSE_NANOS_MAX, (long) ((endedNanos - begunNanos) * averageClients));
     }
 
     /// Subtracts bytes that were fetched.
-    public void spend(long spent) {
-        bytes -= spent;
+    public void spend(long spentBytes) {
+        availableBytes -= spentBytes;
     }
 }

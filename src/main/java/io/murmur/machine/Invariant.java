@@ -9,16 +9,16 @@ public final class Invariant {
 
     private Invariant() {}
 
-    /// Throws [InvariantViolation] with `message` if `holds` is false.
-    public static void check(boolean holds, String message) {
-        if (!holds) {
+    /// Throws [InvariantViolation] with `message` if `condition` is false.
+    public static void check(boolean condition, String message) {
+        if (!condition) {
             throw new InvariantViolation(message);
         }
     }
 
-    /// Throws [InvariantViolation] if `holds` is false. `message` is evaluated only then.
-    public static void check(boolean holds, Supplier<String> message) {
-        if (!holds) {
+    /// Throws [InvariantViolation] if `condition` is false. `message` is evaluated only then.
+    public static void check(boolean condition, Supplier<String> message) {
+        if (!condition) {
             throw new InvariantViolation(message.get());
         }
     }

@@ -25,9 +25,9 @@ public final class Key implements Comparable<Key> {
 
     /// The prefix of keys outside database 0. These seven bytes were chosen at random, so that no key of database 0
     /// begins with them. The first byte never occurs in UTF-8.
-    private static final byte[] MARK = {(byte) 0xFE, (byte) 0x9C, 0x4D, (byte) 0xB3, 0x0E, (byte) 0xD7, 0x61};
+    private static final byte[] DATABASE_MARKER = {(byte) 0xFE, (byte) 0x9C, 0x4D, (byte) 0xB3, 0x0E, (byte) 0xD7, 0x61};
 
-    private static final int NAME_AT = MARK.length + 1;
+    private static final int NAME_OFFSET = DATABASE_MARKER.length + 1;
 
     private final byte[] bytes;
     private final long hash;
@@ -55,13 +55,13 @@ public final class Key implements Comparable<Key> {
 
     /// Returns the key `name` in a database. `name` may be used without a copy, so the caller must not change it
     /// afterwards.
-    public static Key in(int database, byte[] name) {
+    public static Key inDatabase(int database, byte[] name) {
         if (database == 0) {
             return new Key(name);
         }
-        byte[] bytes = Arrays.copyOf(MARK, NAME_AT + name.length);
-        bytes[MARK.length] = (byte) database;
-        System.arraycopy(name, 0, bytes, NAME_AT, name.length);
+        byte[] bytes = Arrays.copyOf(DATABASE_MARKER, NAME_OFFSET + name.length);
+        bytes[DATABASE_MARKER.length] = (byte) database;
+        System.arraycopy(name, 0, bytes, NAME_OFFSET, name.length);
         return new Key(bytes);
     }
 
@@ -74,28 +74,28 @@ public final class Key implements Comparable<Key> {
     /// Returns whether `name` cannot be a key of database 0, because it begins with the marker of the other
     /// databases.
     public static boolean isReserved(byte[] name) {
-        return name.length >= MARK.length && Arrays.equals(name, 0, MARK.length, MARK, 0, MARK.length);
+        return name.length >= DATABASE_MARKER.length && Arrays.equals(name, 0, DATABASE_MARKER.length, DATABASE_MARKER, 0, DATABASE_MARKER.length);
     }
 
     /// Returns the number of the database that the key belongs to.
     public int database() {
-        return bytes.length >= NAME_AT && isReserved(bytes) ? bytes[MARK.length] & 0xFF : 0;
+        return bytes.length >= NAME_OFFSET && isReserved(bytes) ? bytes[DATABASE_MARKER.length] & 0xFF : 0;
     }
 
     /// Returns whether the key belongs to a database in the bit mask `databases` (see [#ALL_DATABASES]).
-    public boolean isIn(int databases) {
+    public boolean isInAnyOf(int databases) {
         return (databases >>> database() & 1) != 0;
     }
 
     /// Returns the offset of the name in [#bytes].
-    public int nameAt() {
-        return database() == 0 ? 0 : NAME_AT;
+    public int nameOffset() {
+        return database() == 0 ? 0 : NAME_OFFSET;
     }
 
     /// Returns the key as clients know it, without the database prefix. The caller must not change the array.
     public byte[] name() {
-        int at = nameAt();
-        return at == 0 ? bytes : Arrays.copyOfRange(bytes, at, bytes.length);
+        int offset = nameOffset();
+        return offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, bytes.length);
     }
 
     /// Returns the bytes without a copy. The caller must not change them.
@@ -109,12 +109,12 @@ public final class Key implements Comparable<Key> {
 
     /// Returns the Redis Cluster slot, 0 to 16383.
     public int slot() {
-        short known = slot;
-        if (known == 0) {
-            known = (short) (SlotHash.slotOf(bytes) + 1);
-            slot = known;
+        short slotPlusOne = slot;
+        if (slotPlusOne == 0) {
+            slotPlusOne = (short) (SlotHash.slotOf(bytes) + 1);
+            slot = slotPlusOne;
         }
-        return known - 1;
+        return slotPlusOne - 1;
     }
 
     /// Returns the unsigned hash that sorts the keys of a partition.

@@ -11,28 +11,28 @@ public final class Safeguards {
     /// All safeguards, as in production.
     public static final Safeguards ALL = new Safeguards(EnumSet.allOf(Safeguard.class));
 
-    private final Set<Safeguard> on;
+    private final Set<Safeguard> enabled;
 
-    private Safeguards(EnumSet<Safeguard> on) {
-        this.on = Collections.unmodifiableSet(on);
+    private Safeguards(EnumSet<Safeguard> enabled) {
+        this.enabled = Collections.unmodifiableSet(enabled);
     }
 
-    /// Returns all safeguards except `off`. For tests only; an architecture rule keeps production code from calling
-    /// it.
-    public static Safeguards without(Safeguard... off) {
-        EnumSet<Safeguard> rest = EnumSet.allOf(Safeguard.class);
-        List.of(off).forEach(rest::remove);
-        return new Safeguards(rest);
+    /// Returns all safeguards except `disabled`. For tests only; an architecture rule keeps production code from
+    /// calling it.
+    public static Safeguards without(Safeguard... disabled) {
+        EnumSet<Safeguard> remaining = EnumSet.allOf(Safeguard.class);
+        List.of(disabled).forEach(remaining::remove);
+        return new Safeguards(remaining);
     }
 
     public boolean has(Safeguard safeguard) {
-        return on.contains(safeguard);
+        return enabled.contains(safeguard);
     }
 
     @Override
     public String toString() {
-        EnumSet<Safeguard> off = EnumSet.allOf(Safeguard.class);
-        off.removeAll(on);
-        return off.isEmpty() ? "all safeguards" : "all safeguards but " + off;
+        EnumSet<Safeguard> disabled = EnumSet.allOf(Safeguard.class);
+        disabled.removeAll(enabled);
+        return disabled.isEmpty() ? "all safeguards" : "all safeguards but " + disabled;
     }
 }

@@ -31,14 +31,14 @@ final class Bindings {
         Gauge.builder(name, value::getAsDouble).description(description).register(registry);
     }
 
-    void bytes(String name, String description, LongSupplier value) {
+    void bytesGauge(String name, String description, LongSupplier value) {
         Gauge.builder(name, value::getAsLong)
                 .description(description)
                 .baseUnit("bytes")
                 .register(registry);
     }
 
-    void seconds(String name, String description, DoubleSupplier value) {
+    void secondsGauge(String name, String description, DoubleSupplier value) {
         Gauge.builder(name, value::getAsDouble)
                 .description(description)
                 .baseUnit("seconds")
@@ -69,9 +69,9 @@ final class Bindings {
         builder.register(registry);
     }
 
-    void timer(String name, String description, LongSupplier count, LongSupplier nanos) {
+    void timer(String name, String description, LongSupplier count, LongSupplier totalNanos) {
         FunctionTimer.builder(
-                        name, retain(count), LongSupplier::getAsLong, _ -> nanos.getAsLong(), TimeUnit.NANOSECONDS)
+                        name, retain(count), LongSupplier::getAsLong, _ -> totalNanos.getAsLong(), TimeUnit.NANOSECONDS)
                 .description(description)
                 .register(registry);
     }

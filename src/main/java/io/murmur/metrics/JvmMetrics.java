@@ -13,7 +13,7 @@ import java.util.List;
 /// except that a listener counts the garbage collections.
 final class JvmMetrics implements AutoCloseable {
 
-    private final JvmGcMetrics collections = new JvmGcMetrics();
+    private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
 
     JvmMetrics(MeterRegistry registry) {
         new JvmMemoryMetrics().bindTo(registry);
@@ -21,7 +21,7 @@ final class JvmMetrics implements AutoCloseable {
         for (String name : List.of("jvm.buffer.count", "jvm.buffer.total.capacity")) {
             registry.find(name).meters().forEach(registry::remove);
         }
-        collections.bindTo(registry);
+        gcMetrics.bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
@@ -31,6 +31,6 @@ final class JvmMetrics implements AutoCloseable {
     /// Removes the garbage collection listener.
     @Override
     public void close() {
-        collections.close();
+        gcMetrics.close();
     }
 }

@@ -37,7 +37,7 @@ public final class LatencyMetrics {
     private final EnumMap<TimeKind, Timer> reads;
     private final EnumMap<TimeKind, Timer> writes;
     private final EnumMap<Stage, Map<NodeId, StageTotals>> stages = new EnumMap<>(Stage.class);
-    private final Map<NodeId, String> names = new ConcurrentHashMap<>();
+    private final Map<NodeId, String> nodeNames = new ConcurrentHashMap<>();
 
     LatencyMetrics(MeterRegistry registry) {
         this.registry = registry;
@@ -51,44 +51,44 @@ public final class LatencyMetrics {
     private EnumMap<TimeKind, Timer> timers(String kind) {
         EnumMap<TimeKind, Timer> timers = new EnumMap<>(TimeKind.class);
         for (TimeKind part : TimeKind.values()) {
-            timers.put(part, timer(kind, part));
+            timers.put(part, newTimer(kind, part));
         }
         return timers;
     }
 
-    private Timer timer(String kind, TimeKind part) {
+    private Timer newTimer(String kind, TimeKind part) {
         return Timer.builder("murmur.delay")
                 .description("Time of operations by part, from reading the command to delivering the outcome")
                 .tag("kind", kind)
                 .tag("part", part.text())
-                .serviceLevelObjectives(OperationMetrics.BOUNDS)
+                .serviceLevelObjectives(OperationMetrics.BUCKET_BOUNDS)
                 .register(registry);
     }
 
     /// Sets the name that the label `node` has for a node. A node without a name is labelled with its id.
     public void name(NodeId node, String name) {
-        names.put(node, name);
+        nodeNames.put(node, name);
     }
 
     /// Records the critical path of an operation whose outcome has been delivered. The critical path is the
     /// sequence of spans that the client has actually waited for.
     void record(OperationKind kind, List<Span> path) {
         EnumMap<TimeKind, Timer> timers = kind.isWrite() ? writes : reads;
-        long network = 0;
-        long waiting = 0;
-        long processing = 0;
+        long networkNanos = 0;
+        long waitingNanos = 0;
+        long processingNanos = 0;
         for (Span span : path) {
             long nanos = span.nanos();
             totals(span).add(nanos);
-            switch (span.stage().part()) {
-                case NETWORK -> network += nanos;
-                case WAITING -> waiting += nanos;
-                case PROCESSING -> processing += nanos;
+            switch (span.stage().timeKind()) {
+                case NETWORK -> networkNanos += nanos;
+                case WAITING -> waitingNanos += nanos;
+                case PROCESSING -> processingNanos += nanos;
             }
         }
-        record(timers, TimeKind.NETWORK, network);
-        record(timers, TimeKind.WAITING, waiting);
-        record(timers, TimeKind.PROCESSING, processing);
+        record(timers, TimeKind.NETWORK, networkNanos);
+        record(timers, TimeKind.WAITING, waitingNanos);
+        record(timers, TimeKind.PROCESSING, processingNanos);
     }
 
     private static void record(EnumMap<TimeKind, Timer> timers, TimeKind part, long nanos) {
@@ -98,8 +98,8 @@ public final class LatencyMetrics {
     private StageTotals totals(Span span) {
         Map<NodeId, StageTotals> nodes = Objects.requireNonNull(stages.get(span.stage()));
         // Try a plain lookup first, because the capturing lambda would be allocated on every call.
-        StageTotals known = nodes.get(span.node());
-        return known != null ? known : nodes.computeIfAbsent(span.node(), node -> newTotals(span.stage(), node));
+        StageTotals existing = nodes.get(span.node());
+        return existing != null ? existing : nodes.computeIfAbsent(span.node(), node -> newTotals(span.stage(), node));
     }
 
     private StageTotals newTotals(Stage stage, NodeId node) {
@@ -107,13 +107,13 @@ public final class LatencyMetrics {
         FunctionTimer.builder(
                         "murmur.delay.stage",
                         totals,
-                        counted -> counted.count.sum(),
-                        counted -> counted.nanos.sum(),
+                        stageTotals -> stageTotals.count.sum(),
+                        stageTotals -> stageTotals.nanos.sum(),
                         TimeUnit.NANOSECONDS)
                 .description("Time on the critical path of operations, by stage and node")
                 .tag("stage", stage.text())
-                .tag("part", stage.part().text())
-                .tag("node", names.getOrDefault(node, node.toString()))
+                .tag("part", stage.timeKind().text())
+                .tag("node", nodeNames.getOrDefault(node, node.toString()))
                 .register(registry);
         return totals;
     }

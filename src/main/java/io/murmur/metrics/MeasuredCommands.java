@@ -7,21 +7,21 @@ import java.util.List;
 
 /// Records commands on `raft` and `paxos` keys in the same metrics as leaderless operations. A read-only command
 /// counts as a `get`, and any other command as a `put`.
-public record MeasuredCommands(OperationMetrics metrics, LatencyMetrics delays) implements CommandMeter {
+public record MeasuredCommands(OperationMetrics metrics, LatencyMetrics latencies) implements CommandMeter {
 
     @Override
     public void recordStart() {
-        metrics.begin();
+        metrics.recordStart();
     }
 
     @Override
     public void recordEnd(boolean isRead, Outcome outcome, long nanos) {
-        metrics.end(kindOf(isRead), outcome, nanos);
+        metrics.recordEnd(kindOf(isRead), outcome, nanos);
     }
 
     @Override
     public void recordLatency(boolean isRead, List<Span> path) {
-        delays.record(kindOf(isRead), path);
+        latencies.record(kindOf(isRead), path);
     }
 
     private static OperationKind kindOf(boolean isRead) {

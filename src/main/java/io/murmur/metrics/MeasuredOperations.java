@@ -15,13 +15,13 @@ public final class MeasuredOperations implements ClientOperations {
 
     private final ClientOperations operations;
     private final OperationMetrics metrics;
-    private final LatencyMetrics delays;
+    private final LatencyMetrics latencies;
     private final LongSupplier nanoClock;
 
     /// @param nanoClock provides the monotonic time in nanoseconds
     public MeasuredOperations(
-            ClientOperations operations, OperationMetrics metrics, LatencyMetrics delays, LongSupplier nanoClock) {
-        this.delays = delays;
+            ClientOperations operations, OperationMetrics metrics, LatencyMetrics latencies, LongSupplier nanoClock) {
+        this.latencies = latencies;
         this.operations = operations;
         this.metrics = metrics;
         this.nanoClock = nanoClock;
@@ -30,13 +30,13 @@ public final class MeasuredOperations implements ClientOperations {
     @Override
     public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
         OperationKind kind = OperationKind.of(operation);
-        long began = nanoClock.getAsLong();
-        metrics.begin();
+        long startNanos = nanoClock.getAsLong();
+        metrics.recordStart();
         operations.submit(operation, timeoutMillis, new OutcomeReceiver() {
             @Override
-            public void answered(Outcome outcome, @Nullable OperationTrace trace) {
-                metrics.end(kind, outcome, nanoClock.getAsLong() - began);
-                receiver.answered(outcome, trace);
+            public void onOutcome(Outcome outcome, @Nullable OperationTrace trace) {
+                metrics.recordEnd(kind, outcome, nanoClock.getAsLong() - startNanos);
+                receiver.onOutcome(outcome, trace);
             }
 
             @Override
@@ -47,8 +47,8 @@ public final class MeasuredOperations implements ClientOperations {
     }
 
     @Override
-    public void delivered(ClientOperation operation, List<Span> path) {
-        delays.record(OperationKind.of(operation), path);
-        operations.delivered(operation, path);
+    public void recordDelivery(ClientOperation operation, List<Span> path) {
+        latencies.record(OperationKind.of(operation), path);
+        operations.recordDelivery(operation, path);
     }
 }

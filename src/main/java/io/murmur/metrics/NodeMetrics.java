@@ -44,13 +44,13 @@ public final class NodeMetrics implements AutoCloseable {
     private final Bindings bindings = new Bindings(registry);
     private volatile Supplier<@Nullable RowScrub> rowScrub = () -> null;
     private final OperationMetrics operations = new OperationMetrics(registry);
-    private final LatencyMetrics delays = new LatencyMetrics(registry);
+    private final LatencyMetrics latencies = new LatencyMetrics(registry);
     private final JvmMetrics jvm = new JvmMetrics(registry);
     private final MultiGauge certificateFlaws = MultiGauge.builder("murmur.tls.flawed")
             .description("1 for each flaw in the certificate files, whether they are rejected or in use")
             .register(registry);
-    private final RateWindow reads = new RateWindow();
-    private final RateWindow writes = new RateWindow();
+    private final RateWindow readRate = new RateWindow();
+    private final RateWindow writeRate = new RateWindow();
     private final KeyStatistics keys = new KeyStatistics();
     private volatile @Nullable ServerStatistics serverStatistics;
     private volatile @Nullable RaftMetrics raft;
@@ -66,16 +66,16 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /// Returns the metrics for latency breakdowns, which [MeasuredOperations] records.
-    public LatencyMetrics delays() {
-        return delays;
+    public LatencyMetrics latencies() {
+        return latencies;
     }
 
     /// Updates the rates. Must be called once per second.
     ///
     /// @param nowNanos the current monotonic time
     public void tick(long nowNanos) {
-        reads.sample(nowNanos, operations.reads());
-        writes.sample(nowNanos, operations.writes());
+        readRate.sample(nowNanos, operations.reads());
+        writeRate.sample(nowNanos, operations.writes());
         ServerStatistics server = serverStatistics;
         if (server != null) {
             server.sample(nowNanos);
@@ -84,12 +84,12 @@ public final class NodeMetrics implements AutoCloseable {
 
     /// Returns the successful reads per second, averaged over ten seconds.
     public double readsPerSecond() {
-        return reads.perSecond();
+        return readRate.perSecond();
     }
 
     /// Returns the successful writes per second, averaged over ten seconds.
     public double writesPerSecond() {
-        return writes.perSecond();
+        return writeRate.perSecond();
     }
 
     /// Registers the metrics of the node's readiness, peers, partitions, keys and clock.
@@ -108,7 +108,7 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.gauge(
                 "murmur.partitions.short",
                 "Partitions with fewer replicas available than writes need, as this node sees it",
-                asDouble(node.partitionsShort()));
+                asDouble(node.partitionsBelowWriteQuorum()));
         bindings.gauge(
                 "murmur.partitions.degraded",
                 "Partitions that lack the replica of a node that was declared lost",
@@ -117,8 +117,8 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.gauge(
                 "murmur.keys.first",
                 "Live keys in the partitions whose first replica is on this node",
-                asDouble(node.keysFirst()));
-        bindings.seconds(
+                asDouble(node.firstReplicaKeys()));
+        bindings.secondsGauge(
                 "murmur.clock.lead",
                 "How far the clock of this node runs ahead of its peers', negative if it is behind",
                 node.clockLeadSeconds());
@@ -126,21 +126,21 @@ public final class NodeMetrics implements AutoCloseable {
 
     /// Registers the metrics of anti-entropy.
     public void bindExchanges(ExchangeStatistics exchanges) {
-        String ended = "Anti-entropy exchanges that found a difference, by result";
-        bindings.counter("murmur.exchanges", ended, new Bindings.Tag("result", "done"), exchanges::ended);
-        bindings.counter("murmur.exchanges", ended, new Bindings.Tag("result", "broken_off"), exchanges::givenUp);
+        String exchangesHelp = "Anti-entropy exchanges that found a difference, by result";
+        bindings.counter("murmur.exchanges", exchangesHelp, new Bindings.Tag("result", "done"), exchanges::ended);
+        bindings.counter("murmur.exchanges", exchangesHelp, new Bindings.Tag("result", "broken_off"), exchanges::givenUp);
         bindings.counter(
                 "murmur.exchange.differing",
                 "Partitions that differed when an exchange began, counted for each exchange",
                 exchanges::differing);
-        String fetched = "Objects fetched from other nodes, because clocks showed that they were missing or "
+        String fetchedHelp = "Objects fetched from other nodes, because clocks showed that they were missing or "
                 + "because Merkle trees differed";
         bindings.counter(
-                "murmur.exchange.fetched", fetched, new Bindings.Tag("by", "clocks"), exchanges::fetchedByClocks);
+                "murmur.exchange.fetched", fetchedHelp, new Bindings.Tag("by", "clocks"), exchanges::fetchedByClocks);
         bindings.counter(
-                "murmur.exchange.fetched", fetched, new Bindings.Tag("by", "trees"), exchanges::fetchedByTrees);
+                "murmur.exchange.fetched", fetchedHelp, new Bindings.Tag("by", "trees"), exchanges::fetchedByTrees);
         bindings.bytesCounter("murmur.exchange.fetched", "Bytes of fetched objects", exchanges::fetchedBytes);
-        bindings.seconds(
+        bindings.secondsGauge(
                 "murmur.exchange.agreement.age",
                 "Longest time since this node matched a peer in all partitions that they share",
                 exchanges::agreementAgeSeconds);
@@ -148,14 +148,14 @@ public final class NodeMetrics implements AutoCloseable {
 
     /// Registers the metrics of asynchronous replication in `passive` namespaces.
     public void bindPulls(PullStatistics pulls) {
-        bindings.seconds(
+        bindings.secondsGauge(
                 "murmur.pull.behind",
                 "Age of the oldest passive write of this node that another replica has not fetched",
                 pulls::behindSeconds);
         Timer lag = Timer.builder("murmur.pull.lag")
                 .description("Time from a passive write on this node until another replica has stored it")
                 .register(registry);
-        pulls.listen(nanos -> lag.record(nanos, TimeUnit.NANOSECONDS));
+        pulls.setLagListener(nanos -> lag.record(nanos, TimeUnit.NANOSECONDS));
     }
 
     /// Registers the metrics of `raft` namespaces.
@@ -175,7 +175,7 @@ public final class NodeMetrics implements AutoCloseable {
                     "murmur.transactions",
                     "Transactions across Raft groups that this node coordinated or recovered, by outcome",
                     new Bindings.Tag("outcome", event.name().toLowerCase(Locale.ROOT)),
-                    () -> counts.get().of(event));
+                    () -> counts.get().countOf(event));
         }
         bindings.gauge(
                 "murmur.transactions.blocked",
@@ -187,19 +187,19 @@ public final class NodeMetrics implements AutoCloseable {
     ///
     /// @param oldestSeconds provides the age of the oldest report about another node
     public void bindGossip(DoubleSupplier oldestSeconds) {
-        bindings.seconds("murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
+        bindings.secondsGauge("murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
     }
 
     /// Registers the age of the last backup.
     public void bindBackup(DoubleSupplier ageSeconds) {
-        bindings.seconds("murmur.backup.age", "Time since the last online backup of the cluster finished", ageSeconds);
+        bindings.secondsGauge("murmur.backup.age", "Time since the last online backup of the cluster finished", ageSeconds);
     }
 
     /// Registers the metrics that indicate that the time of the whole cluster is or was wrong.
     public void bindClockWatch(DoubleSupplier jumpedSeconds, DoubleSupplier writtenAheadSeconds) {
-        bindings.seconds(
+        bindings.secondsGauge(
                 "murmur.clock.jumped", "Sum of the jumps of the cluster's time since this node started", jumpedSeconds);
-        bindings.seconds(
+        bindings.secondsGauge(
                 "murmur.clock.written.ahead",
                 "How far the newest write on this node lies in the future",
                 writtenAheadSeconds);
@@ -208,25 +208,25 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of purging.
     public void bindPurge(PurgeStatistics purge) {
         bindings.counter(
-                "murmur.purge.keys", "Deleted keys that this node purged from all replicas", purge::purgedSoFar);
+                "murmur.purge.keys", "Deleted keys that this node purged from all replicas", purge::purgedCount);
         bindings.counter(
                 "murmur.purge.deferred",
                 "Purges deferred because a replica differed or did not reply",
-                purge::deferredSoFar);
+                purge::deferredCount);
         bindings.gauge(
                 "murmur.purge.waiting", "Deleted keys that this node knows of and has yet to purge", purge::waiting);
     }
 
     /// Registers the metrics of hinted handoff.
     ///
-    /// @param kept provides the number of keys that this node currently stores for unreachable replicas
-    public void bindHandoff(LongSupplier kept, HandoffStatistics handoff) {
+    /// @param hintedKeys provides the number of keys that this node currently stores for unreachable replicas
+    public void bindHandoff(LongSupplier hintedKeys, HandoffStatistics handoff) {
         bindings.gauge(
                 "murmur.handoff.waiting",
                 "Keys with a value that this node keeps for replicas that could not be reached",
-                asDouble(kept));
+                asDouble(hintedKeys));
         bindings.counter(
-                "murmur.handoff.keys", "Keys that this node handed off to their replicas", handoff::handedOffSoFar);
+                "murmur.handoff.keys", "Keys that this node handed off to their replicas", handoff::handedOffCount);
     }
 
     /// Includes the scrub of `raft` and `paxos` rows in the scrub metrics.
@@ -254,22 +254,22 @@ public final class NodeMetrics implements AutoCloseable {
                     "murmur.scrub.flaws",
                     "Corrupt rows and segments, counted each time one is found",
                     new Bindings.Tag("kind", kind.name().toLowerCase(Locale.ROOT)),
-                    () -> scrub.foundSoFar(kind)
+                    () -> scrub.flawCount(kind)
                             + (kind == Flaw.Kind.OBJECT_UNREADABLE
-                                    ? (long) statisticOf(consensusScrub, RowScrub::flaws)
+                                    ? (long) statisticOf(consensusScrub, RowScrub::damageCount)
                                     : 0));
         }
         bindings.gauge(
                 "murmur.restore.waiting",
                 "Corrupt keys that are waiting to be restored from other replicas",
-                scrub::restoringNow);
+                scrub::restoringCount);
         bindings.counter(
-                "murmur.restore.keys", "Keys whose rows were restored from other replicas", scrub::restoredSoFar);
+                "murmur.restore.keys", "Keys whose rows were restored from other replicas", scrub::restoredCount);
         bindings.counter(
                 "murmur.restore.lost.events",
                 "Events of restored keys that no other replica held: lost, unless they were never acknowledged",
-                scrub::lostSoFar);
-        bindings.seconds(
+                scrub::lostCount);
+        bindings.secondsGauge(
                 "murmur.scrub.age",
                 "Longest time since a partition was fully read, or since the node started",
                 () -> Math.max(scrub.ageSeconds(), statisticOf(consensusScrub, RowScrub::ageSeconds)));
@@ -280,25 +280,25 @@ public final class NodeMetrics implements AutoCloseable {
     /// @param connections provides the number of open client connections
     public void bindServer(LongSupplier connections, ServerStatistics server) {
         serverStatistics = server;
-        String lookups = "Keys that reading commands looked up, by whether they existed";
-        bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "hit"), keys.hits()::sum);
-        bindings.counter("murmur.keyspace.lookups", lookups, new Bindings.Tag("result", "miss"), keys.misses()::sum);
+        String lookupsHelp = "Keys that reading commands looked up, by whether they existed";
+        bindings.counter("murmur.keyspace.lookups", lookupsHelp, new Bindings.Tag("result", "hit"), keys.hits()::sum);
+        bindings.counter("murmur.keyspace.lookups", lookupsHelp, new Bindings.Tag("result", "miss"), keys.misses()::sum);
         bindings.counter("murmur.keyspace.expired", "Keys deleted because they had expired", keys.expired()::sum);
         bindings.gauge("murmur.redis.connections", "Open client connections", asDouble(connections));
-        bindings.counter("murmur.redis.connections.accepted", "Client connections accepted", server.accepted()::sum);
+        bindings.counter("murmur.redis.connections.accepted", "Client connections accepted", server.acceptedConnections()::sum);
         bindings.counter(
                 "murmur.redis.connections.rejected",
                 "Connections refused because there were too many",
-                server.rejected()::sum);
-        String closed = "Connections closed by this node, by reason: garbage (protocol error) or stalled "
+                server.rejectedConnections()::sum);
+        String closedHelp = "Connections closed by this node, by reason: garbage (protocol error) or stalled "
                 + "(unread replies or too much memory)";
         bindings.counter(
                 "murmur.redis.connections.cut",
-                closed,
+                closedHelp,
                 new Bindings.Tag("reason", "garbage"),
                 server.protocolErrors()::sum);
         bindings.counter(
-                "murmur.redis.connections.cut", closed, new Bindings.Tag("reason", "stalled"), server.evicted()::sum);
+                "murmur.redis.connections.cut", closedHelp, new Bindings.Tag("reason", "stalled"), server.evictedConnections()::sum);
         bindings.counter("murmur.redis.commands", "Commands received", server.commands()::sum);
         bindings.counter("murmur.redis.errors", "Commands answered with an error", server.errors()::sum);
         bindings.bytesCounter("murmur.redis.received", "Bytes received from clients", server.bytesIn()::sum);
@@ -327,7 +327,7 @@ public final class NodeMetrics implements AutoCloseable {
     /// @param isOutdated tells whether the certificate files have changed while the node still uses the previous
     ///     ones
     public void bindCertificates(DoubleSupplier secondsLeft, BooleanSupplier isOutdated) {
-        bindings.seconds(
+        bindings.secondsGauge(
                 "murmur.tls.expiry", "Time until the first certificate in this node's chain expires", secondsLeft);
         bindings.gauge(
                 "murmur.tls.outdated",
@@ -351,7 +351,7 @@ public final class NodeMetrics implements AutoCloseable {
     ///
     /// @param refused the counter for each reason
     public void bindAccess(Map<String, LongSupplier> refused) {
-        byReason("murmur.access.refused", "Failed logins and denied requests, by reason", refused);
+        bindCountersByReason("murmur.access.refused", "Failed logins and denied requests, by reason", refused);
     }
 
     /// Registers the metrics of frames between nodes.
@@ -368,11 +368,11 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.counter("murmur.frames.received.bytes", "Bytes of accepted frames", frames::bytesIn);
         Map<String, LongSupplier> dropped = new TreeMap<>();
         for (DropReason reason : DropReason.values()) {
-            dropped.put(reason.text(), () -> frames.droppedFor(reason));
+            dropped.put(reason.text(), () -> frames.droppedCount(reason));
         }
         dropped.put("unread", frames::framesCrowdedOut);
-        byReason("murmur.frames.dropped", "Frames between nodes that were dropped, by reason", dropped);
-        byReason(
+        bindCountersByReason("murmur.frames.dropped", "Frames between nodes that were dropped, by reason", dropped);
+        bindCountersByReason(
                 "murmur.messages.dropped",
                 "Messages that were neither sent nor delivered, by reason",
                 Map.of("unaddressed", frames::unaddressed, "expired", expired));
@@ -382,13 +382,13 @@ public final class NodeMetrics implements AutoCloseable {
     ///
     /// @param refused the counter of refused connections for each reason
     public void bindNodeTls(Map<String, LongSupplier> refused) {
-        byReason(
+        bindCountersByReason(
                 "murmur.tls.nodes.refused",
                 "Connections between nodes that failed because of TLS, at either end, by reason",
                 refused);
     }
 
-    private void byReason(String name, String description, Map<String, LongSupplier> counters) {
+    private void bindCountersByReason(String name, String description, Map<String, LongSupplier> counters) {
         counters.forEach(
                 (reason, counter) -> bindings.counter(name, description, new Bindings.Tag("reason", reason), counter));
     }
@@ -412,8 +412,8 @@ public final class NodeMetrics implements AutoCloseable {
     /// @param reserveBytes provides the free space below which writes are refused
     public void bindDisk(LongSupplier damaged, LongSupplier freeBytes, LongSupplier reserveBytes) {
         bindings.counter("murmur.storage.damaged", "Corrupt object and index rows found by reads and writes", damaged);
-        bindings.bytes("murmur.disk.free", "Free bytes of the file system of the data directory", freeBytes);
-        bindings.bytes("murmur.disk.reserve", "Free bytes below which writes are refused", reserveBytes);
+        bindings.bytesGauge("murmur.disk.free", "Free bytes of the file system of the data directory", freeBytes);
+        bindings.bytesGauge("murmur.disk.reserve", "Free bytes below which writes are refused", reserveBytes);
     }
 
     private static DoubleSupplier asDouble(LongSupplier value) {
@@ -422,9 +422,9 @@ public final class NodeMetrics implements AutoCloseable {
 
     /// Returns all metrics in the Prometheus text format, version 0.0.4.
     public synchronized String scrape() {
-        RaftMetrics groups = raft;
-        if (groups != null) {
-            groups.refresh();
+        RaftMetrics raftMetrics = raft;
+        if (raftMetrics != null) {
+            raftMetrics.refresh();
         }
         return registry.scrape();
     }

@@ -10,11 +10,11 @@ public enum OperationKind {
     LIST("list", false),
     COUNT("count", false);
 
-    private final String text;
+    private final String label;
     private final boolean write;
 
-    OperationKind(String text, boolean write) {
-        this.text = text;
+    OperationKind(String label, boolean write) {
+        this.label = label;
         this.write = write;
     }
 
@@ -28,8 +28,8 @@ public enum OperationKind {
         };
     }
 
-    public String text() {
-        return text;
+    public String label() {
+        return label;
     }
 
     public boolean isWrite() {

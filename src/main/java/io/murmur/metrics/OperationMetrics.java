@@ -24,7 +24,7 @@ public final class OperationMetrics {
 
     /// The upper bounds of the buckets of all histograms. There are three for each power of ten, up to the longest
     /// client timeout.
-    static final Duration[] BOUNDS = {
+    static final Duration[] BUCKET_BOUNDS = {
         Duration.ofNanos(100_000),
         Duration.ofNanos(200_000),
         Duration.ofNanos(500_000),
@@ -43,35 +43,35 @@ public final class OperationMetrics {
     };
 
     private final MeterRegistry registry;
-    private final EnumMap<OperationKind, Timer> succeeded = new EnumMap<>(OperationKind.class);
-    private final EnumMap<OperationKind, Map<String, Timer>> failed = new EnumMap<>(OperationKind.class);
-    private final EnumMap<Failure, Counter> failures = new EnumMap<>(Failure.class);
+    private final EnumMap<OperationKind, Timer> successTimers = new EnumMap<>(OperationKind.class);
+    private final EnumMap<OperationKind, Map<String, Timer>> failureTimers = new EnumMap<>(OperationKind.class);
+    private final EnumMap<Failure, Counter> failureCounters = new EnumMap<>(Failure.class);
     private final LongAdder inFlight = new LongAdder();
 
     OperationMetrics(MeterRegistry registry) {
         this.registry = registry;
         for (OperationKind kind : OperationKind.values()) {
-            succeeded.put(kind, timer(kind, "ok"));
-            failed.put(kind, new ConcurrentHashMap<>());
+            successTimers.put(kind, newTimer(kind, "ok"));
+            failureTimers.put(kind, new ConcurrentHashMap<>());
         }
         for (Failure failure : Failure.values()) {
             Counter counter = Counter.builder("murmur.operations.failed")
                     .description("Operations of clients that failed, by reason")
                     .tag("reason", nameOf(failure))
                     .register(registry);
-            failures.put(failure, counter);
+            failureCounters.put(failure, counter);
         }
         Gauge.builder("murmur.operations.in.flight", inFlight, LongAdder::sum)
                 .description("Client operations in progress")
                 .register(registry);
     }
 
-    private Timer timer(OperationKind kind, String result) {
+    private Timer newTimer(OperationKind kind, String result) {
         return Timer.builder("murmur.operation")
                 .description("Duration of client operations, from submission to the reply")
-                .tag("kind", kind.text())
+                .tag("kind", kind.label())
                 .tag("result", result)
-                .serviceLevelObjectives(BOUNDS)
+                .serviceLevelObjectives(BUCKET_BOUNDS)
                 .register(registry);
     }
 
@@ -80,26 +80,26 @@ public final class OperationMetrics {
     }
 
     /// Records that an operation has started.
-    public void begin() {
+    public void recordStart() {
         inFlight.increment();
     }
 
     /// Records that an operation has finished.
-    public void end(OperationKind kind, Outcome outcome, long nanosTaken) {
+    public void recordEnd(OperationKind kind, Outcome outcome, long durationNanos) {
         inFlight.decrement();
         if (outcome instanceof Outcome.Failed(Failure failure)) {
-            of(failures, failure).increment();
-            timerOf(kind, resultOf(failure)).record(nanosTaken, TimeUnit.NANOSECONDS);
+            getRequired(failureCounters, failure).increment();
+            failureTimerOf(kind, resultOf(failure)).record(durationNanos, TimeUnit.NANOSECONDS);
         } else {
-            of(succeeded, kind).record(nanosTaken, TimeUnit.NANOSECONDS);
+            getRequired(successTimers, kind).record(durationNanos, TimeUnit.NANOSECONDS);
         }
     }
 
-    private Timer timerOf(OperationKind kind, String result) {
-        Map<String, Timer> timers = of(failed, kind);
+    private Timer failureTimerOf(OperationKind kind, String result) {
+        Map<String, Timer> timers = getRequired(failureTimers, kind);
         // Try a plain lookup first, because the capturing lambda would be allocated on every call.
-        Timer known = timers.get(result);
-        return known != null ? known : timers.computeIfAbsent(result, missing -> timer(kind, missing));
+        Timer existing = timers.get(result);
+        return existing != null ? existing : timers.computeIfAbsent(result, label -> newTimer(kind, label));
     }
 
     /// Returns the label `result` for a failure. All failures in which the command does not fit the key's value share
@@ -112,7 +112,7 @@ public final class OperationMetrics {
     }
 
     /// Looks up a key in a map that the constructor has filled for every enum constant.
-    private static <K, V> V of(Map<K, V> map, K key) {
+    private static <K, V> V getRequired(Map<K, V> map, K key) {
         return Objects.requireNonNull(map.get(key));
     }
 
@@ -123,18 +123,18 @@ public final class OperationMetrics {
 
     /// Returns the number of successful reads since the node started.
     long reads() {
-        return succeededWhere(false);
+        return countSuccesses(false);
     }
 
     /// Returns the number of successful writes since the node started.
     long writes() {
-        return succeededWhere(true);
+        return countSuccesses(true);
     }
 
-    private long succeededWhere(boolean write) {
+    private long countSuccesses(boolean isWrite) {
         long count = 0;
-        for (Map.Entry<OperationKind, Timer> entry : succeeded.entrySet()) {
-            count += entry.getKey().isWrite() == write ? entry.getValue().count() : 0;
+        for (Map.Entry<OperationKind, Timer> entry : successTimers.entrySet()) {
+            count += entry.getKey().isWrite() == isWrite ? entry.getValue().count() : 0;
         }
         return count;
     }

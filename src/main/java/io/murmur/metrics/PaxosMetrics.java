@@ -12,7 +12,7 @@ final class PaxosMetrics {
 
     static void bind(Bindings bindings, PaxosStatistics statistics) {
         for (PaxosMeter.Event event : PaxosMeter.Event.values()) {
-            bind(bindings, event, () -> statistics.of(event));
+            bind(bindings, event, () -> statistics.countOf(event));
         }
         bindings.gauge(
                 "murmur.paxos.groups.without.majority",

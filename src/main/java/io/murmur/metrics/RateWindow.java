@@ -8,7 +8,7 @@ final class RateWindow {
     private static final int SAMPLES = 11;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final long[] nanos = new long[SAMPLES];
+    private final long[] sampleNanos = new long[SAMPLES];
     private final long[] values = new long[SAMPLES];
     private int sampleCount;
 
@@ -17,7 +17,7 @@ final class RateWindow {
     /// @param nowNanos the current monotonic time
     synchronized void sample(long nowNanos, long value) {
         int slot = sampleCount % SAMPLES;
-        nanos[slot] = nowNanos;
+        sampleNanos[slot] = nowNanos;
         values[slot] = value;
         // To avoid overflow, the count wraps from `2 * SAMPLES` back to `SAMPLES`. A count of at least `SAMPLES`
         // means that all slots are filled.
@@ -32,7 +32,7 @@ final class RateWindow {
         int newest = (sampleCount - 1) % SAMPLES;
         // In a full ring buffer, the oldest sample is in the slot that is written next.
         int oldest = sampleCount < SAMPLES ? 0 : sampleCount % SAMPLES;
-        long span = nanos[newest] - nanos[oldest];
-        return span <= 0 ? 0 : (values[newest] - values[oldest]) * NANOS_PER_SECOND / span;
+        long spanNanos = sampleNanos[newest] - sampleNanos[oldest];
+        return spanNanos <= 0 ? 0 : (values[newest] - values[oldest]) * NANOS_PER_SECOND / spanNanos;
     }
 }

@@ -72,7 +72,7 @@ final class BackgroundWork {
     private final PurgeStatistics purges = new PurgeStatistics();
     private final HandoffStatistics handoffs = new HandoffStatistics();
     private final ScrubStatistics scrub;
-    private volatile Filling.Progress moves = Filling.Progress.NONE;
+    private volatile Filling.Progress moveProgress = Filling.Progress.NONE;
 
     /// Starts the background actor.
     ///
@@ -82,84 +82,84 @@ final class BackgroundWork {
     BackgroundWork(
             ActorRef<NodeGuardian.Command> guardian,
             long boot,
-            DataPath path,
-            ExchangeSettings exchange,
+            DataPath dataPath,
+            ExchangeSettings exchangeSettings,
             ScrubSettings scrubSettings,
-            PurgeSettings purge,
-            Exchanges.Callbacks ties,
+            PurgeSettings purgeSettings,
+            Exchanges.Callbacks exchangeCallbacks,
             BooleanSupplier catchesUpAll) {
-        ReplicaDependencies replicas = path.replicas();
-        NamespaceSource namespaces = path.namespaces();
+        ReplicaDependencies replicas = dataPath.replicas();
+        NamespaceSource namespaces = dataPath.namespaces();
         ClusterState clusterState = replicas.cluster().get();
         this.cluster = replicas.cluster();
-        this.inbox = path.background();
-        this.exchanges = new ExchangeStatistics(sharedWithPeers(clusterState), System::nanoTime);
+        this.inbox = dataPath.background();
+        this.exchanges = new ExchangeStatistics(sharedPartitionsByPeer(clusterState), System::nanoTime);
         this.pulls = new PullStatistics(clusterState.peers(), System::nanoTime);
         this.scrub = new ScrubStatistics(clusterState.partitions(), System::nanoTime);
-        JobContext node = new JobContext(
+        JobContext jobContext = new JobContext(
                 replicas.self().node(),
                 cluster,
-                replicas.gate()::isSource,
+                replicas.gate()::hasCompleteData,
                 replicas.gate()::mayServeCopies,
-                path::operationsInFlightAt,
+                dataPath::operationsInFlightAt,
                 replicas.newOutbox(),
                 replicas.clock());
         // A dialogue is a job's series of requests to other nodes. The table matches each reply to its dialogue.
-        DialogueTable dialogues = new DialogueTable(DialogueTable.askerOf(boot, Coordinators.BACKGROUND));
+        DialogueTable dialogues = new DialogueTable(DialogueTable.requesterOf(boot, Coordinators.BACKGROUND_INDEX));
         Purging purging =
-                new Purging(new PurgeMachine(clusterState, namespaces, purge, dialogues.openPermanent()), purges, node);
+                new Purging(new PurgeMachine(clusterState, namespaces, purgeSettings, dialogues.openPermanent()), purges, jobContext);
         Restoring restoring = new Restoring(
-                new RestoreMachine(RestoreSettings.of(namespaces), dialogues.openPermanent()), scrub, node);
+                new RestoreMachine(RestoreSettings.of(namespaces), dialogues.openPermanent()), scrub, jobContext);
         HandoffMachine handoff =
                 new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.openPermanent());
-        var filling = new Filling.Callbacks(
-                catchesUpAll, ties.listener().andThen(exchanges::note), progress -> moves = progress);
+        var fillCallbacks = new Filling.Callbacks(
+                catchesUpAll, exchangeCallbacks.listener().andThen(exchanges::record), progress -> moveProgress = progress);
         var jobs = new BackgroundActor.Jobs(
-                new Exchanges(new ExchangeMachine(clusterState, exchange, dialogues), exchanges, ties, purging, node),
+                new Exchanges(new ExchangeMachine(clusterState, exchangeSettings, dialogues), exchanges, exchangeCallbacks, purging, jobContext),
                 new Pulls(
-                        new PullMachine(node.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchange), dialogues),
+                        new PullMachine(jobContext.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchangeSettings), dialogues),
                         pulls,
-                        node),
+                        jobContext),
                 purging,
-                new Handoffs(handoff, handoffs, node),
-                new Filling(new FillMachine(exchange, namespaces, dialogues), handoff, filling, node),
+                new Handoffs(handoff, handoffs, jobContext),
+                new Filling(new FillMachine(exchangeSettings, namespaces, dialogues), handoff, fillCallbacks, jobContext),
                 new Scrubbing(
                         new ScrubMachine(clusterState, scrubSettings, dialogues.openPermanent(), boot),
                         scrub,
-                        path.surveys(),
-                        node),
+                        dataPath.surveys(),
+                        jobContext),
                 restoring,
-                new Audits(AuditSettings.DEFAULT, dialogues, node),
+                new Audits(AuditSettings.DEFAULT, dialogues, jobContext),
                 new Answers(
-                        new Responder(exchange.safeguards()),
+                        new Responder(exchangeSettings.safeguards()),
                         new Answers.Sources(
-                                path.surveys(),
+                                dataPath.surveys(),
                                 new TableHoldings(
                                         replicas.dataDirectory().objects().uncached()),
                                 new TableHoldings(replicas.dataDirectory().objects())),
                         restoring,
-                        node));
+                        jobContext));
         NodeGuardian.start(
                 guardian,
-                BackgroundActor.create(jobs, node, inbox),
+                BackgroundActor.create(jobs, jobContext, inbox),
                 "background",
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
     }
 
     /// Updates the statistics after the partition map has changed.
-    void follow() {
+    void updateStatistics() {
         ClusterState clusterState = cluster.get();
-        exchanges.follow(sharedWithPeers(clusterState));
-        pulls.follow(clusterState.peers());
-        scrub.follow(clusterState.partitions());
+        exchanges.updateSharedPartitions(sharedPartitionsByPeer(clusterState));
+        pulls.updatePeers(clusterState.peers());
+        scrub.updatePartitions(clusterState.partitions());
     }
 
     /// Returns the progress of the partition moves that involve this node.
-    Filling.Progress moves() {
-        return moves;
+    Filling.Progress moveProgress() {
+        return moveProgress;
     }
 
-    private static Map<NodeId, int[]> sharedWithPeers(ClusterState clusterState) {
+    private static Map<NodeId, int[]> sharedPartitionsByPeer(ClusterState clusterState) {
         Map<NodeId, int[]> shared = new TreeMap<>();
         for (NodeId peer : clusterState.peers()) {
             shared.put(
@@ -178,7 +178,7 @@ final class BackgroundWork {
     CompletionStage<AuditReport> verify(List<Integer> partitions, boolean checksRows, Set<NodeId> unreachable) {
         CompletableFuture<AuditReport> report = new CompletableFuture<>();
         AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), partitions, checksRows, unreachable);
-        return ask(new BackgroundActor.Command.Verify(plan, report), report);
+        return submit(new BackgroundActor.Command.Verify(plan, report), report);
     }
 
     /// Collects the state of a key from each of its replicas.
@@ -187,10 +187,10 @@ final class BackgroundWork {
     CompletionStage<KeyReport> explain(Key key, Set<NodeId> unreachable) {
         CompletableFuture<KeyReport> report = new CompletableFuture<>();
         AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), List.of(), false, unreachable);
-        return ask(new BackgroundActor.Command.Explain(key, plan, report), report);
+        return submit(new BackgroundActor.Command.Explain(key, plan, report), report);
     }
 
-    private <R> CompletionStage<R> ask(BackgroundActor.Command request, CompletableFuture<R> report) {
+    private <R> CompletionStage<R> submit(BackgroundActor.Command request, CompletableFuture<R> report) {
         if (!inbox.offer(request)) {
             report.completeExceptionally(new AuditRefused("this node is overloaded; try again later"));
         }

@@ -25,7 +25,7 @@ final class BrokerHost implements Broker.Host {
         this.outbox = outbox;
         this.file = new StateFile<>(
                 data.file("keyspace-events"),
-                new StateFile.Form<>(
+                new StateFile.Codec<>(
                         EventSetting.UNSET,
                         EventSetting::encode,
                         EventSetting::decode,
@@ -35,9 +35,9 @@ final class BrokerHost implements Broker.Host {
     /// Notifies the broker of which other members are reachable. A member that has left the cluster is reported as
     /// unreachable.
     ///
-    /// @param before the previous view, or null if there was none
-    static void updateMembers(MembershipView view, @Nullable MembershipView before, NodeId self, Broker broker) {
-        for (MemberView member : before == null ? List.<MemberView>of() : before.members()) {
+    /// @param previousView the previous view, or null if there was none
+    static void updateMembers(MembershipView view, @Nullable MembershipView previousView, NodeId self, Broker broker) {
+        for (MemberView member : previousView == null ? List.<MemberView>of() : previousView.members()) {
             Introduction peer = member.peer();
             if (peer != null && view.member(member.node()) == null) {
                 broker.updatePeer(member.node(), peer.boot(), false);
@@ -66,7 +66,7 @@ final class BrokerHost implements Broker.Host {
     public CompletableFuture<?> store(EventSetting setting) {
         // The future completes when the write has been attempted, even if the write failed.
         CompletableFuture<Boolean> attempted = new CompletableFuture<>();
-        file.keep(setting, () -> attempted.complete(true));
+        file.storeAsync(setting, () -> attempted.complete(true));
         return attempted;
     }
 }

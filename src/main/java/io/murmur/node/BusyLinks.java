@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 /// leaderless namespaces keep working.
 ///
 /// @param outbox an outbox that only the thread of the [ShardWatch] uses
-/// @param others the members to notify that this node is busy
-record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others) implements ShardWatch.Bypass {
+/// @param otherNodes the members to notify that this node is busy
+record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> otherNodes) implements ShardWatch.Bypass {
 
     private static final ShardFrame OCCUPIED = new ShardFrame(Value.ofOwned(new byte[] {BusyNodes.OCCUPIED}));
 
@@ -24,13 +24,13 @@ record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> others
     private static final long PAUSE_MILLIS = 500;
 
     @Override
-    public void set(boolean isOccupied) {
+    public void setOccupied(boolean isOccupied) {
         actors.setLinksOccupied(isOccupied);
     }
 
     @Override
-    public void announce() {
-        others.get().forEach(node -> outbox.send(node, OCCUPIED));
+    public void announceOccupied() {
+        otherNodes.get().forEach(node -> outbox.send(node, OCCUPIED));
         outbox.flush();
     }
 

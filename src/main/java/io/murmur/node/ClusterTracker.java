@@ -64,10 +64,10 @@ final class ClusterTracker implements ClusterView {
     private volatile FormedCluster formed;
     private volatile @Nullable ClientEndpoints ownEndpoints;
     private volatile @Nullable MembershipView members;
-    private volatile SlotOrder.Phase shownPhase = SlotOrder.Phase.BEFORE;
+    private volatile SlotOrder.Phase snapshotPhase = SlotOrder.Phase.BEFORE;
     private volatile ClusterSnapshot snapshot;
     private volatile Consumer<ClusterSnapshot> snapshotListener = _ -> {};
-    private volatile Consumer<MembershipView> listener = _ -> {};
+    private volatile Consumer<MembershipView> viewListener = _ -> {};
 
     /// @param cluster the cluster state, which this class updates with each membership view, together with `peers`
     ///     and `clock`
@@ -95,14 +95,14 @@ final class ClusterTracker implements ClusterView {
     }
 
     /// Records the endpoints on which this node's servers accept client connections.
-    void opened(ClientEndpoints endpoints) {
+    void setOwnEndpoints(ClientEndpoints endpoints) {
         ownEndpoints = endpoints;
-        refresh();
+        rebuildSnapshot();
     }
 
     /// Switches to a later epoch of the cluster.
-    void follow(FormedCluster later) {
-        formed = later;
+    void applyEpoch(FormedCluster nextEpoch) {
+        formed = nextEpoch;
         MembershipView view = members;
         if (view != null) {
             // Apply the last view again, because the epoch may have changed addresses.
@@ -112,7 +112,7 @@ final class ClusterTracker implements ClusterView {
 
     /// Applies a new view from the membership actor.
     synchronized void update(MembershipView view) {
-        clock.follow(view.time());
+        clock.update(view.time());
         updateReachability(view);
         Map<NodeId, PeerDirectory.Entry> entries = new TreeMap<>();
         Map<NodeId, ClusterState.Member> known = new TreeMap<>();
@@ -125,15 +125,15 @@ final class ClusterTracker implements ClusterView {
         }
         peers.replace(entries);
         cluster.update(known);
-        listener.accept(view);
+        viewListener.accept(view);
         members = view;
-        refresh();
+        rebuildSnapshot();
     }
 
     /// Registers `action` to receive each later view. The action runs when messages can already be sent to the
     /// members of that view.
     void whenUpdated(Consumer<MembershipView> action) {
-        listener = action;
+        viewListener = action;
     }
 
     private static ClusterState.Member stateOf(MemberView member) {
@@ -141,11 +141,11 @@ final class ClusterTracker implements ClusterView {
         return peer == null
                 ? ClusterState.UNKNOWN_MEMBER
                 : new ClusterState.Member(
-                        peer.incarnation(), member.reachable() ? peer.boot() : ClusterState.SILENT, member.counts());
+                        peer.incarnation(), member.reachable() ? peer.boot() : ClusterState.SILENT, member.isAvailable());
     }
 
-    private synchronized void refresh() {
-        shownPhase = cluster.order().phase();
+    private synchronized void rebuildSnapshot() {
+        snapshotPhase = cluster.order().phase();
         snapshot = snapshotOf(members);
         snapshotListener.accept(snapshot);
     }
@@ -154,15 +154,15 @@ final class ClusterTracker implements ClusterView {
         contacts.keySet().removeIf(node -> view.member(node) == null);
         for (MemberView member : view.members()) {
             boolean reachable = member.node().equals(self) || member.reachable();
-            Reachability last = contacts.get(member.node());
-            if (last == null || last.reachable() != reachable) {
+            Reachability previous = contacts.get(member.node());
+            if (previous == null || previous.reachable() != reachable) {
                 contacts.put(member.node(), new Reachability(reachable, System.nanoTime()));
-                logReachability(member, reachable, last != null);
+                logReachability(member, reachable, previous != null);
             }
         }
-        MembershipView before = members;
-        boolean wasOff = before != null && before.clock().isOff();
-        if (wasOff != view.clock().isOff()) {
+        MembershipView previousView = members;
+        boolean wasSkewed = previousView != null && previousView.clock().isSkewed();
+        if (wasSkewed != view.clock().isSkewed()) {
             logClockState(view.clock());
         }
     }
@@ -178,7 +178,7 @@ final class ClusterTracker implements ClusterView {
     }
 
     private static void logClockState(MembershipView.Clock clock) {
-        if (clock.isOff()) {
+        if (clock.isSkewed()) {
             LOG.warn(
                     "This node's clock is {} ms {} the clocks of most other nodes. Until the clocks agree, this node"
                             + " creates no leaderless writes, and other nodes execute the writes of its clients",
@@ -208,7 +208,7 @@ final class ClusterTracker implements ClusterView {
         SlotOrder order = cluster.order();
         // The snapshot's version has the epoch in its high 32 bits. The low bits count the changes within the epoch:
         // new membership views, and the change of the slot order.
-        long changes = (view == null ? 0 : view.version()) + (shownPhase == SlotOrder.Phase.BEFORE ? 0 : 1);
+        long changes = (view == null ? 0 : view.version()) + (snapshotPhase == SlotOrder.Phase.BEFORE ? 0 : 1);
         return new ClusterSnapshot(
                 formed.cluster().toString(),
                 partitionMap.epoch() << EPOCH_SHIFT | changes,
@@ -221,23 +221,23 @@ final class ClusterTracker implements ClusterView {
     /// Returns the nodes of each partition as Redis Cluster clients see them. If the default namespace is a single
     /// Raft group (`together`), every slot points to the nodes of that group.
     private List<List<NodeId>> shown(List<List<NodeId>> contacts) {
-        boolean isTogether = cluster.current().fallback().together();
+        boolean isTogether = cluster.current().defaultNamespace().together();
         return isTogether && !contacts.isEmpty() ? Collections.nCopies(contacts.size(), contacts.getFirst()) : contacts;
     }
 
-    private ClusterNode nodeOf(FormedCluster.Member member, @Nullable MemberView seen) {
-        ClientEndpoints endpoints = endpointsOf(member, seen);
+    private ClusterNode nodeOf(FormedCluster.Member member, @Nullable MemberView memberView) {
+        ClientEndpoints endpoints = endpointsOf(member, memberView);
         return new ClusterNode(
                 member.node(),
                 member.name(),
                 endpoints == null ? "" : endpoints.host(),
                 endpoints == null ? 0 : endpoints.redisPort(),
                 member.node().equals(self),
-                seen != null && seen.counts());
+                memberView != null && memberView.isAvailable());
     }
 
-    private @Nullable ClientEndpoints endpointsOf(FormedCluster.Member member, @Nullable MemberView seen) {
-        return member.node().equals(self) ? ownEndpoints : seen == null ? null : seen.endpoints();
+    private @Nullable ClientEndpoints endpointsOf(FormedCluster.Member member, @Nullable MemberView memberView) {
+        return member.node().equals(self) ? ownEndpoints : memberView == null ? null : memberView.endpoints();
     }
 
     FormedCluster formed() {
@@ -252,17 +252,17 @@ final class ClusterTracker implements ClusterView {
 
     /// Returns whether this node's clock differs from the other nodes' clocks by more than the clock guard. This node
     /// must then not create events.
-    boolean isClockOff() {
+    boolean isClockSkewed() {
         MembershipView view = members;
-        return view != null && view.clock().isOff();
+        return view != null && view.clock().isSkewed();
     }
 
     /// Returns whether this node's replicas may serve reads and acknowledge writes. They may not until the other
     /// members have had a chance to object to this node's start, or while the data directory is being rebuilt.
-    boolean answers() {
+    boolean mayServe() {
         MembershipView view = members;
-        MemberView own = view == null ? null : view.member(self);
-        return own != null && own.answers();
+        MemberView ownView = view == null ? null : view.member(self);
+        return ownView != null && ownView.isServing();
     }
 
     /// Returns whether another member has confirmed that no other process runs as this node. Until then, this node
@@ -287,8 +287,8 @@ final class ClusterTracker implements ClusterView {
     /// Returns whether this node and the given member can reach each other.
     boolean isReachable(NodeId node) {
         MembershipView view = members;
-        MemberView seen = view == null ? null : view.member(node);
-        return seen != null && seen.reachable();
+        MemberView memberView = view == null ? null : view.member(node);
+        return memberView != null && memberView.reachable();
     }
 
     /// Returns whether the cluster has other members and this node can reach none of them.
@@ -302,8 +302,8 @@ final class ClusterTracker implements ClusterView {
     }
 
     /// Returns how many of `replicas` are reachable, including this node.
-    int reachableOf(List<NodeId> replicas) {
-        return cluster.get().reachableOf(replicas);
+    int countReachable(List<NodeId> replicas) {
+        return cluster.get().countReachable(replicas);
     }
 
     /// Returns the members as `/status` shows them.
@@ -317,9 +317,9 @@ final class ClusterTracker implements ClusterView {
     }
 
     private NodeView.Member describe(
-            FormedCluster.Member member, @Nullable MemberView seen, ClusterSettings configured) {
+            FormedCluster.Member member, @Nullable MemberView memberView, ClusterSettings configured) {
         boolean isSelf = member.node().equals(self);
-        ClientEndpoints shown = endpointsOf(member, seen);
+        ClientEndpoints shown = endpointsOf(member, memberView);
         String address =
                 configured.addressOf(member.name()).map(NodeAddress::target).orElse("");
         return new NodeView.Member(
@@ -328,8 +328,8 @@ final class ClusterTracker implements ClusterView {
                 address,
                 shown == null ? "" : shown.host() + ":" + shown.redisPort(),
                 shown == null ? "" : shown.host() + ":" + shown.httpPort(),
-                isSelf || (seen != null && seen.reachable()),
-                seen != null && seen.answers(),
+                isSelf || (memberView != null && memberView.reachable()),
+                memberView != null && memberView.isServing(),
                 millisSinceChange(member.node()),
                 transport.stateOf(address),
                 gossipReportOf(member.node()));
@@ -337,13 +337,13 @@ final class ClusterTracker implements ClusterView {
 
     NodeStatus.Clock describeClock(double guardSeconds) {
         MembershipView view = members;
-        double lead = view == null ? 0 : view.clock().leadMillis() / MILLIS_PER_SECOND;
-        double unsure = view == null ? 0 : view.time().unsureMillis() / MILLIS_PER_SECOND;
-        return new NodeStatus.Clock(lead, guardSeconds, unsure > guardSeconds ? unsure : null);
+        double leadSeconds = view == null ? 0 : view.clock().leadMillis() / MILLIS_PER_SECOND;
+        double uncertaintySeconds = view == null ? 0 : view.time().uncertaintyMillis() / MILLIS_PER_SECOND;
+        return new NodeStatus.Clock(leadSeconds, guardSeconds, uncertaintySeconds > guardSeconds ? uncertaintySeconds : null);
     }
 
     private NodeStatus.@Nullable GossipReport gossipReportOf(NodeId node) {
-        DatedReport known = gossip.of(node);
+        DatedReport known = gossip.reportOf(node);
         if (known == null) {
             return null;
         }
@@ -359,7 +359,7 @@ final class ClusterTracker implements ClusterView {
         return new NodeStatus.GossipReport(
                 gossip.ageSeconds(known),
                 condition.operationsPerSecond(),
-                condition.waiting(),
+                condition.operationsInFlight(),
                 condition.freeDiskBytes(),
                 condition.partitionMapEpoch(),
                 condition.settingsVersion(),
@@ -368,21 +368,21 @@ final class ClusterTracker implements ClusterView {
     }
 
     private synchronized long millisSinceChange(NodeId node) {
-        Reachability contact = contacts.get(node);
-        return contact == null ? 0 : (System.nanoTime() - contact.sinceNanos()) / NANOS_PER_MILLI;
+        Reachability reachability = contacts.get(node);
+        return reachability == null ? 0 : (System.nanoTime() - reachability.sinceNanos()) / NANOS_PER_MILLI;
     }
 
     @Override
     public ClusterSnapshot current() {
         // The order of the slots' nodes can change without a new view or epoch, so it is checked on each read.
-        if (cluster.order().phase() != shownPhase) {
-            refresh();
+        if (cluster.order().phase() != snapshotPhase) {
+            rebuildSnapshot();
         }
         return snapshot;
     }
 
     @Override
-    public void whenChanged(Consumer<ClusterSnapshot> action) {
+    public void setChangeListener(Consumer<ClusterSnapshot> action) {
         snapshotListener = action;
     }
 
@@ -392,7 +392,7 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
-    public boolean takesLargeValues() {
+    public boolean acceptsLargeValues() {
         return cluster.order().features().has(Feature.LARGE_VALUES);
     }
 

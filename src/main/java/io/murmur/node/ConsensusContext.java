@@ -31,33 +31,33 @@ import java.util.function.Supplier;
 ///
 /// @param hasDatabases whether numbered databases are switched on
 /// @param mayTurnTimeBack see [CommandEnvironment#mayTurnTimeBack]
-/// @param lookups the commands whose hits and misses are added to `keys`
+/// @param lookups the commands whose hits and misses are added to `keyStatistics`
 public record ConsensusContext(
         Supplier<GroupPlan> plan,
         Broker broker,
         Tracking tracking,
-        CommandTable table,
+        CommandTable commandTable,
         WorkLimits limits,
         BooleanSupplier hasDatabases,
         BooleanSupplier mayTurnTimeBack,
         CommonFeatures features,
         LookupCommands lookups,
-        KeyStatistics keys)
+        KeyStatistics keyStatistics)
         implements ShardContext {
     @Override
     public Engine.Extension extension() {
-        ScriptCommands scripts = new ScriptCommands(table, limits);
+        ScriptCommands scripts = new ScriptCommands(commandTable, limits);
         return (commands, engine) -> {
             scripts.addTo(commands, engine);
-            new LockCommands(table, Safeguards.ALL).addTo(commands, engine);
+            new LockCommands(commandTable, Safeguards.ALL).addTo(commands, engine);
         };
     }
 
     @Override
-    public CommandEnvironment surroundingsOf(GroupId group) {
+    public CommandEnvironment environmentOf(GroupId group) {
         return new CommandEnvironment() {
             @Override
-            public boolean holds(Key key) {
+            public boolean ownsKey(Key key) {
                 return group.equals(plan.get().groupOf(key)) && !plan.get().isReserved(key);
             }
 
@@ -67,7 +67,7 @@ public record ConsensusContext(
             }
 
             @Override
-            public boolean commitsWith(Key key) {
+            public boolean canCommitAcrossGroupsWith(Key key) {
                 return commitsAcrossGroups()
                         && plan.get().namespaceOf(group).equals(plan.get().namespaceOf(key));
             }
@@ -83,15 +83,15 @@ public record ConsensusContext(
             }
 
             @Override
-            public boolean holdsAllWith(Key prefix) {
+            public boolean ownsAllKeysWithPrefix(Key prefix) {
                 // All keys with this prefix are in one group if the namespace has only one group, or if the prefix
                 // contains a hash tag.
-                return holds(prefix) && (plan.get().isTogether(group) || SlotHash.hasTag(prefix.bytes()));
+                return ownsKey(prefix) && (plan.get().isTogether(group) || SlotHash.hasTag(prefix.bytes()));
             }
 
             @Override
             public boolean hasOtherNamespaces() {
-                return plan.get().hasNamed();
+                return plan.get().hasNamedNamespaces();
             }
 
             @Override
@@ -105,7 +105,7 @@ public record ConsensusContext(
             }
 
             @Override
-            public void changed(Key key, long writer) {
+            public void onKeyChanged(Key key, long writer) {
                 tracking.changed(key, writer);
             }
 
@@ -115,10 +115,10 @@ public record ConsensusContext(
             }
 
             @Override
-            public void counted(int hits, int misses, int expired) {
-                keys.hits().add(hits);
-                keys.misses().add(misses);
-                keys.expired().add(expired);
+            public void recordLookups(int hits, int misses, int expired) {
+                keyStatistics.hits().add(hits);
+                keyStatistics.misses().add(misses);
+                keyStatistics.expired().add(expired);
             }
 
             @Override
@@ -162,7 +162,7 @@ public record ConsensusContext(
             }
 
             @Override
-            public long receivers(byte[] channel, boolean isSharded) {
+            public long countSubscribers(byte[] channel, boolean isSharded) {
                 return broker.receivers(channel, isSharded);
             }
         };
@@ -177,8 +177,8 @@ public record ConsensusContext(
     public void deliver(Notice notice) {
         switch (notice) {
             case Notice.Published(var channel, var payload, var isSharded) ->
-                broker.deliverHere(channel.bytes(), payload.bytes(), isSharded);
-            case Notice.KeyEvent(var kind, var event, var key) -> broker.keyEventHere(kind, event, key);
+                broker.deliverLocally(channel.bytes(), payload.bytes(), isSharded);
+            case Notice.KeyEvent(var kind, var event, var key) -> broker.publishKeyEventLocally(kind, event, key);
         }
     }
 }

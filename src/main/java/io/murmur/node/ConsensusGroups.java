@@ -85,12 +85,12 @@ import org.jspecify.annotations.Nullable;
 /// Redis server submits client commands through [#commands]. [ConsensusModel] makes most other calls. Thread-safe.
 final class ConsensusGroups implements AutoCloseable {
 
-    private static final byte FORMAT = 1;
+    private static final byte MARKER_FORMAT = 1;
 
     private static final int RESEND_MILLIS = 200;
     private static final int TIMEOUT_MILLIS = 1_000;
     private static final int APPEND_BYTES_MAX = 128 << 10;
-    private static final int UNANSWERED_MAX = 1_000;
+    private static final int UNACKNOWLEDGED_MAX = 1_000;
     private static final int PAUSE_MILLIS = 10;
     private static final long SEGMENT_BYTES = 64L << 20;
     private static final int CHECKPOINT_MILLIS = 1_000;
@@ -98,7 +98,7 @@ final class ConsensusGroups implements AutoCloseable {
     private static final int DIRTY_HEAP_DIVISOR = 16;
     /// Log entries that followers still lack may use the heap size divided by this number, for all groups together.
     private static final int LAG_HEAP_DIVISOR = 32;
-    private static final int READERS = 8;
+    private static final int READER_THREADS = 8;
     private static final long EXTRA_CACHE_BYTES = 32L << 20;
     private static final long ROW_BUFFER_BYTES = 32L << 20;
     /// The space that a message reserves for everything other than the changes of a command.
@@ -107,22 +107,22 @@ final class ConsensusGroups implements AutoCloseable {
     /// The limit for the total size of commands in flight. It is enough to keep all replicas busy. A higher limit
     /// would only make each large value wait longer.
     private static final long IN_FLIGHT_BYTES = 4L << 20;
-    private static final long CLOSE_SECONDS = 10;
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
     /// The shard counts as stuck when it has made no progress for the time limit of a command plus this margin.
     private static final long STUCK_MARGIN_MILLIS = 10_000;
 
     /// The commands that may write although they do not have the `write` flag.
-    private static final List<String> MAY_WRITE = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
+    private static final List<String> UNFLAGGED_WRITE_COMMANDS = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
 
     private final BooleanSupplier isConfirmed;
     private final LinkThread thread;
     private final ScheduledExecutorService loop;
-    private final ExecutorService background = Executors.newSingleThreadExecutor(
+    private final ExecutorService checkpointer = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("murmur-checkpointer").daemon(true).factory());
-    private final ExecutorService files = Executors.newSingleThreadExecutor(
+    private final ExecutorService logFileExecutor = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("murmur-log-files").daemon(true).factory());
     private final ExecutorService readers = Executors.newFixedThreadPool(
-            READERS,
+            READER_THREADS,
             Thread.ofPlatform().name("murmur-row-reader-", 0).daemon(true).factory());
     private final ClientCommands commands;
     private final RaftStatistics raftStatistics = new RaftStatistics();
@@ -168,21 +168,21 @@ final class ConsensusGroups implements AutoCloseable {
 
     /// Switches to the groups of a new plan. The first plan that has groups opens the shard, which reads its files
     /// from disk. Must be called by one thread at a time.
-    void follow(GroupPlan next, NodeSettings settings, DataDirectory data, Dependencies dependencies)
+    void applyPlan(GroupPlan nextPlan, NodeSettings settings, DataDirectory data, Dependencies dependencies)
             throws IOException {
-        plan = next;
-        Shard opened = shard;
-        if (opened != null) {
-            ShardSettings changed = settingsOf(settings, data);
+        plan = nextPlan;
+        Shard openShard = shard;
+        if (openShard != null) {
+            ShardSettings shardSettings = settingsOf(settings, data);
             boolean hasLostData = data.isRebuilding();
-            loop.execute(() -> opened.follow(next.replicas(), changed, hasLostData));
-        } else if (!next.isEmpty() || data.file(RowFiles.MARK).read() != null) {
+            loop.execute(() -> openShard.updatePartitionMap(nextPlan.replicas(), shardSettings, hasLostData));
+        } else if (!nextPlan.isEmpty() || data.file(RowFiles.MARKER_FILE).read() != null) {
             // The files of earlier groups are opened even if no group is left. Opening them records a restore from a
             // backup now. Otherwise that restore would later suspend the replicas of a namespace that changes to
             // `raft`.
             open(settings, data, dependencies);
         }
-        clientPlan = next;
+        clientPlan = nextPlan;
     }
 
     /// Returns those of the given partitions in which this node has caught up in all groups. For the remaining
@@ -190,34 +190,34 @@ final class ConsensusGroups implements AutoCloseable {
     ///
     /// @param epochsByPartition the partitions to check, each with its epoch
     Set<Integer> caughtUp(Map<Integer, Long> epochsByPartition) {
-        Shard opened = shard;
+        Shard openShard = shard;
         Set<Integer> done = new TreeSet<>(epochsByPartition.keySet());
         List<GroupId> open = new ArrayList<>();
         epochsByPartition.forEach((partition, epoch) -> {
-            for (GroupId group : plan.at(partition)) {
-                if (opened == null || !opened.hasCaughtUp(group, epoch)) {
+            for (GroupId group : plan.groupsWithHome(partition)) {
+                if (openShard == null || !openShard.hasCaughtUp(group, epoch)) {
                     done.remove(partition);
                     open.add(group);
                 }
             }
         });
-        if (opened != null && !open.isEmpty()) {
-            loop.execute(() -> opened.catchUp(open));
+        if (openShard != null && !open.isEmpty()) {
+            loop.execute(() -> openShard.catchUp(open));
         }
         return done;
     }
 
     private void open(NodeSettings settings, DataDirectory data, Dependencies dependencies) throws IOException {
-        Path partitionsPath = data.folder().resolve(RowFiles.PARTITIONS);
-        DurableFile mark = data.file(RowFiles.MARK);
+        Path partitionsPath = data.path().resolve(RowFiles.PARTITIONS);
+        DurableFile markerFile = data.file(RowFiles.MARKER_FILE);
         // If the marker exists but the group files are gone, this node may have cast votes that it has forgotten.
-        boolean isFirstStart = mark.read() == null;
+        boolean isFirstStart = markerFile.read() == null;
         NodeDisk disk =
                 new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
         CommandTable table = Users.readCommands();
         ShardDirectory directory = new ShardDirectory(partitionsPath);
         raftStatistics.setLogDirectory(directory.log());
-        StorageCounters commits = data.counters();
+        StorageCounters storageCounters = data.counters();
         ShardDependencies shardDependencies = new ShardDependencies(
                 data.identity().node(),
                 plan.replicas(),
@@ -237,54 +237,54 @@ final class ConsensusGroups implements AutoCloseable {
                         new LookupCommands(table),
                         dependencies.keys()),
                 ShardLoop.of(loop),
-                background,
+                checkpointer,
                 readers,
                 dependencies.wallMillis(),
                 (groups, bytes, nanos) -> {
-                    raftStatistics.synced(nanos);
-                    commits.committed(groups, bytes, true, nanos);
+                    raftStatistics.recordSync(nanos);
+                    storageCounters.recordCommit(groups, bytes, true, nanos);
                 },
                 dependencies.fatal(),
                 dependencies.rolledBack());
-        Shard opened;
+        Shard openShard;
         try {
-            opened = new Shard(directory, settingsOf(settings, data), shardDependencies);
-        } catch (IOException damaged) {
-            if (FileErrors.isDiskFull(damaged)) {
+            openShard = new Shard(directory, settingsOf(settings, data), shardDependencies);
+        } catch (IOException failure) {
+            if (FileErrors.isDiskFull(failure)) {
                 throw new IOException(
-                        damaged.getMessage() + ". Free space on the disk of " + partitionsPath
+                        failure.getMessage() + ". Free space on the disk of " + partitionsPath
                                 + ", and start the node again",
-                        damaged);
+                        failure);
             }
             throw new IOException(
-                    damaged.getMessage() + ". If a majority of the other nodes has intact data, move " + partitionsPath
+                    failure.getMessage() + ". If a majority of the other nodes has intact data, move " + partitionsPath
                             + " away. This node then fetches its data from the other nodes",
-                    damaged);
+                    failure);
         }
         if (isFirstStart) {
-            mark.write(new byte[] {FORMAT});
+            markerFile.write(new byte[] {MARKER_FORMAT});
         }
         RowScrub rowScrub = new RowScrub(settings.scrub());
         // The predicate selects the commands that write. The shard rejects them while the disk is full.
-        loop.execute(() -> opened.watchDisk(
+        loop.execute(() -> openShard.watchDisk(
                 rowScrub,
-                data::room,
+                data::freeSpace,
                 command -> command.is(0, KeyCommands.FLUSH_KEY)
                         || command.is(0, ListingCommands.FLUSH_PAGE)
                         || command.is(0, FlushStep.COMMAND)
-                        || isWrite(table.find(command.at(0)))));
-        CompletableFuture.runAsync(opened::catchUpAfterStart, loop).join();
+                        || isWrite(table.find(command.bytesAt(0)))));
+        CompletableFuture.runAsync(openShard::catchUpAfterStart, loop).join();
         busyLinks = dependencies.busyLinks();
         watch = new ShardWatch(
                 loop,
-                opened::isWaitingForDisk,
+                openShard::isWaitingForDisk,
                 settings.commands().millis() + STUCK_MARGIN_MILLIS,
                 dependencies.busyLinks());
-        data.reclaimer().add(opened::reclaim, opened::hasManyDeletions);
+        data.reclaimer().add(openShard::reclaim, openShard::hasManyDeletions);
         scrub = rowScrub;
         // Publish the shard only when it is fully set up. Client commands are let in last.
-        shard = opened;
-        loop.execute(() -> commands.open(opened::call));
+        shard = openShard;
+        loop.execute(() -> commands.open(openShard::call));
     }
 
     /// Creates the protocols that the shard runs. Each protocol gets a predicate that selects its groups.
@@ -305,7 +305,7 @@ final class ConsensusGroups implements AutoCloseable {
     }
 
     private static boolean isWrite(@Nullable CommandFacts facts) {
-        return facts != null && (facts.flags().contains("write") || MAY_WRITE.contains(facts.name()));
+        return facts != null && (facts.flags().contains("write") || UNFLAGGED_WRITE_COMMANDS.contains(facts.name()));
     }
 
     private ShardSettings settingsOf(NodeSettings settings, DataDirectory data) {
@@ -314,7 +314,7 @@ final class ConsensusGroups implements AutoCloseable {
                         RESEND_MILLIS,
                         TIMEOUT_MILLIS,
                         APPEND_BYTES_MAX,
-                        UNANSWERED_MAX,
+                        UNACKNOWLEDGED_MAX,
                         Runtime.getRuntime().maxMemory()
                                 / LAG_HEAP_DIVISOR
                                 // The groups share the budget equally.
@@ -322,7 +322,7 @@ final class ConsensusGroups implements AutoCloseable {
                         Safeguards.ALL),
                 new CallerSettings(
                         PAUSE_MILLIS, TIMEOUT_MILLIS, settings.commands().millis(), Safeguards.ALL),
-                new LogSettings(SEGMENT_BYTES, 1, 1, data::hasRoomFor, files, Safeguards.ALL),
+                new LogSettings(SEGMENT_BYTES, 1, 1, data::hasSpaceFor, logFileExecutor, Safeguards.ALL),
                 settings.redis().valueBytesMax(),
                 Math.min(settings.transfer().messageBytesMax() - MESSAGE_OVERHEAD_BYTES, SEGMENT_BYTES / 2),
                 settings.commands().millis(),
@@ -336,8 +336,8 @@ final class ConsensusGroups implements AutoCloseable {
     /// Returns the size of the row cache for the configured size of the leaderless cache. A small size is used as it
     /// is. A large size is reduced, because it was chosen for a machine that has no memory for a second cache of
     /// that size.
-    private static long cacheBytesOf(long configured) {
-        return Math.min(configured, configured / 2 + EXTRA_CACHE_BYTES);
+    private static long cacheBytesOf(long configuredBytes) {
+        return Math.min(configuredBytes, configuredBytes / 2 + EXTRA_CACHE_BYTES);
     }
 
     /// Creates the shard's connection to other nodes. The shard neither sends nor receives until another node has
@@ -363,9 +363,9 @@ final class ConsensusGroups implements AutoCloseable {
     /// Notifies the shard that an operator has declared the data of all nodes lost, except for the given nodes.
     void recover(Set<NodeId> survivors) {
         loop.execute(() -> {
-            Shard opened = shard;
-            if (opened != null) {
-                opened.recover(survivors);
+            Shard openShard = shard;
+            if (openShard != null) {
+                openShard.recover(survivors);
             }
         });
     }
@@ -373,9 +373,9 @@ final class ConsensusGroups implements AutoCloseable {
     /// Notifies the shard that the recovery with the given surviving nodes has refilled this node.
     void recovered(Set<NodeId> survivors) {
         loop.execute(() -> {
-            Shard opened = shard;
-            if (opened != null) {
-                opened.recovered(survivors);
+            Shard openShard = shard;
+            if (openShard != null) {
+                openShard.recovered(survivors);
             }
         });
     }
@@ -383,9 +383,9 @@ final class ConsensusGroups implements AutoCloseable {
     /// See [Shard#recoverSoleReplicas].
     void recoverSoleReplicas() {
         loop.execute(() -> {
-            Shard opened = shard;
-            if (opened != null) {
-                opened.recoverSoleReplicas();
+            Shard openShard = shard;
+            if (openShard != null) {
+                openShard.recoverSoleReplicas();
             }
         });
     }
@@ -394,22 +394,22 @@ final class ConsensusGroups implements AutoCloseable {
     ///
     /// @param fallback the result while the shard is not open
     <T> T queryShard(Function<Shard, T> query, T fallback) {
-        Shard opened = shard;
-        return opened == null ? fallback : query.apply(opened);
+        Shard openShard = shard;
+        return openShard == null ? fallback : query.apply(openShard);
     }
 
     /// See [Shard#startObstacle].
     @Nullable
     String startObstacle() {
-        Shard opened = shard;
-        return opened == null ? null : opened.startObstacle();
+        Shard openShard = shard;
+        return openShard == null ? null : openShard.startObstacle();
     }
 
     /// Returns the statistics of the shard, or null while the shard is not open.
     @Nullable
     ShardStatistics statistics() {
-        Shard opened = shard;
-        return opened == null ? null : opened.statistics();
+        Shard openShard = shard;
+        return openShard == null ? null : openShard.statistics();
     }
 
     /// Returns the scrub of the shard's rows, or null while the shard is not open.
@@ -440,12 +440,12 @@ final class ConsensusGroups implements AutoCloseable {
 
     /// See [Shard#resolve].
     CompletionStage<Map<TransactionId, Resolution>> resolve(NodeId coordinator) {
-        Shard opened = shard;
-        if (opened == null) {
+        Shard openShard = shard;
+        if (openShard == null) {
             return CompletableFuture.completedFuture(Map.of());
         }
         CompletableFuture<Map<TransactionId, Resolution>> done = new CompletableFuture<>();
-        loop.execute(() -> opened.resolve(coordinator, done::complete));
+        loop.execute(() -> openShard.resolve(coordinator, done::complete));
         // Continue on another thread, so that the shard's thread does not write the HTTP response.
         return done.thenApplyAsync(Map::copyOf, Thread::startVirtualThread);
     }
@@ -464,9 +464,9 @@ final class ConsensusGroups implements AutoCloseable {
     private <R> CompletionStage<List<R>> runAudit(BiConsumer<Audits, CompletableFuture<List<R>>> action) {
         CompletableFuture<List<R>> done = new CompletableFuture<>();
         loop.execute(() -> {
-            Shard opened = shard;
-            if (opened != null) {
-                opened.audit(audits -> action.accept(audits, done));
+            Shard openShard = shard;
+            if (openShard != null) {
+                openShard.audit(audits -> action.accept(audits, done));
             }
         });
         return done.exceptionallyCompose(
@@ -480,18 +480,18 @@ final class ConsensusGroups implements AutoCloseable {
             links.pauseIfSenderIsBusy(from, frame);
         }
         loop.execute(() -> {
-            Shard opened = shard;
-            if (opened != null && isConfirmed.getAsBoolean()) {
-                opened.receive(from, frame.content().bytes());
+            Shard openShard = shard;
+            if (openShard != null && isConfirmed.getAsBoolean()) {
+                openShard.receive(from, frame.content().bytes());
             }
         });
     }
 
-    /// See [ShardWatch#stuck].
+    /// See [ShardWatch#stuckReason].
     @Nullable
     String stuck() {
-        ShardWatch watching = watch;
-        return watching == null ? null : watching.stuck();
+        ShardWatch currentWatch = watch;
+        return currentWatch == null ? null : currentWatch.stuckReason();
     }
 
     /// Returns the shard's thread.
@@ -511,26 +511,26 @@ final class ConsensusGroups implements AutoCloseable {
     /// Waits for the file operations in progress, and closes the files.
     @Override
     public void close() throws IOException {
-        ShardWatch watching = watch;
-        if (watching != null) {
-            watching.close();
+        ShardWatch currentWatch = watch;
+        if (currentWatch != null) {
+            currentWatch.close();
         }
-        Shard opened = shard;
-        if (opened != null) {
+        Shard openShard = shard;
+        if (openShard != null) {
             try {
                 loop.submit(() -> {
-                            opened.close();
+                            openShard.close();
                             return true;
                         })
-                        .get(CLOSE_SECONDS, TimeUnit.SECONDS);
+                        .get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException failed) {
                 throw new IOException("the files of raft and paxos namespaces could not be closed: " + failed, failed);
-            } catch (InterruptedException stopped) {
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         }
-        background.close();
-        files.close();
+        checkpointer.close();
+        logFileExecutor.close();
         readers.close();
     }
 }

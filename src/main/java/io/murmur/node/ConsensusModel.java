@@ -63,8 +63,8 @@ final class ConsensusModel implements ReplicationModel {
         this.cluster = cluster;
     }
 
-    static GroupPlan planOf(FormedCluster formed, AgreedSettings agreed) {
-        return new GroupPlan(agreed.namespaces(), formed.partitionMap(), formed.nodes());
+    static GroupPlan planOf(FormedCluster formed, AgreedSettings agreedSettings) {
+        return new GroupPlan(agreedSettings.namespaces(), formed.partitionMap(), formed.nodes());
     }
 
     @Override
@@ -76,8 +76,8 @@ final class ConsensusModel implements ReplicationModel {
     }
 
     @Override
-    public ClientOperations operations(@Nullable ClientOperations others) {
-        return new GroupListing(Objects.requireNonNull(others), groups::plan, groups.commands());
+    public ClientOperations operations(@Nullable ClientOperations precedingOperations) {
+        return new GroupListing(Objects.requireNonNull(precedingOperations), groups::plan, groups.commands());
     }
 
     @Override
@@ -90,7 +90,7 @@ final class ConsensusModel implements ReplicationModel {
     @Override
     public long openedProgress() {
         return isProgressReported()
-                ? groups.queryShard(shard -> shard.progress().opened(), 0L)
+                ? groups.queryShard(shard -> shard.progress().countAtOpen(), 0L)
                 : 0;
     }
 
@@ -100,22 +100,22 @@ final class ConsensusModel implements ReplicationModel {
 
     @Override
     public boolean isRebuilt() {
-        return groups.queryShard(shard -> shard.afterStart().isRebuilt(), true);
+        return groups.queryShard(shard -> shard.startupCatchUp().isRebuilt(), true);
     }
 
     @Override
-    public @Nullable String catchingUp() {
+    public @Nullable String describeCatchUp() {
         String obstacle = groups.startObstacle();
         if (obstacle != null) {
             return obstacle;
         }
-        List<CatchUp.Behind> all = groups.queryShard(shard -> shard.afterStart().behind(), List.of());
+        List<CatchUp.LaggingReplica> laggingReplicas = groups.queryShard(shard -> shard.startupCatchUp().behind(), List.of());
         Map<String, Integer> counts = new TreeMap<>();
         // A replica that cannot reach a majority cannot catch up, so it is not counted. The result reads, for
         // example, "catches up in 1 Paxos group and 3 Raft groups".
-        all.stream()
+        laggingReplicas.stream()
                 .filter(this::hasMajority)
-                .map(one -> groups.plan().namespaceOf(one.group()).isPaxos() ? " Paxos group" : " Raft group")
+                .map(item -> groups.plan().namespaceOf(item.group()).isPaxos() ? " Paxos group" : " Raft group")
                 .forEach(kind -> counts.merge(kind, 1, Integer::sum));
         List<String> parts = new ArrayList<>();
         counts.forEach((kind, count) -> parts.add(count + kind + (count == 1 ? "" : "s")));
@@ -123,18 +123,18 @@ final class ConsensusModel implements ReplicationModel {
     }
 
     /// Returns whether enough replicas are available for the given replica to catch up.
-    private boolean hasMajority(CatchUp.Behind replica) {
+    private boolean hasMajority(CatchUp.LaggingReplica replica) {
         Replicas replicas = groups.plan().replicas().get(replica.group());
-        ClusterState known = cluster.get();
+        ClusterState clusterState = cluster.get();
         return replicas != null
                 && replicas.isMajority(node ->
-                        replica.available().contains(node) && (node.equals(known.self()) || known.isReachable(node)));
+                        replica.available().contains(node) && (node.equals(clusterState.self()) || clusterState.isReachable(node)));
     }
 
     /// Returns the size of a majority. A replica that has lost data needs a majority of other replicas to get its
     /// rows back.
     @Override
-    public int sourcesOfRebuild() {
+    public int rebuildSourcesNeeded() {
         return groups.plan().isEmpty()
                 ? 0
                 : Quorums.majorityOf(cluster.get().partitionMap().replicationFactor());
@@ -156,29 +156,29 @@ final class ConsensusModel implements ReplicationModel {
     }
 
     @Override
-    public long newestWrite() {
+    public long newestWriteTime() {
         return groups.queryShard(shard -> HybridTime.atMillis(shard.statistics().newestMillis()), 0L);
     }
 
     @Override
-    public @Nullable String stuck() {
+    public @Nullable String stuckReason() {
         return groups.stuck();
     }
 
     @Override
-    public void prepare(FormedCluster later, AgreedSettings agreed) throws IOException {
-        later.members().forEach(member -> groups.name(member.node(), member.name()));
-        later.lost().forEach(lost -> groups.name(lost.was().node(), lost.was().name()));
-        groups.follow(planOf(later, agreed), settings, data, dependencies);
+    public void prepareEpoch(FormedCluster nextEpoch, AgreedSettings agreedSettings) throws IOException {
+        nextEpoch.members().forEach(member -> groups.name(member.node(), member.name()));
+        nextEpoch.lost().forEach(lost -> groups.name(lost.member().node(), lost.member().name()));
+        groups.applyPlan(planOf(nextEpoch, agreedSettings), settings, data, dependencies);
     }
 
     @Override
-    public void follow(FormedCluster later) {
+    public void applyEpoch(FormedCluster nextEpoch) {
         // Nothing to do: prepare() has switched the groups to this epoch, before any client could use it.
     }
 
     @Override
-    public Set<Integer> caughtUp(Map<Integer, Long> moving) {
+    public Set<Integer> caughtUpPartitions(Map<Integer, Long> moving) {
         return groups.caughtUp(moving);
     }
 
@@ -189,16 +189,16 @@ final class ConsensusModel implements ReplicationModel {
         if (plan.isEmpty()) {
             return CompletableFuture.completedFuture(new NodeView.AuditResult(AuditReport.EMPTY, List.of(), 0, 0));
         }
-        long begunNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
         List<GroupId> groupIds = partitions.stream()
-                .flatMap(partition -> plan.at(partition).stream())
+                .flatMap(partition -> plan.groupsWithHome(partition).stream())
                 .toList();
-        return groups.compare(groupIds, checksRows, ticket).thenApply(found -> {
-            List<NodeView.ConsensusPartition> led = found.stream()
-                    .map(one -> new NodeView.ConsensusPartition(
-                            plan.namespaceOf(one.group()), plan.homeOf(one.group()), one))
+        return groups.compare(groupIds, checksRows, ticket).thenApply(comparisons -> {
+            List<NodeView.ConsensusPartition> auditedGroups = comparisons.stream()
+                    .map(item -> new NodeView.ConsensusPartition(
+                            plan.namespaceOf(item.group()), plan.homeOf(item.group()), item))
                     .toList();
-            return new NodeView.AuditResult(AuditReport.EMPTY, led, (System.nanoTime() - begunNanos) / 1e9, 0);
+            return new NodeView.AuditResult(AuditReport.EMPTY, auditedGroups, (System.nanoTime() - startNanos) / 1e9, 0);
         });
     }
 
@@ -207,7 +207,7 @@ final class ConsensusModel implements ReplicationModel {
         GroupPlan plan = groups.plan();
         GroupId group = Objects.requireNonNull(plan.groupOf(key));
         return groups.explain(group, key, isLocal)
-                .thenApply(shown -> new NodeView.ConsensusKey(plan.homeOf(group), shown));
+                .thenApply(keyReport -> new NodeView.ConsensusKey(plan.homeOf(group), keyReport));
     }
 
     @Override
@@ -215,7 +215,7 @@ final class ConsensusModel implements ReplicationModel {
         RowScrub scrub = groups.scrub();
         var integrity = scrub == null
                 ? new NodeStatus.Integrity(0, 0, 0, 0)
-                : new NodeStatus.Integrity(0, 0, scrub.ageSeconds(), scrub.flaws());
+                : new NodeStatus.Integrity(0, 0, scrub.ageSeconds(), scrub.damageCount());
         ShardStatistics statistics = groups.statistics();
         return statistics == null
                 ? new Status(new NodeStatus.Keys(0, 0, 0), 0, integrity, null)
@@ -223,13 +223,13 @@ final class ConsensusModel implements ReplicationModel {
     }
 
     private NodeStatus.Keys keysOf(ShardStatistics statistics) {
-        long owned = 0;
-        long first = 0;
+        long ownedKeys = 0;
+        long preferredLeaderKeys = 0;
         for (Map.Entry<GroupId, Long> keys : statistics.keys().entrySet()) {
-            owned += keys.getValue();
-            first += groups.plan().isPreferredLeader(data.identity().node(), keys.getKey()) ? keys.getValue() : 0;
+            ownedKeys += keys.getValue();
+            preferredLeaderKeys += groups.plan().isPreferredLeader(data.identity().node(), keys.getKey()) ? keys.getValue() : 0;
         }
-        return new NodeStatus.Keys(owned, first, 0);
+        return new NodeStatus.Keys(ownedKeys, preferredLeaderKeys, 0);
     }
 
     private NodeStatus.@Nullable ConsensusPartitions groupStatusOf(ShardStatistics statistics) {
@@ -237,17 +237,17 @@ final class ConsensusModel implements ReplicationModel {
         if (plan.isEmpty()) {
             return null;
         }
-        Map<String, Integer> leads = new TreeMap<>();
+        Map<String, Integer> ledGroupsByNamespace = new TreeMap<>();
         statistics
                 .groupsLedHere()
-                .forEach(group -> leads.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
-        Map<String, Map<String, Integer>> leaders = new TreeMap<>();
+                .forEach(group -> ledGroupsByNamespace.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
+        Map<String, Map<String, Integer>> leaderCountsByNamespace = new TreeMap<>();
         statistics
                 .leaders()
-                .forEach((group, leader) -> leaders.computeIfAbsent(
+                .forEach((group, leader) -> leaderCountsByNamespace.computeIfAbsent(
                                 plan.namespaceOf(group).name(), _ -> new TreeMap<>())
                         .merge(leader.toString(), 1, Integer::sum));
-        return new NodeStatus.ConsensusPartitions(statistics.keys().size(), statistics.fetching(), leads, leaders);
+        return new NodeStatus.ConsensusPartitions(statistics.keys().size(), statistics.fetching(), ledGroupsByNamespace, leaderCountsByNamespace);
     }
 
     @Override
@@ -264,8 +264,8 @@ final class ConsensusModel implements ReplicationModel {
     public void bindMetrics(NodeMetrics metrics) {
         metrics.bindRaft(groups.raftStatistics());
         metrics.bindPaxos(groups.paxosStatistics());
-        CommitCounts none = new CommitCounts();
-        metrics.bindTransactions(() -> groups.queryShard(Shard::commitCounts, none));
+        CommitCounts emptyCounts = new CommitCounts();
+        metrics.bindTransactions(() -> groups.queryShard(Shard::commitCounts, emptyCounts));
         metrics.bindRowScrub(groups::scrub);
     }
 

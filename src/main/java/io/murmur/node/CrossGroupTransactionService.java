@@ -27,13 +27,13 @@ final class CrossGroupTransactionService implements TransactionService {
     @Override
     public List<Blocked> blocked() {
         long nowMillis = wallMillis.getAsLong();
-        List<BlockedTransaction> all =
+        List<BlockedTransaction> transactions =
                 groups.queryShard(shard -> shard.commitCounts().blocked(), List.of());
-        return all.stream()
-                .map(one -> new Blocked(
-                        one.header(),
-                        groups.plan().namespaceOf(one.header().home()).name(),
-                        Math.max(0, nowMillis - one.sinceMillis())))
+        return transactions.stream()
+                .map(transaction -> new Blocked(
+                        transaction.header(),
+                        groups.plan().namespaceOf(transaction.header().home()).name(),
+                        Math.max(0, nowMillis - transaction.sinceMillis())))
                 .toList();
     }
 

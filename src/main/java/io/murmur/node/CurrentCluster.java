@@ -17,24 +17,24 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
     private volatile SlotOrder order;
     private volatile Namespaces namespaces;
     private volatile ClusterState state;
-    private volatile long changes;
+    private volatile long changeCount;
 
     CurrentCluster(ActorId self, FormedCluster formed, Namespaces namespaces, SlotOrder order) {
         this.order = order;
         this.namespaces = namespaces;
-        var own = new ClusterState.Member(self.incarnation(), ClusterState.SILENT, false);
+        var ownMember = new ClusterState.Member(self.incarnation(), ClusterState.SILENT, false);
         this.state = ClusterState.of(self.node(), formed.partitionMap())
-                .under(formed.partitionMap(), formed.lostNodes())
-                .with(Map.of(self.node(), own));
+                .withPartitionMap(formed.partitionMap(), formed.lostNodes())
+                .withMembers(Map.of(self.node(), ownMember));
     }
 
     /// Applies a later epoch. The namespaces are replaced first, because a thread that sees the new epoch must not
     /// use the old quorums.
-    synchronized void follow(FormedCluster formed, Namespaces agreed) {
-        namespaces = agreed;
-        order = order.of(formed.partitionMap());
-        state = state.under(formed.partitionMap(), formed.lostNodes()).inOrder(order.contacts());
-        changes++;
+    synchronized void applyEpoch(FormedCluster formed, Namespaces agreedNamespaces) {
+        namespaces = agreedNamespaces;
+        order = order.forEpoch(formed.partitionMap());
+        state = state.withPartitionMap(formed.partitionMap(), formed.lostNodes()).withContactOrder(order.contacts());
+        changeCount++;
     }
 
     @Override
@@ -44,17 +44,17 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
 
     /// Applies the latest known state of the members.
     synchronized void update(Map<NodeId, ClusterState.Member> members) {
-        ClusterState before = state;
-        state = before.with(members);
+        ClusterState previous = state;
+        state = previous.withMembers(members);
         List<NodeId> nodes = List.copyOf(members.keySet());
-        if (nodes.stream().anyMatch(node -> before.isReachable(node) != state.isReachable(node))) {
-            changes++;
+        if (nodes.stream().anyMatch(node -> previous.isReachable(node) != state.isReachable(node))) {
+            changeCount++;
         }
     }
 
     /// Returns a counter that increases whenever the epoch changes or another node becomes reachable or unreachable.
-    long changes() {
-        return changes;
+    long changeCount() {
+        return changeCount;
     }
 
     SlotOrder order() {
@@ -67,11 +67,11 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
         ClusterState current = state;
         // The slot order can change without a call to this class. Comparing references detects that without taking
         // the lock.
-        return current.contacts() == order.contacts() ? current : reordered();
+        return current.contacts() == order.contacts() ? current : applySlotOrder();
     }
 
-    private synchronized ClusterState reordered() {
-        state = state.inOrder(order.contacts());
+    private synchronized ClusterState applySlotOrder() {
+        state = state.withContactOrder(order.contacts());
         return state;
     }
 }

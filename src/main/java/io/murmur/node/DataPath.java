@@ -50,17 +50,17 @@ final class DataPath {
 
     /// The dependencies that this node needs to gossip its condition to other nodes.
     ///
-    /// @param every the length of a gossip round
+    /// @param interval the length of a gossip round
     /// @param operationsPerSecond the rate of client operations
     record GossipDependencies(
             FormedCluster formed,
-            Duration every,
+            Duration interval,
             GossipView view,
             DoubleSupplier operationsPerSecond,
             LongSupplier freeDiskBytes) {
 
         /// @param boot the random number that identifies this start of the process
-        GossipMachine machine(NodeId self, long boot) {
+        GossipMachine newMachine(NodeId self, long boot) {
             Members members = new Members(formed.nodes());
             return new GossipMachine(
                     new GossipMachine.Identity(self, boot),
@@ -73,14 +73,14 @@ final class DataPath {
 
     /// The maximum number of queued gossip messages. Further messages are dropped, and later rounds send their
     /// content again.
-    private static final int GOSSIP_WAITING_MAX = 1_024;
+    private static final int GOSSIP_QUEUE_CAPACITY = 1_024;
     /// The maximum number of queued messages for background work. Further messages are dropped and requested again
     /// later.
-    private static final int BACKGROUND_WAITING_MAX = 65_536;
+    private static final int BACKGROUND_QUEUE_CAPACITY = 65_536;
 
     private static final Props READER_DISPATCHER = DispatcherSelector.fromConfig(PekkoSettings.READER_DISPATCHER);
 
-    private final ReplicaActorSettings actors;
+    private final ReplicaActorSettings actorSettings;
     private final CoordinatorSettings settings;
     private final ReplicaDependencies replicas;
     private final NamespaceSource namespaces;
@@ -88,11 +88,11 @@ final class DataPath {
     private final Coordinators coordinators;
     private final List<Inbox<LaneActor.Command>> lanes = new ArrayList<>();
     private final List<Inbox<ReaderActor.Command>> readers = new ArrayList<>();
-    private final Inbox<GossipActor.Command> gossip = new Inbox<>(GOSSIP_WAITING_MAX);
-    private final Inbox<BackgroundActor.Command> background = new Inbox<>(BACKGROUND_WAITING_MAX);
+    private final Inbox<GossipActor.Command> gossip = new Inbox<>(GOSSIP_QUEUE_CAPACITY);
+    private final Inbox<BackgroundActor.Command> background = new Inbox<>(BACKGROUND_QUEUE_CAPACITY);
     private final LaneSurveys surveys;
     private final List<AtomicInteger> inFlight = new ArrayList<>();
-    private final AtomicInteger recovering;
+    private final AtomicInteger recoveringLanes;
     private volatile long replicasChecksum;
     private final CompletableFuture<Void> recovered = new CompletableFuture<>();
 
@@ -101,25 +101,25 @@ final class DataPath {
     /// @param condition the dependencies for gossiping this node's condition
     DataPath(
             int laneCount,
-            ReplicaActorSettings actors,
+            ReplicaActorSettings actorSettings,
             int coordinatorCount,
             CoordinatorSettings settings,
             ReplicaDependencies replicas,
             NamespaceSource namespaces,
             GossipDependencies condition) {
-        this.actors = actors;
+        this.actorSettings = actorSettings;
         this.settings = settings;
         this.replicas = replicas;
         this.namespaces = namespaces;
         this.condition = condition;
         this.coordinators = new Coordinators(coordinatorCount, settings.limits().inFlightMax(), replicas.clock());
-        this.recovering = new AtomicInteger(laneCount);
+        this.recoveringLanes = new AtomicInteger(laneCount);
         for (int lane = 0; lane < laneCount; lane++) {
-            lanes.add(new Inbox<>(actors.waitingMax(), LaneActor.Command::objectBytes));
+            lanes.add(new Inbox<>(actorSettings.waitingMax(), LaneActor.Command::objectBytes));
         }
         this.surveys = new LaneSurveys(lanes);
-        for (int reader = 0; reader < actors.readers(); reader++) {
-            readers.add(new Inbox<>(actors.waitingMax()));
+        for (int reader = 0; reader < actorSettings.readers(); reader++) {
+            readers.add(new Inbox<>(actorSettings.waitingMax()));
         }
     }
 
@@ -127,11 +127,11 @@ final class DataPath {
     ///
     /// @param transfers receives the pieces of messages that are too large for one frame
     /// @param users receives messages about users
-    /// @param partitions receives the frames for the shard, which runs the `raft` and `paxos` namespaces
-    MessageDispatcher dispatcher(
+    /// @param shardReceiver receives the frames for the shard, which runs the `raft` and `paxos` namespaces
+    MessageDispatcher newDispatcher(
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
-            BiConsumer<NodeId, ShardFrame> partitions,
+            BiConsumer<NodeId, ShardFrame> shardReceiver,
             Broker broker,
             KeyStatistics keys) {
         return new MessageDispatcher(
@@ -142,7 +142,7 @@ final class DataPath {
                 background,
                 gossip,
                 users,
-                partitions,
+                shardReceiver,
                 broker,
                 keys,
                 replicas.clock());
@@ -174,22 +174,22 @@ final class DataPath {
 
     /// Starts all actors. The result completes when every lane has replayed its journal.
     ///
-    /// @param clean whether the node's previous run ended with a clean shutdown
-    /// @param lost whether the node has lost data and must catch up with other nodes
+    /// @param wasCleanShutdown whether the node's previous run ended with a clean shutdown
+    /// @param hasLostData whether the node has lost data and must catch up with other nodes
     /// @param boot the random number that identifies this start of the process
-    CompletableFuture<Void> start(ActorRef<NodeGuardian.Command> guardian, boolean clean, boolean lost, long boot) {
+    CompletableFuture<Void> start(ActorRef<NodeGuardian.Command> guardian, boolean wasCleanShutdown, boolean hasLostData, long boot) {
         for (int lane = 0; lane < lanes.size(); lane++) {
-            var described =
-                    new LaneActor.Lane(lane, partitionsOf(lane), clean, lost, actors.snapshotEvery(), _ -> laneReady());
+            var laneSettings =
+                    new LaneActor.Lane(lane, partitionsOf(lane), wasCleanShutdown, hasLostData, actorSettings.snapshotEvery(), _ -> onLaneReady());
             NodeGuardian.start(
-                    guardian, LaneActor.create(replicas, described, lanes.get(lane)), "lane-" + lane, Props.empty());
+                    guardian, LaneActor.create(replicas, laneSettings, lanes.get(lane)), "lane-" + lane, Props.empty());
         }
         for (int reader = 0; reader < readers.size(); reader++) {
             NodeGuardian.start(
                     guardian, ReaderActor.create(replicas, readers.get(reader)), "reader-" + reader, READER_DISPATCHER);
         }
         for (int index = 0; index < coordinators.count(); index++) {
-            NodeGuardian.start(guardian, coordinator(index, boot), "coordinator-" + index, Props.empty());
+            NodeGuardian.start(guardian, newCoordinator(index, boot), "coordinator-" + index, Props.empty());
         }
         NodeGuardian.start(
                 guardian, GossipActor.create(gossipActorDependencies(boot), gossip), "gossip", Props.empty());
@@ -198,8 +198,8 @@ final class DataPath {
 
     private GossipActor.Dependencies gossipActorDependencies(long boot) {
         return new GossipActor.Dependencies(
-                condition.machine(replicas.self().node(), boot),
-                condition.every(),
+                condition.newMachine(replicas.self().node(), boot),
+                condition.interval(),
                 this::condition,
                 condition.view(),
                 replicas.newOutbox(),
@@ -235,27 +235,27 @@ final class DataPath {
     }
 
     /// Notifies the gossip and background actors of a later epoch.
-    void follow(FormedCluster formed) {
-        gossip.offer(new GossipActor.Command.FollowMembers(new Members(formed.nodes())));
-        background.offer(new BackgroundActor.Command.FollowEpoch());
+    void applyEpoch(FormedCluster formed) {
+        gossip.offer(new GossipActor.Command.MembersChanged(new Members(formed.nodes())));
+        background.offer(new BackgroundActor.Command.EpochChanged());
     }
 
-    private void laneReady() {
-        if (recovering.decrementAndGet() == 0) {
+    private void onLaneReady() {
+        if (recoveringLanes.decrementAndGet() == 0) {
             recovered.complete(null);
         }
     }
 
-    private Behavior<CoordinatorActor.Command> coordinator(int index, long boot) {
-        AtomicInteger count = new AtomicInteger();
-        inFlight.add(count);
+    private Behavior<CoordinatorActor.Command> newCoordinator(int index, long boot) {
+        AtomicInteger inFlightCount = new AtomicInteger();
+        inFlight.add(inFlightCount);
         var dependencies = new CoordinatorActor.Dependencies(
                 number -> new CoordinatorMachine(cluster(), namespaces, settings, number),
                 replicas.cluster(),
                 replicas.self().node(),
                 replicas.newOutbox(),
                 replicas.clock(),
-                count);
+                inFlightCount);
         Duration tick = Duration.ofMillis(settings.limits().tickMillis());
         return CoordinatorActor.create(dependencies, coordinators, index, boot, tick);
     }
@@ -265,7 +265,7 @@ final class DataPath {
     int operationsInFlightAt(NodeId node) {
         return node.equals(replicas.self().node())
                 ? inFlight()
-                : condition.view().waitingAt(node);
+                : condition.view().operationsInFlightAt(node);
     }
 
     /// Returns the number of client operations in progress at this node.

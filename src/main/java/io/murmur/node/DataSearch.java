@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class DataSearch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataSearch.class);
-    private static final String MARK = "located";
+    private static final String MARKER_FILE = "located";
 
     private DataSearch() {}
 
@@ -32,30 +32,30 @@ public final class DataSearch {
     /// @throws BadSettings if both locations contain data
     public static Path find(DataLocation location) throws IOException, BadSettings {
         Path path = location.path();
-        Path former = location.former();
+        Path legacyPath = location.legacyPath();
         // Use the new location unless the legacy location is a different directory that holds data of an earlier
         // version.
-        if (former == null
-                || !DataDirectory.isIn(former)
-                || Files.exists(former.resolve(MARK))
-                || isSame(path, former)) {
+        if (legacyPath == null
+                || !DataDirectory.containsNodeData(legacyPath)
+                || Files.exists(legacyPath.resolve(MARKER_FILE))
+                || isSameDirectory(path, legacyPath)) {
             return path;
         }
-        if (DataDirectory.isIn(path)) {
+        if (DataDirectory.containsNodeData(path)) {
             throw new BadSettings(List.of("murmur.node.data is a relative path and means " + path
-                    + ", but earlier versions looked in " + former
+                    + ", but earlier versions looked in " + legacyPath
                     + ", and both directories contain data; configure the"
                     + " absolute path of the right one"));
         }
-        createLink(path, former);
-        return former;
+        createLink(path, legacyPath);
+        return legacyPath;
     }
 
-    private static boolean isSame(Path path, Path former) throws IOException {
-        return path.equals(former) || (Files.exists(path) && Files.isSameFile(path, former));
+    private static boolean isSameDirectory(Path path, Path legacyPath) throws IOException {
+        return path.equals(legacyPath) || (Files.exists(path) && Files.isSameFile(path, legacyPath));
     }
 
-    private static void createLink(Path path, Path former) {
+    private static void createLink(Path path, Path legacyPath) {
         String advice = "murmur.node.data means {}. This node uses the data in {} instead, where earlier versions"
                 + " looked for it; ";
         try {
@@ -66,15 +66,15 @@ public final class DataSearch {
             }
             // `resolveSibling("")` is the parent directory.
             Files.createDirectories(path.resolveSibling(""));
-            Files.createSymbolicLink(path, former);
-            LOG.warn(advice + "a symbolic link to that directory was created", path, former);
-        } catch (IOException | UnsupportedOperationException failed) {
+            Files.createSymbolicLink(path, legacyPath);
+            LOG.warn(advice + "a symbolic link to that directory was created", path, legacyPath);
+        } catch (IOException | UnsupportedOperationException failure) {
             LOG.warn(
                     advice
                             + "write that path into the configuration, or a start from another directory will not find"
                             + " it",
                     path,
-                    former);
+                    legacyPath);
         }
     }
 
@@ -82,9 +82,9 @@ public final class DataSearch {
     ///
     /// @param opened the result of [#find]
     public static void markAsLocated(DataLocation location, Path opened) throws IOException {
-        Path mark = opened.resolve(MARK);
-        if (location.former() != null && opened.equals(location.path()) && !Files.exists(mark)) {
-            Files.createFile(mark);
+        Path marker = opened.resolve(MARKER_FILE);
+        if (location.legacyPath() != null && opened.equals(location.path()) && !Files.exists(marker)) {
+            Files.createFile(marker);
         }
     }
 }

@@ -15,43 +15,43 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Departure {
 
     private final NodeId self;
-    private final NodeLifecycle life;
+    private final NodeLifecycle lifecycle;
     private final Runnable drain;
     private final Runnable restart;
-    private final AtomicBoolean hasBegun = new AtomicBoolean();
+    private final AtomicBoolean hasStartedDrain = new AtomicBoolean();
     private volatile boolean isDrained;
 
     /// @param drain closes the Redis server after the commands in progress have been answered. It blocks until then.
     /// @param restart restarts the node
-    Departure(NodeId self, NodeLifecycle life, Runnable drain, Runnable restart) {
+    Departure(NodeId self, NodeLifecycle lifecycle, Runnable drain, Runnable restart) {
         this.self = self;
-        this.life = life;
+        this.lifecycle = lifecycle;
         this.drain = drain;
         this.restart = restart;
     }
 
     /// Returns whether the node has stopped serving clients or is about to stop.
-    boolean hasBegun() {
-        return hasBegun.get();
+    boolean hasStartedDrain() {
+        return hasStartedDrain.get();
     }
 
     /// Returns whether this node is leaving and has not yet disconnected its clients. If the node holds no more
     /// replicas, this method also starts to disconnect them.
     boolean waitsForClients(FormedCluster formed) {
-        if (isLeaving(formed) && !formed.partitionMap().involves(self) && !hasBegun()) {
-            life.retire("this node has handed over its data and is leaving the cluster");
-            begin();
+        if (isLeaving(formed) && !formed.partitionMap().involves(self) && !hasStartedDrain()) {
+            lifecycle.retire("this node has handed over its data and is leaving the cluster");
+            startDrain();
         }
         return isLeaving(formed) && !isDrained;
     }
 
     private boolean isLeaving(FormedCluster formed) {
-        FormedCluster.Member own = formed.member(self);
-        return own != null && own.state() == FormedCluster.State.LEAVING;
+        FormedCluster.Member ownMember = formed.member(self);
+        return ownMember != null && ownMember.state() == FormedCluster.State.LEAVING;
     }
 
-    private void begin() {
-        if (hasBegun.compareAndSet(false, true)) {
+    private void startDrain() {
+        if (hasStartedDrain.compareAndSet(false, true)) {
             Thread.startVirtualThread(() -> {
                 drain.run();
                 isDrained = true;
@@ -61,20 +61,20 @@ final class Departure {
 
     /// Handles an epoch in which this node is still a member. If the plan to remove the node was aborted at the last
     /// moment, the node restarts in order to serve again.
-    void follow(FormedCluster formed) {
-        if (hasBegun() && !isLeaving(formed)) {
+    void applyEpoch(FormedCluster formed) {
+        if (hasStartedDrain() && !isLeaving(formed)) {
             restart.run();
         }
     }
 
     /// Handles an epoch in which this node is not a member.
-    void ended(FormedCluster formed) {
-        String reason = BootstrapStatus.outside(self, formed);
+    void onMembershipEnded(FormedCluster formed) {
+        String reason = BootstrapStatus.formerMemberMessage(self, formed);
         if (formed.lostNodes().contains(self)) {
-            life.become(NodeView.State.REFUSED, reason);
+            lifecycle.transitionTo(NodeView.State.REFUSED, reason);
         } else {
-            life.retire(reason);
+            lifecycle.retire(reason);
         }
-        begin();
+        startDrain();
     }
 }

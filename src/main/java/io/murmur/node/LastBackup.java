@@ -16,13 +16,13 @@ final class LastBackup {
 
     private final StateFile<Long> file;
     private final NodeMetrics metrics;
-    private final AtomicLong wallMillis = new AtomicLong(NEVER);
+    private final AtomicLong lastBackupMillis = new AtomicLong(NEVER);
 
     LastBackup(DataDirectory data, NodeMetrics metrics) {
         this.metrics = metrics;
         this.file = new StateFile<>(
                 data.file("last-backup"),
-                new StateFile.Form<>(
+                new StateFile.Codec<>(
                         NEVER,
                         millis -> new BytesWriter(0).u8(FORMAT).i64(millis).toByteArray(),
                         LastBackup::decode,
@@ -39,17 +39,17 @@ final class LastBackup {
     }
 
     void recordCompletion() {
-        long now = System.currentTimeMillis();
-        file.keep(now);
-        updateMetric(now);
+        long nowMillis = System.currentTimeMillis();
+        file.storeAsync(nowMillis);
+        updateMetric(nowMillis);
     }
 
     /// Publishes the time for the metric of the backup's age. The metric is registered only once a backup exists, so
     /// that an alert can distinguish a missing backup from an old one.
     private void updateMetric(long millis) {
         // Stores the time. The previous value is `NEVER` only for the first backup, so the metric is registered once.
-        if (millis != NEVER && wallMillis.getAndSet(millis) == NEVER) {
-            metrics.bindBackup(() -> Math.max(0, System.currentTimeMillis() - wallMillis.get()) / 1e3);
+        if (millis != NEVER && lastBackupMillis.getAndSet(millis) == NEVER) {
+            metrics.bindBackup(() -> Math.max(0, System.currentTimeMillis() - lastBackupMillis.get()) / 1e3);
         }
     }
 }

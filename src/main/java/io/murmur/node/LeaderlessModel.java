@@ -39,38 +39,38 @@ final class LeaderlessModel implements ReplicationModel {
 
     private final DataDirectory data;
     private final CurrentCluster cluster;
-    private final DataPath path;
+    private final DataPath dataPath;
     private final ReplicaStatistics replicas;
     private volatile Rebuild rebuild;
     private volatile @Nullable BackgroundWork background;
 
-    LeaderlessModel(DataDirectory data, CurrentCluster cluster, DataPath path, ReplicaStatistics replicas) {
+    LeaderlessModel(DataDirectory data, CurrentCluster cluster, DataPath dataPath, ReplicaStatistics replicas) {
         this.data = data;
         this.cluster = cluster;
-        this.path = path;
+        this.dataPath = dataPath;
         this.replicas = replicas;
         this.rebuild = Rebuild.of(() -> cluster.current().writeQuorumMin(), Safeguards.ALL);
     }
 
     /// Starts the actors. The result completes when every lane has replayed its journal.
     ///
-    /// @param isClean whether the node's previous run ended with a clean shutdown
-    /// @param exchanged receives the result of each anti-entropy exchange with another replica
+    /// @param wasCleanShutdown whether the node's previous run ended with a clean shutdown
+    /// @param onExchange receives the result of each anti-entropy exchange with another replica
     /// @param catchesUpAll whether a plan is changing quorums, in which case this node must catch up in all its
     ///     partitions
     CompletableFuture<Void> start(
             NodeActors actors,
             NodeSettings settings,
-            boolean isClean,
-            Consumer<ExchangeNotice> exchanged,
+            boolean wasCleanShutdown,
+            Consumer<ExchangeNotice> onExchange,
             BooleanSupplier catchesUpAll) {
         long boot = actors.self().boot();
-        var recovered = path.start(actors.guardian(), isClean, sourcesNeeded() > 0, boot);
-        Consumer<ExchangeNotice> rebuilding = this::recordExchange;
+        var recovered = dataPath.start(actors.guardian(), wasCleanShutdown, sourcesNeeded() > 0, boot);
+        Consumer<ExchangeNotice> rebuildRecorder = this::recordExchange;
         background = new BackgroundWork(
                 actors.guardian(),
                 boot,
-                path,
+                dataPath,
                 settings.exchange(),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
@@ -78,8 +78,8 @@ final class LeaderlessModel implements ReplicationModel {
                         this::sourcesNeeded,
                         // Both numbers only grow, so their sum changes whenever the data on disk or the cluster
                         // changes.
-                        () -> data.syncedChain() + cluster.changes(),
-                        rebuilding.andThen(exchanged)),
+                        () -> data.syncedChain() + cluster.changeCount(),
+                        rebuildRecorder.andThen(onExchange)),
                 catchesUpAll);
         return recovered;
     }
@@ -90,7 +90,7 @@ final class LeaderlessModel implements ReplicationModel {
 
     private synchronized void recordExchange(ExchangeNotice notice) {
         if (data.isRebuilding()) {
-            rebuild.note(notice);
+            rebuild.recordProgress(notice);
         }
     }
 
@@ -100,7 +100,7 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public int sourcesOfRebuild() {
+    public int rebuildSourcesNeeded() {
         return Rebuild.sourcesNeeded(
                 cluster.get().partitionMap(), cluster.current().writeQuorumMin());
     }
@@ -108,7 +108,7 @@ final class LeaderlessModel implements ReplicationModel {
     /// Returns the progress of the partition moves that involve this node. Only in this model does a leaving replica
     /// hand over its rows.
     Filling.Progress moves() {
-        return background().moves();
+        return background().moveProgress();
     }
 
     @Override
@@ -117,12 +117,12 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public ClientOperations operations(@Nullable ClientOperations others) {
-        if (others != null) {
+    public ClientOperations operations(@Nullable ClientOperations precedingOperations) {
+        if (precedingOperations != null) {
             throw new IllegalArgumentException(
                     "the coordinators do not forward operations, so this model must be the first");
         }
-        return path.coordinators();
+        return dataPath.coordinators();
     }
 
     @Override
@@ -143,14 +143,14 @@ final class LeaderlessModel implements ReplicationModel {
     /// Reports only a rebuild after data loss. A replica that has merely missed writes counts towards quorums
     /// immediately.
     @Override
-    public synchronized @Nullable String catchingUp() {
-        ClusterState known = cluster.get();
-        return !isRebuilt() && rebuild.isPossible(known) ? "fetches the data that it has lost" : null;
+    public synchronized @Nullable String describeCatchUp() {
+        ClusterState clusterState = cluster.get();
+        return !isRebuilt() && rebuild.isPossible(clusterState) ? "fetches the data that it has lost" : null;
     }
 
     @Override
     public void recover(Set<NodeId> survivors) {
-        rebuild = Rebuild.among(survivors, node -> cluster.get().isReachable(node), Safeguards.ALL);
+        rebuild = Rebuild.fromSurvivors(survivors, node -> cluster.get().isReachable(node), Safeguards.ALL);
     }
 
     @Override
@@ -164,29 +164,29 @@ final class LeaderlessModel implements ReplicationModel {
     }
 
     @Override
-    public long newestWrite() {
+    public long newestWriteTime() {
         return replicas.newest();
     }
 
     /// Always returns null. A failing actor stops the node, and no actor runs code that clients supply.
     @Override
-    public @Nullable String stuck() {
+    public @Nullable String stuckReason() {
         return null;
     }
 
     @Override
-    public void prepare(FormedCluster later, AgreedSettings agreed) {
+    public void prepareEpoch(FormedCluster nextEpoch, AgreedSettings agreed) {
         // Nothing to prepare: the lanes always cover all partitions.
     }
 
     @Override
-    public void follow(FormedCluster later) {
-        path.follow(later);
-        background().follow();
+    public void applyEpoch(FormedCluster nextEpoch) {
+        dataPath.applyEpoch(nextEpoch);
+        background().updateStatistics();
     }
 
     @Override
-    public Set<Integer> caughtUp(Map<Integer, Long> moving) {
+    public Set<Integer> caughtUpPartitions(Map<Integer, Long> moving) {
         Set<Integer> done = new TreeSet<>(moving.keySet());
         done.retainAll(moves().done().caughtUp().keySet());
         return done;
@@ -195,13 +195,13 @@ final class LeaderlessModel implements ReplicationModel {
     @Override
     public CompletionStage<NodeView.AuditResult> verify(
             List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable) {
-        long begunNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
         return background()
                 .verify(partitions, checksRows, unreachable)
                 .thenApply(report -> new NodeView.AuditResult(
                         report,
                         List.of(),
-                        (System.nanoTime() - begunNanos) / 1e9,
+                        (System.nanoTime() - startNanos) / 1e9,
                         background().exchanges().agreementAgeSeconds()));
     }
 
@@ -217,46 +217,46 @@ final class LeaderlessModel implements ReplicationModel {
                 background().exchanges().agreementAgeSeconds(),
                 background().pulls().behindSeconds(),
                 scrub.ageSeconds(),
-                scrub.foundSoFar());
-        return new Status(keys(), data.objects().bytes(), integrity, null);
+                scrub.flawCount());
+        return new Status(keys(), data.objects().estimatedBytes(), integrity, null);
     }
 
     private NodeStatus.Keys keys() {
         NodeId self = data.identity().node();
         PartitionMap partitionMap = cluster.get().partitionMap();
-        long owned = 0;
-        long first = 0;
-        long kept = 0;
+        long ownedKeys = 0;
+        long firstReplicaKeys = 0;
+        long handoffKeys = 0;
         for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
             long keys = replicas.livingKeys(partition).total();
-            owned += partitionMap.isReplica(self, partition) ? keys : 0;
+            ownedKeys += partitionMap.isReplica(self, partition) ? keys : 0;
             // Keys of partitions that this node does not replicate wait here to be handed to their replicas.
-            kept += partitionMap.isReplica(self, partition) ? 0 : keys;
-            first += partitionMap.replicasOf(partition).getFirst().equals(self) ? keys : 0;
+            handoffKeys += partitionMap.isReplica(self, partition) ? 0 : keys;
+            firstReplicaKeys += partitionMap.replicasOf(partition).getFirst().equals(self) ? keys : 0;
         }
-        return new NodeStatus.Keys(owned, first, kept);
+        return new NodeStatus.Keys(ownedKeys, firstReplicaKeys, handoffKeys);
     }
 
     @Override
     public Set<Integer> partitionsWithoutWriteQuorum() {
-        return partitionsShort(cluster.get(), cluster.current());
+        return partitionsBelowWriteQuorum(cluster.get(), cluster.current());
     }
 
-    static Set<Integer> partitionsShort(ClusterState state, Namespaces namespaces) {
+    static Set<Integer> partitionsBelowWriteQuorum(ClusterState state, Namespaces namespaces) {
         // All leaderless namespaces share the partitions, so the largest write quorum decides.
-        int needed = namespaces.all().stream()
+        int writeQuorum = namespaces.all().stream()
                 .filter(namespace -> namespace.isLeaderless())
                 .mapToInt(Namespace::writeQuorum)
                 .max()
                 .orElse(0);
-        Set<Integer> found = new TreeSet<>();
+        Set<Integer> partitions = new TreeSet<>();
         for (int partition = 0; partition < state.partitionMap().partitions().count(); partition++) {
             List<NodeId> replicas = state.replicasOf(partition).nodes();
-            if (state.reachableOf(replicas) < Math.min(needed, replicas.size())) {
-                found.add(partition);
+            if (state.countReachable(replicas) < Math.min(writeQuorum, replicas.size())) {
+                partitions.add(partition);
             }
         }
-        return found;
+        return partitions;
     }
 
     @Override

@@ -45,13 +45,13 @@ record MessageDispatcher(
         Inbox<UserActor.Command> users,
         BiConsumer<NodeId, ShardFrame> shardFrames,
         Broker broker,
-        KeyStatistics keys,
+        KeyStatistics keyStatistics,
         NodeClock clock)
         implements LocalActors {
 
     private static final long NANOS_PER_MICRO = 1_000;
-    private static final long LANE_BYTES_MAX = 16L << 20;
-    private static final long SMALL_BYTES = 4 * 1024;
+    private static final long LANE_QUEUE_BYTES_MAX = 16L << 20;
+    private static final long DROPPABLE_BYTES_MIN = 4 * 1024;
 
     MessageDispatcher {
         lanes = List.copyOf(lanes);
@@ -63,11 +63,11 @@ record MessageDispatcher(
         return switch (message) {
             case ReplicaRequest.Change change ->
                 change(
-                        of(lanes, change.routing().partition()),
+                        inboxFor(lanes, change.routing().partition()),
                         new LaneActor.Command.Change(from, change, deadline(timing), clock.nanos()));
-            case ReplicaRequest.Query look ->
-                of(readers, look.routing().partition())
-                        .offer(new ReaderActor.Command.Look(from, look, deadline(timing), clock.nanos()));
+            case ReplicaRequest.Query query ->
+                inboxFor(readers, query.routing().partition())
+                        .offer(new ReaderActor.Command.ReadRequest(from, query, deadline(timing), clock.nanos()));
             case ShardFrame frame -> {
                 shardFrames.accept(from, frame);
                 yield true;
@@ -76,12 +76,12 @@ record MessageDispatcher(
                 broker.receive(from, frame);
                 yield true;
             }
-            case SyncMessage received -> background.offer(new BackgroundActor.Command.TakeSync(from, received));
-            case GossipMessage received -> gossip.offer(new GossipActor.Command.TakeGossip(from, received));
-            case UserMessage received -> users.offer(new UserActor.Command.TakeMessage(from, received));
+            case SyncMessage received -> background.offer(new BackgroundActor.Command.SyncReceived(from, received));
+            case GossipMessage received -> gossip.offer(new GossipActor.Command.GossipReceived(from, received));
+            case UserMessage received -> users.offer(new UserActor.Command.MessageReceived(from, received));
             case ReplicaReply reply
             when Coordinators.isForBackgroundActor(reply.correlation()) ->
-                background.offer(new BackgroundActor.Command.TakeReply(from, reply));
+                background.offer(new BackgroundActor.Command.ReplyReceived(from, reply));
             case ReplicaReply reply ->
                 coordinators.deliver(
                         new CoordinatorInput.Replied(from, reply, serviceTime(timing)), reply.correlation());
@@ -93,15 +93,15 @@ record MessageDispatcher(
                 coordinators.deliver(
                         new CoordinatorInput.PeerMessageReceived(from, result, serviceTime(timing)),
                         result.correlation());
-            case ChunkMessage chunk -> transfers.offer(new TransferActor.Command.TakeChunk(from, chunk));
+            case ChunkMessage chunk -> transfers.offer(new TransferActor.Command.ChunkReceived(from, chunk));
             case ReplicaNotice.VoidFound(var gap) -> coordinators.deliverToAny(new CoordinatorInput.VoidFound(gap));
             case ReplicaNotice.KeyExpired(var key) -> {
-                keys.expired().increment();
+                keyStatistics.expired().increment();
                 // 'x' is the letter of Redis for the class of expiry events.
-                broker.keyEvent('x', "expired", key);
+                broker.publishKeyEvent('x', "expired", key);
                 yield true;
             }
-            case ReplicaNotice notice -> background.offer(new BackgroundActor.Command.TakeNotice(notice));
+            case ReplicaNotice notice -> background.offer(new BackgroundActor.Command.NoticeReceived(notice));
             default -> throw new IllegalArgumentException("there is no handler for " + message.getClass());
         };
     }
@@ -112,7 +112,7 @@ record MessageDispatcher(
     private static boolean change(Inbox<LaneActor.Command> lane, LaneActor.Command.Change change) {
         boolean isRetriedBySender = change.request() instanceof ReplicaRequest.Merge merge
                 && merge.askedAt() == ReplicaRequest.Merge.UNASKED;
-        boolean isDropped = isRetriedBySender && lane.bytes() > LANE_BYTES_MAX && change.objectBytes() > SMALL_BYTES;
+        boolean isDropped = isRetriedBySender && lane.bytes() > LANE_QUEUE_BYTES_MAX && change.objectBytes() > DROPPABLE_BYTES_MIN;
         // A dropped change counts as delivered, because false would report that the inbox is full.
         return isDropped || lane.offer(change);
     }
@@ -125,7 +125,7 @@ record MessageDispatcher(
     /// Returns the deadline of a request. Reads the clock only if the request has a timeout. Most requests are
     /// merges, which have none.
     private Deadline deadline(Timing timing) {
-        return timing.isLimited() ? Deadline.of(timing.remainingMillis(), clock.now()) : Deadline.NEVER;
+        return timing.hasDeadline() ? Deadline.of(timing.remainingMillis(), clock.now()) : Deadline.NEVER;
     }
 
     private ServiceTime serviceTime(Timing timing) {
@@ -133,7 +133,7 @@ record MessageDispatcher(
                 clock.nanos(), timing.queueMicros() * NANOS_PER_MICRO, timing.serviceMicros() * NANOS_PER_MICRO);
     }
 
-    private static <C> Inbox<C> of(List<Inbox<C>> inboxes, int partition) {
+    private static <C> Inbox<C> inboxFor(List<Inbox<C>> inboxes, int partition) {
         return inboxes.get(partition % inboxes.size());
     }
 }

@@ -72,24 +72,24 @@ public final class MurmurNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MurmurNode.class);
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration JOIN_EVERY = Duration.ofMillis(500);
-    private static final Duration PORTS_EVERY = Duration.ofSeconds(5);
-    private static final Duration DUPLICATE_PAUSE = Duration.ofSeconds(5);
-    private static final long TERMINATE_SECONDS = 4;
+    private static final Duration JOIN_INTERVAL = Duration.ofMillis(500);
+    private static final Duration PORT_CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration DUPLICATE_CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final long TERMINATE_TIMEOUT_SECONDS = 4;
     private static final long HTTP_DRAIN_MILLIS = 200;
 
     private final NodeSettings settings;
-    private final OpenDataDirectory opened;
+    private final OpenDataDirectory openDirectory;
     private final SharedUsers users;
     private final Consumer<String> fatal;
-    private final NodeLifecycle life = new NodeLifecycle();
+    private final NodeLifecycle lifecycle = new NodeLifecycle();
     private final NodeMetrics metrics = new NodeMetrics();
     private final NodeReport report;
     /// The TLS setup for client connections, or null if they are not encrypted.
     private final @Nullable ServerTls tls;
     private final ActorSystem<NodeGuardian.Command> system;
     private final NodeActors actors;
-    private final WaitingReport waiting;
+    private final WaitingReport waitingReport;
     private final RecoveryState recoveries;
     /// The executor that runs the blocking steps of startup in sequence.
     private final ExecutorService startupExecutor = Executors.newSingleThreadExecutor(Thread.ofPlatform()
@@ -97,32 +97,32 @@ public final class MurmurNode implements AutoCloseable {
             .daemon(true)
             .uncaughtExceptionHandler((_, cause) -> haltOnFailure("it cannot serve: " + cause))
             .factory());
-    private final AtomicBoolean joining = new AtomicBoolean();
+    private final AtomicBoolean hasJoined = new AtomicBoolean();
     private final AtomicBoolean stopping = new AtomicBoolean();
     /// The latch that opens when [#open] has returned or failed.
-    private final CountDownLatch isOpen = new CountDownLatch(1);
+    private final CountDownLatch openFinished = new CountDownLatch(1);
     private @Nullable HttpServer httpServer;
-    private volatile @Nullable ServingNode serving;
+    private volatile @Nullable ServingNode servingNode;
     private volatile boolean isRestarting;
 
     /// Whether the bootstrap has left this node outside any cluster. The node can then join only if a member admits
     /// it.
-    private volatile boolean isOutside;
+    private volatile boolean isOutsideCluster;
 
     private MurmurNode(
             NodeSettings settings,
-            OpenDataDirectory opened,
+            OpenDataDirectory openDirectory,
             SharedUsers users,
             @Nullable Certificates certificates,
             Consumer<String> fatal)
             throws IOException {
         this.settings = settings;
-        this.opened = opened;
+        this.openDirectory = openDirectory;
         this.users = users;
         this.fatal = fatal;
         this.tls = ServerTls.forClients(settings.tls(), certificates);
         NodeTls nodeTls = NodeTls.of(settings.tls().nodes(), settings.cluster().hosts(), certificates);
-        metrics.bindNodeTls(nodeTls == null ? Map.of() : nodeTls.refused());
+        metrics.bindNodeTls(nodeTls == null ? Map.of() : nodeTls.refusalCounters());
         this.system = ActorSystem.create(
                 NodeGuardian.create(this::haltOnFailure),
                 PekkoSettings.SYSTEM_NAME,
@@ -130,22 +130,22 @@ public final class MurmurNode implements AutoCloseable {
         CertificateWatch certificateWatch =
                 CertificateWatch.start(certificates, settings.tls().expiryWarning(), system, metrics);
         StorageExtension.of(system.classicSystem())
-                .use(opened.dataDirectory())
-                .decode(LaneBatch.TAG, LaneBatch::decode);
-        Identity identity = opened.dataDirectory().identity();
+                .setDataDirectory(openDirectory.dataDirectory())
+                .registerDecoder(LaneBatch.TAG, LaneBatch::decode);
+        Identity identity = openDirectory.dataDirectory().identity();
         // The random number identifies this start of the process. Setting the lowest bit keeps it from being 0.
         Peer self = new Peer(identity.node(), identity.incarnation(), new SecureRandom().nextLong() | 1);
         LocalIdentity localIdentity = new LocalIdentity(self, NodeClock.SYSTEM);
         this.recoveries = new RecoveryState(
-                opened.dataDirectory(),
+                openDirectory.dataDirectory(),
                 self,
                 this::stopDeclaredLost,
-                new NodeReplacement(opened.dataDirectory(), settings.place().name(), self, this::restart));
+                new NodeReplacement(openDirectory.dataDirectory(), settings.place().name(), self, this::restart));
         this.actors =
-                new NodeActors(system, settings, opened.dataDirectory(), localIdentity, recoveries, nodeTls, fatal);
-        this.waiting = actors.reportWaiting(message -> life.become(NodeView.State.FORMING, message));
+                new NodeActors(system, settings, openDirectory.dataDirectory(), localIdentity, recoveries, nodeTls, fatal);
+        this.waitingReport = actors.newWaitingReport(message -> lifecycle.transitionTo(NodeView.State.FORMING, message));
         this.report = new NodeReport(
-                settings, opened.dataDirectory(), localIdentity, life, actors.statistics(), certificateWatch, metrics);
+                settings, openDirectory.dataDirectory(), localIdentity, lifecycle, actors.statistics(), certificateWatch, metrics);
     }
 
     /// Starts a node. Returns when the data directory is open and the search for the cluster has begun.
@@ -153,45 +153,45 @@ public final class MurmurNode implements AutoCloseable {
     /// @param acceptLoss whether to continue, under a new incarnation, with a data directory that has lost data
     /// @throws StartRefused with a message for the operator if the node must not or cannot run
     public static MurmurNode start(NodeSettings settings, boolean acceptLoss) throws StartRefused {
-        OpenFiles.Allowance files = OpenFiles.Allowance.own();
+        OpenFiles.Allowance files = OpenFiles.Allowance.ofThisProcess();
         if (files.free() < OpenFiles.FREE_MIN) {
             throw new StartRefused("this process may have " + files.limit() + " files open, but a node needs at least "
                     + (files.open() + OpenFiles.FREE_MIN)
                     + ". Raise the limit (ulimit -n, LimitNOFILE of systemd)");
         }
-        return start(settings.within(files), acceptLoss, new Fatal());
+        return start(settings.fittedTo(files), acceptLoss, new Fatal());
     }
 
     static MurmurNode start(NodeSettings settings, boolean acceptLoss, Consumer<String> fatal) throws StartRefused {
         settings.warnings().forEach(LOG::warn);
-        Certificates certificates = certificatesOf(settings);
-        OpenDataDirectory opened = OpenDataDirectory.open(settings, acceptLoss, fatal);
+        Certificates certificates = readCertificates(settings);
+        OpenDataDirectory openDirectory = OpenDataDirectory.open(settings, acceptLoss, fatal);
         MurmurNode node = null;
         try {
-            DataDirectory data = opened.dataDirectory();
+            DataDirectory data = openDirectory.dataDirectory();
             ProtectionFile.update(data.file(ProtectionFile.NAME), settings.protection());
             SharedUsers users = new SharedUsers(
                     data.file(SharedUsers.FILE),
                     settings.access().users(),
                     data.identity().node());
-            node = new MurmurNode(settings, opened, users, certificates, fatal);
+            node = new MurmurNode(settings, openDirectory, users, certificates, fatal);
             try {
                 node.open();
             } finally {
-                node.isOpen.countDown();
+                node.openFinished.countDown();
             }
             return node;
         } catch (IOException | RuntimeException failed) {
-            closeAfterFailure(node, opened.dataDirectory());
-            throw new StartRefused("the node cannot start: " + StartRefused.causeOf(failed), failed);
+            closeAfterFailure(node, openDirectory.dataDirectory());
+            throw new StartRefused("the node cannot start: " + StartRefused.causeMessageOf(failed), failed);
         }
     }
 
-    private static @Nullable Certificates certificatesOf(NodeSettings settings) throws StartRefused {
+    private static @Nullable Certificates readCertificates(NodeSettings settings) throws StartRefused {
         try {
             return CertificateWatch.read(settings);
-        } catch (IOException unusable) {
-            throw new StartRefused("the node cannot start: " + unusable.getMessage(), unusable);
+        } catch (IOException failure) {
+            throw new StartRefused("the node cannot start: " + failure.getMessage(), failure);
         }
     }
 
@@ -217,31 +217,31 @@ public final class MurmurNode implements AutoCloseable {
                 .scheduleWithFixedDelay(
                         SECOND, SECOND, () -> metrics.tick(System.nanoTime()), system.executionContext());
         var _ = system.scheduler()
-                .scheduleWithFixedDelay(PORTS_EVERY, PORTS_EVERY, this::watchPorts, system.executionContext());
+                .scheduleWithFixedDelay(PORT_CHECK_INTERVAL, PORT_CHECK_INTERVAL, this::checkPorts, system.executionContext());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
-                        DUPLICATE_PAUSE, DUPLICATE_PAUSE, this::lookForDuplicate, system.executionContext());
+                        DUPLICATE_CHECK_INTERVAL, DUPLICATE_CHECK_INTERVAL, this::lookForDuplicate, system.executionContext());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(SECOND, SECOND, recoveries::finishIfFilled, system.executionContext());
-        actors.startForming(this::bootstrapChanged, this::haltOnFailure);
+        actors.startForming(this::onBootstrapStatus, this::haltOnFailure);
         var _ = system.scheduler()
-                .scheduleWithFixedDelay(JOIN_EVERY, JOIN_EVERY, this::askToJoin, system.executionContext());
+                .scheduleWithFixedDelay(JOIN_INTERVAL, JOIN_INTERVAL, this::askToJoin, system.executionContext());
     }
 
     /// Asks the members to admit this node. Asks even without a join token, because this node may be the replacement
     /// of a lost node.
     private void askToJoin() {
-        if (!isOutside || joining.get()) {
+        if (!isOutsideCluster || hasJoined.get()) {
             return;
         }
         actors.epochs().askToJoin();
         String rejection = actors.epochs().rejection();
         // serve() takes the same lock, so a late rejection cannot overwrite the state of a node that has just been
         // admitted.
-        synchronized (joining) {
-            if (isApplicant() && !rejection.isEmpty() && !joining.get()) {
-                waiting.pause();
-                life.become(NodeView.State.REFUSED, "not admitted: " + rejection);
+        synchronized (hasJoined) {
+            if (isApplicant() && !rejection.isEmpty() && !hasJoined.get()) {
+                waitingReport.pause();
+                lifecycle.transitionTo(NodeView.State.REFUSED, "not admitted: " + rejection);
             }
         }
     }
@@ -253,23 +253,23 @@ public final class MurmurNode implements AutoCloseable {
     }
 
     private @Nullable PlanService plans() {
-        ServingNode node = serving;
+        ServingNode node = servingNode;
         return node == null ? null : node.plans();
     }
 
     private @Nullable RecoveryService recovery() {
-        ServingNode node = serving;
+        ServingNode node = servingNode;
         return node == null ? null : node.recovery();
     }
 
     private void lookForDuplicate() {
-        ServingNode node = serving;
+        ServingNode node = servingNode;
         if (node != null && node.redisPort() != 0 && !stopping.get()) {
             Thread.startVirtualThread(node::lookForDuplicate);
         }
     }
 
-    private void watchPorts() {
+    private void checkPorts() {
         NodePlace place = settings.place();
         // A free port means that the listener of this process is gone.
         if (PortWatch.isFree(place.bindHost(), place.internalListenPort())) {
@@ -281,42 +281,42 @@ public final class MurmurNode implements AutoCloseable {
 
     /// Handles a new status of the bootstrap. Runs on the bootstrap actor's thread, so it passes slow work to another
     /// thread.
-    private void bootstrapChanged(BootstrapStatus status) {
-        isOutside = status instanceof BootstrapStatus.Refused;
+    private void onBootstrapStatus(BootstrapStatus status) {
+        isOutsideCluster = status instanceof BootstrapStatus.Refused;
         switch (status) {
             case BootstrapStatus.SecondCluster(var finding) ->
-                haltOnFailure(SecondClusterMark.set(opened.dataDirectory(), finding));
+                haltOnFailure(SecondClusterMark.write(openDirectory.dataDirectory(), finding));
             case BootstrapStatus.WaitingFor _
             when settings.cluster().terms().members().size() == 1 ->
-                waiting.waitFor(
+                waitingReport.waitFor(
                         "listening for members of an existing cluster; this node forms a new cluster if no member"
                                 + " contacts it for murmur.formation.founder-wait. A connection that TLS refuses also"
                                 + " counts as contact. In that case, list the other members in murmur.cluster.nodes, or"
                                 + " stop the nodes that are trying to join",
                         List.of());
             case BootstrapStatus.WaitingFor(var names) ->
-                waiting.waitFor(
+                waitingReport.waitFor(
                         "waiting for " + String.join(", ", names)
                                 + ": a cluster is formed when all of murmur.cluster.nodes have answered",
                         names);
             case BootstrapStatus.Voting(var cluster, var proposer, var names) ->
-                waiting.waitFor(
+                waitingReport.waitFor(
                         "voting for cluster " + cluster + " proposed by " + proposer + ", waiting for "
                                 + String.join(", ", names),
                         names);
             case BootstrapStatus.Refused _
             when isApplicant() -> {
                 List<String> members = settings.cluster().terms().nodes();
-                waiting.waitFor("asking " + String.join(", ", members) + " to admit this node", members);
+                waitingReport.waitFor("asking " + String.join(", ", members) + " to admit this node", members);
             }
             case BootstrapStatus.Refused(var reasons) -> {
-                waiting.pause();
-                life.become(NodeView.State.REFUSED, String.join("; ", reasons));
+                waitingReport.pause();
+                lifecycle.transitionTo(NodeView.State.REFUSED, String.join("; ", reasons));
             }
             case BootstrapStatus.Member(var formed) -> {
-                waiting.pause();
-                waiting.close();
-                if (joining.compareAndSet(false, true)) {
+                waitingReport.pause();
+                waitingReport.close();
+                if (hasJoined.compareAndSet(false, true)) {
                     startupExecutor.execute(() -> serve(formed));
                 }
             }
@@ -324,51 +324,51 @@ public final class MurmurNode implements AutoCloseable {
     }
 
     private void serve(FormedCluster formed) {
-        synchronized (joining) {
-            life.become(NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
+        synchronized (hasJoined) {
+            lifecycle.transitionTo(NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
         }
-        Departure departure = new Departure(actors.self().node(), life, this::disconnectClients, this::restart);
+        Departure departure = new Departure(actors.self().node(), lifecycle, this::disconnectClients, this::restart);
         try {
             // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
-            isOpen.await();
+            openFinished.await();
             ServingNode node = new ServingNode(
-                    settings, opened, users, actors, recoveries, report, metrics, tls, fatal, departure, formed);
-            serving = node;
+                    settings, openDirectory, users, actors, recoveries, report, metrics, tls, fatal, departure, formed);
+            servingNode = node;
             node.open(this::reportAwaitedMembers, () -> haltOnFailure("its Redis server has stopped listening"));
             ReadinessGate.awaitNoObstacle(
-                    node::obstacleToReadiness, obstacle -> life.become(NodeView.State.RECOVERING, obstacle));
-            if (departure.hasBegun()) {
+                    node::obstacleToReadiness, obstacle -> lifecycle.transitionTo(NodeView.State.RECOVERING, obstacle));
+            if (departure.hasStartedDrain()) {
                 return;
             }
-            life.become(
+            lifecycle.transitionTo(
                     NodeView.State.READY,
                     "serving on port " + node.redisPort()
                             + (report.singlePort() == 0 ? "" : ", as one single Redis on port " + report.singlePort()));
             node.warnIfUnconfirmed();
         } catch (IOException | ExecutionException | RuntimeException failed) {
             if (!stopping.get()) {
-                fatal.accept("cannot serve: " + StartRefused.causeOf(failed));
+                fatal.accept("cannot serve: " + StartRefused.causeMessageOf(failed));
             }
-        } catch (BadSettings unknown) {
-            life.become(NodeView.State.REFUSED, String.join("; ", unknown.problems()));
-        } catch (InterruptedException stopped) {
+        } catch (BadSettings badSettings) {
+            lifecycle.transitionTo(NodeView.State.REFUSED, String.join("; ", badSettings.problems()));
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
     private void disconnectClients() {
         serveGracePeriod();
-        Objects.requireNonNull(serving).drain(settings.shutdown().drainMillis());
+        Objects.requireNonNull(servingNode).drain(settings.shutdown().drainMillis());
     }
 
-    private void reportAwaitedMembers(List<InetSocketAddress> running) {
-        life.become(
+    private void reportAwaitedMembers(List<InetSocketAddress> awaitedMembers) {
+        lifecycle.transitionTo(
                 NodeView.State.RECOVERING,
-                "its replicas are loaded; waiting for contact with " + listed(running)
+                "its replicas are loaded; waiting for contact with " + formatAddresses(awaitedMembers)
                         + ", where a process is listening but heartbeats do not get through in both directions");
     }
 
-    private static String listed(List<InetSocketAddress> members) {
+    private static String formatAddresses(List<InetSocketAddress> members) {
         return members.stream()
                 .map(member -> member.getHostString() + ":" + member.getPort())
                 .collect(Collectors.joining(", "));
@@ -378,7 +378,7 @@ public final class MurmurNode implements AutoCloseable {
     /// the next start also refuses it.
     private void stopDeclaredLost(String message) {
         try {
-            opened.dataDirectory().markOldCopy(message);
+            openDirectory.dataDirectory().markOldCopy(message);
         } catch (IOException failed) {
             LOG.error("The data directory could not be marked as lost: {}", failed.getMessage());
         }
@@ -396,11 +396,11 @@ public final class MurmurNode implements AutoCloseable {
             try {
                 // Other nodes may reply before all actors have started, and a terminated actor system cannot start
                 // actors. So wait for open() to finish.
-                isOpen.await();
+                openFinished.await();
                 close();
             } catch (IOException failed) {
                 fatal.accept("the data directory was not closed cleanly: " + failed.getMessage());
-            } catch (InterruptedException ended) {
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -431,7 +431,7 @@ public final class MurmurNode implements AutoCloseable {
 
     /// Returns the port of the Redis server, or 0 before the server is bound.
     public int redisPort() {
-        ServingNode node = serving;
+        ServingNode node = servingNode;
         return node == null ? 0 : node.redisPort();
     }
 
@@ -439,7 +439,7 @@ public final class MurmurNode implements AutoCloseable {
     ///
     /// @return whether the data directory was closed cleanly
     public boolean awaitEnd() throws InterruptedException {
-        return life.awaitEnd();
+        return lifecycle.awaitEnd();
     }
 
     /// Completes the accepted requests, stops the actors, and closes the data directory cleanly. A second call does
@@ -449,9 +449,9 @@ public final class MurmurNode implements AutoCloseable {
         if (!stopping.compareAndSet(false, true)) {
             return;
         }
-        waiting.close();
-        life.become(NodeView.State.STOPPING, "finishing the requests in progress");
-        ServingNode node = serving;
+        waitingReport.close();
+        lifecycle.transitionTo(NodeView.State.STOPPING, "finishing the requests in progress");
+        ServingNode node = servingNode;
         try {
             if (node != null) {
                 serveGracePeriod();
@@ -462,39 +462,39 @@ public final class MurmurNode implements AutoCloseable {
             if (server != null) {
                 server.stop(HTTP_DRAIN_MILLIS);
             }
-            terminate();
+            terminateActorSystem();
             if (node != null) {
                 // This runs on the thread of the links. It must precede actors.close(), which ends that thread.
                 node.close();
             }
             actors.close();
-            opened.dataDirectory().close();
+            openDirectory.dataDirectory().close();
             metrics.close();
-            life.endedCleanly();
+            lifecycle.markCleanStop();
             LOG.info("Stopped cleanly");
         } finally {
-            life.end();
+            lifecycle.markStopped();
         }
     }
 
     /// Keeps serving for `murmur.shutdown.serveGracePeriod`, so that load balancers have time to notice that the node
     /// is not ready.
     private void serveGracePeriod() {
-        long until = System.nanoTime()
+        long deadlineNanos = System.nanoTime()
                 + TimeUnit.MILLISECONDS.toNanos(settings.shutdown().leaveMillis());
-        while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(until - System.nanoTime());
+        while (System.nanoTime() < deadlineNanos && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(deadlineNanos - System.nanoTime());
         }
     }
 
-    private void terminate() {
+    private void terminateActorSystem() {
         system.terminate();
         try {
-            system.getWhenTerminated().toCompletableFuture().get(TERMINATE_SECONDS, TimeUnit.SECONDS);
+            system.getWhenTerminated().toCompletableFuture().get(TERMINATE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException late) {
-            LOG.warn("The actors did not end within {} s", TERMINATE_SECONDS);
+        } catch (ExecutionException | TimeoutException failure) {
+            LOG.warn("The actors did not end within {} s", TERMINATE_TIMEOUT_SECONDS);
         }
     }
 }

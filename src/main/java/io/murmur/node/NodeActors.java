@@ -83,7 +83,7 @@ import org.slf4j.LoggerFactory;
 final class NodeActors {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeActors.class);
-    private static final int TRANSFERS_WAITING_MAX = 4_096;
+    private static final int TRANSFER_QUEUE_CAPACITY = 4_096;
     /// The maximum number of incoming links per node. A node needs only one. The others allow for broken connections
     /// that have not been detected yet.
     private static final int LINKS_PER_NODE = 4;
@@ -102,12 +102,12 @@ final class NodeActors {
     private final PeerDirectory peers = new PeerDirectory();
     private final LocalExchange exchange = new LocalExchange();
     private final FrameStatistics statistics = new FrameStatistics();
-    private final Inbox<TransferActor.Command> transfers = new Inbox<>(TRANSFERS_WAITING_MAX);
-    private final Outbox.Routes ways;
+    private final Inbox<TransferActor.Command> transfers = new Inbox<>(TRANSFER_QUEUE_CAPACITY);
+    private final Outbox.Routes routes;
     private final AddressBook addresses;
     private final EpochMessenger epochs;
     private DataDirectoryStarts starts = DataDirectoryStarts.NONE;
-    private volatile @Nullable FormedCluster current;
+    private volatile @Nullable FormedCluster currentEpoch;
     private @Nullable ActorRef<BootstrapActor.Command> bootstrapActor;
     private @Nullable ActorRef<MembershipActor.Command> membershipActor;
     private @Nullable HeartbeatDispatcher heartbeats;
@@ -142,7 +142,7 @@ final class NodeActors {
         this.transport = new PekkoTransport(system, peerAddresses);
         this.addresses = new AddressBook(settings.cluster(), settings.place().address(), peerAddresses, tls);
         this.epochs = new EpochMessenger(settings, localIdentity, greeter, addresses, recoveries);
-        this.ways = new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
+        this.routes = new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
     }
 
     FrameStatistics statistics() {
@@ -150,7 +150,7 @@ final class NodeActors {
     }
 
     /// Creates a report that passes messages to `listener` about the nodes that this node is waiting for.
-    WaitingReport reportWaiting(Consumer<String> listener) {
+    WaitingReport newWaitingReport(Consumer<String> listener) {
         return new WaitingReport(listener, settings.cluster(), peerAddresses, Network.SYSTEM);
     }
 
@@ -166,8 +166,8 @@ final class NodeActors {
         return epochs;
     }
 
-    Outbox.Routes ways() {
-        return ways;
+    Outbox.Routes routes() {
+        return routes;
     }
 
     ActorRef<NodeGuardian.Command> guardian() {
@@ -180,7 +180,7 @@ final class NodeActors {
 
     /// Creates the tracker for the cluster of which this node has become a member. The tracker knows the state of
     /// other members only after [#startMembership].
-    ClusterTracker track(FormedCluster formed, CurrentCluster cluster, GossipView gossip, ClusterClock clock) {
+    ClusterTracker newTracker(FormedCluster formed, CurrentCluster cluster, GossipView gossip, ClusterClock clock) {
         return new ClusterTracker(self.node(), formed, cluster, peers, this::mailboxOf, transport, gossip, clock);
     }
 
@@ -196,30 +196,30 @@ final class NodeActors {
     ///
     /// @param onFailure called with a message if the listener for links from other nodes fails
     /// @throws IOException if the port for links cannot be bound
-    void startForming(Consumer<BootstrapStatus> changed, Consumer<String> onFailure) throws IOException {
-        var plan = new BootstrapActor.Plan(
+    void startForming(Consumer<BootstrapStatus> onStatus, Consumer<String> onFailure) throws IOException {
+        var plan = new BootstrapActor.Parameters(
                 new RequestSender(self, settings.place().address().target()),
                 settings.cluster().terms(),
                 settings.bootstrap(),
                 new SecureRandom());
-        var environment = new BootstrapActor.Dependencies(
+        var dependencies = new BootstrapActor.Dependencies(
                 new BootstrapFile(dataDirectory.file(BootstrapFile.NAME)),
                 addresses.byName(),
                 greeter,
-                changed,
+                onStatus,
                 NodeClock.SYSTEM::now);
         ActorRef<BootstrapActor.Command> bootstrap =
-                NodeGuardian.start(system, BootstrapActor.create(plan, environment), "formation", Props.empty());
+                NodeGuardian.start(system, BootstrapActor.create(plan, dependencies), "formation", Props.empty());
         bootstrapActor = bootstrap;
-        epochs.whenAdmitted(formed -> bootstrap.tell(new BootstrapActor.Command.HearEpoch(formed)));
-        epochs.whenCalled((cluster, address) -> bootstrap.tell(new BootstrapActor.Command.HearCall(cluster, address)));
+        epochs.whenAdmitted(formed -> bootstrap.tell(new BootstrapActor.Command.EpochReceived(formed)));
+        epochs.whenContactedByOtherCluster((cluster, address) -> bootstrap.tell(new BootstrapActor.Command.ForeignMessageReceived(cluster, address)));
         if (tls != null) {
-            tls.whenUnknownHostCalls(() -> bootstrap.tell(new BootstrapActor.Command.NoteRefusedCall()));
+            tls.onUnknownHost(() -> bootstrap.tell(new BootstrapActor.Command.ConnectionRefused()));
         }
-        HeartbeatDispatcher greetings = new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
-        heartbeats = greetings;
+        HeartbeatDispatcher heartbeatDispatcher = new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
+        heartbeats = heartbeatDispatcher;
         listen(() -> new FrameIntake(
-                new FrameIntake.Routes(localIdentity, exchange, greetings, statistics),
+                new FrameIntake.Routes(localIdentity, exchange, heartbeatDispatcher, statistics),
                 newOutbox(),
                 settings.frames()));
         if (links != null) {
@@ -236,30 +236,30 @@ final class NodeActors {
                 Props.empty());
     }
 
-    private void listen(Supplier<FrameIntake> intakes) throws IOException {
-        NodeGuardian.start(system, FrameActor.create(intakes.get()), FrameActor.NAME, Props.empty());
+    private void listen(Supplier<FrameIntake> intakeFactory) throws IOException {
+        NodeGuardian.start(system, FrameActor.create(intakeFactory.get()), FrameActor.NAME, Props.empty());
         NodePlace place = settings.place();
-        FrameLinks opened = FrameLinks.listen(
+        FrameLinks frameLinks = FrameLinks.listen(
                 place.bindHost(),
                 place.linkListenPort(),
                 new FrameLinks.Rules(
                         () -> LINKS_PER_NODE * (addresses.current().addresses().size() + 1),
                         settings.frames().frameBytesMax(),
                         tls),
-                () -> intakes.get()::take);
+                () -> intakeFactory.get()::receive);
         boolean isProxied = place.behindProxy().links() != 0;
         // Nodes behind proxies may share a host, so the other nodes cannot be assumed to use the same port as this
         // node.
         greeter.useLinks(
-                opened,
-                Network.seenByOthers(place.bindHost()),
-                isProxied ? place.linkPort() : opened.port(),
+                frameLinks,
+                Network.outboundAddress(place.bindHost()),
+                isProxied ? place.linkPort() : frameLinks.port(),
                 isProxied ? 0 : place.linkPort());
-        links = opened;
+        links = frameLinks;
     }
 
     private Outbox newOutbox() {
-        return new Outbox(ways, settings.frames());
+        return new Outbox(routes, settings.frames());
     }
 
     /// Returns the thread that serves the links to other nodes.
@@ -269,30 +269,30 @@ final class NodeActors {
     }
 
     /// Makes this node act as a member of the cluster: from here on, incoming messages are passed to `dispatcher`.
-    void belongTo(FormedCluster formed, MessageDispatcher dispatcher) {
-        current = formed;
-        addresses.follow(formed);
-        localIdentity.belongTo(formed);
+    void joinCluster(FormedCluster formed, MessageDispatcher dispatcher) {
+        currentEpoch = formed;
+        addresses.applyEpoch(formed);
+        localIdentity.setCluster(formed);
         exchange.open(dispatcher);
     }
 
     private FormedCluster formed() {
-        return Objects.requireNonNull(current);
+        return Objects.requireNonNull(currentEpoch);
     }
 
     /// Switches to a later epoch, and removes former members from the Pekko cluster.
-    void follow(FormedCluster later) {
+    void applyEpoch(FormedCluster nextEpoch) {
         for (FormedCluster.Member member : formed().members()) {
             // A node that has itself left the cluster removes no other node.
-            if (later.nameOf(member.node()) == null && later.nameOf(self.node()) != null) {
+            if (nextEpoch.nameOf(member.node()) == null && nextEpoch.nameOf(self.node()) != null) {
                 addresses.current().addressOf(member.name()).ifPresent(address -> transport.remove(address.target()));
             }
         }
-        current = later;
-        addresses.follow(later);
-        localIdentity.belongTo(later);
-        Objects.requireNonNull(bootstrapActor).tell(new BootstrapActor.Command.FollowEpoch(later));
-        Objects.requireNonNull(membershipActor).tell(new MembershipActor.Command.FollowEpoch(later));
+        currentEpoch = nextEpoch;
+        addresses.applyEpoch(nextEpoch);
+        localIdentity.setCluster(nextEpoch);
+        Objects.requireNonNull(bootstrapActor).tell(new BootstrapActor.Command.EpochStored(nextEpoch));
+        Objects.requireNonNull(membershipActor).tell(new MembershipActor.Command.EpochChanged(nextEpoch));
     }
 
     /// Records this start in the data directory. Other members use the recorded starts to distinguish the directory
@@ -336,13 +336,13 @@ final class NodeActors {
             Supplier<Message> known) {
         StateFile<PeerProgressTable> peerProgressFile = new StateFile<>(
                 dataDirectory.file("memories"),
-                new StateFile.Form<>(
+                new StateFile.Codec<>(
                         PeerProgressTable.NONE,
                         PeerProgressTable::encode,
                         PeerProgressTable::decode,
                         "this node does not know the last progress of the other nodes' data directories"));
         MembershipSettings membershipSettings = settings.membership();
-        var plan = new MembershipActor.Plan(
+        var plan = new MembershipActor.Parameters(
                 self,
                 formed,
                 endpoints,
@@ -352,7 +352,7 @@ final class NodeActors {
                         membershipSettings.unreachableMillis(),
                         membershipSettings.clockGuardMillis()));
         greeter.attachFeatureLevel(features);
-        DuplicateNodes watch = watchForDuplicates(known, plainPorts);
+        DuplicateNodes duplicateNodes = watchForDuplicates(known, plainPorts);
         var stuck = new StuckConnections(system);
         var listeners = new MembershipActor.Listeners(
                 view -> {
@@ -361,9 +361,9 @@ final class NodeActors {
                     outages.update(view);
                     stuck.setUnreachablePorts(portsOfUnreachable(view));
                 },
-                this::followTransport,
+                this::onTransportNotice,
                 refused -> LOG.warn("Ignoring a peer: {}", refused.message()),
-                peerProgressFile::keep,
+                peerProgressFile::storeAsync,
                 oldCopy -> stopOldCopy(oldCopy.message()));
         ActorRef<MembershipActor.Command> membership = NodeGuardian.start(
                 system,
@@ -382,13 +382,13 @@ final class NodeActors {
         if (heartbeats != null) {
             heartbeats.open(
                     membership,
-                    (process, port, address) ->
-                            openLink(formed().nameOf(process.node()), process, port, address, membership),
-                    watch,
+                    (peer, port, address) ->
+                            openLink(formed().nameOf(peer.node()), peer, port, address, membership),
+                    duplicateNodes,
                     features,
                     plainPorts);
         }
-        transport.watch(joined -> membership.tell(new MembershipActor.Command.NoteTransport(joined)));
+        transport.watchMembership(joined -> membership.tell(new MembershipActor.Command.TransportChanged(joined)));
     }
 
     /// Returns whether an operator has declared the data directories of all other members lost. No member is then
@@ -405,8 +405,8 @@ final class NodeActors {
                 settings.place().address().target(),
                 System.currentTimeMillis(),
                 DataDirectoryStarts.NONE,
-                Contact.NOBODY);
-        DuplicateNodes watch = new DuplicateNodes(
+                Contact.NO_BOOT);
+        DuplicateNodes duplicateNodes = new DuplicateNodes(
                 new DuplicateNodeDetector(ownAddress),
                 () -> starts,
                 node -> {
@@ -416,7 +416,7 @@ final class NodeActors {
                             : addresses
                                     .current()
                                     .addressOf(name)
-                                    .map(address -> peerAddresses.of(address.target()))
+                                    .map(address -> peerAddresses.remotingAddressOf(address.target()))
                                     .orElse(null);
                 },
                 greeter,
@@ -424,39 +424,39 @@ final class NodeActors {
         greeter.prependToHeartbeats(() -> {
             Recovery known = recoveries.known();
             return known == null
-                    ? List.of(ownAddress, epoch.get(), plainPorts.own())
-                    : List.of(known, ownAddress, epoch.get(), plainPorts.own());
+                    ? List.of(ownAddress, epoch.get(), plainPorts.ownAnnouncement())
+                    : List.of(known, ownAddress, epoch.get(), plainPorts.ownAnnouncement());
         });
-        duplicates = watch;
-        return watch;
+        duplicates = duplicateNodes;
+        return duplicateNodes;
     }
 
     /// Returns whether other nodes expect this node at another address and cannot reach it.
     boolean isMisplaced() {
-        DuplicateNodes watch = duplicates;
-        return watch != null && watch.isMisplaced();
+        DuplicateNodes duplicateNodes = duplicates;
+        return duplicateNodes != null && duplicateNodes.isMisplaced();
     }
 
     /// Opens the direct TCP connection (link) to a member that has announced its link port. The membership actor is
     /// notified when the member's process has ended.
     private void openLink(
             @Nullable String name,
-            Peer process,
+            Peer peer,
             int port,
             @Nullable String address,
             ActorRef<MembershipActor.Command> membership) {
-        FrameLinks all = links;
-        if (all != null && name != null) {
+        FrameLinks frameLinks = links;
+        if (frameLinks != null && name != null) {
             addresses
                     .current()
                     .addressOf(name)
-                    .ifPresent(configured -> new PeerLinks(all, peers)
-                            .reach(
+                    .ifPresent(configured -> new PeerLinks(frameLinks, peers)
+                            .ensureConnected(
                                     configured.target(),
-                                    process,
+                                    peer,
                                     new FrameLinks.Place(configured.host(), port, address),
                                     () -> membership.tell(
-                                            new MembershipActor.Command.NoteEnd(process.node(), process.boot()))));
+                                            new MembershipActor.Command.ProcessEnded(peer.node(), peer.boot()))));
         }
     }
 
@@ -467,7 +467,7 @@ final class NodeActors {
 
     /// See [FrameLinks#pause].
     void pauseLink(NodeId node, long millis) {
-        FormedCluster formed = current;
+        FormedCluster formed = currentEpoch;
         String name = formed == null ? null : formed.nameOf(node);
         if (name != null) {
             addresses
@@ -478,15 +478,15 @@ final class NodeActors {
     }
 
     /// Runs a short action periodically until the actor system stops.
-    void every(Duration pause, Runnable action) {
-        var _ = system.scheduler().scheduleWithFixedDelay(pause, pause, action, system.executionContext());
+    void schedulePeriodically(Duration interval, Runnable action) {
+        var _ = system.scheduler().scheduleWithFixedDelay(interval, interval, action, system.executionContext());
     }
 
     /// Closes the links to other nodes. Pekko closes its own connections.
     void close() {
-        FrameLinks all = links;
-        if (all != null) {
-            all.close();
+        FrameLinks frameLinks = links;
+        if (frameLinks != null) {
+            frameLinks.close();
         }
     }
 
@@ -498,14 +498,14 @@ final class NodeActors {
                 .collect(Collectors.toSet());
     }
 
-    private void followTransport(TransportNotice notice) {
+    private void onTransportNotice(TransportNotice notice) {
         switch (notice) {
             case TransportNotice.JoinTransport(var names) ->
                 transport.join(names.stream()
                         .flatMap(name -> addresses.current().addressOf(name).stream())
                         .map(NodeAddress::target)
                         .toList());
-            case TransportNotice.MayFormTransport() -> transport.found();
+            case TransportNotice.MayFormTransport() -> transport.formCluster();
         }
     }
 }

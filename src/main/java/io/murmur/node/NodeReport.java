@@ -64,12 +64,12 @@ final class NodeReport implements NodeView {
 
     /// The sources of the report that exist only once the node is a member of its cluster.
     ///
-    /// @param inForce the settings that are in effect
+    /// @param agreedSettings the settings that are in effect
     /// @param addresses the addresses of the members
     /// @param connections the number of open client connections
 
     record Membership(
-            Supplier<AgreedSettings> inForce,
+            Supplier<AgreedSettings> agreedSettings,
             Supplier<ClusterSettings> addresses,
             ClusterTracker tracker,
             ReplicaStatistics replicas,
@@ -81,7 +81,7 @@ final class NodeReport implements NodeView {
             RefusedSelects refusedSelects) {
 
         AgreedSettings agreed() {
-            return inForce.get();
+            return agreedSettings.get();
         }
 
         NodeStatus.Databases databases() {
@@ -95,7 +95,7 @@ final class NodeReport implements NodeView {
                                     refused.program().user(),
                                     refused.program().client(),
                                     refused.program().database(),
-                                    refused.times(),
+                                    refused.count(),
                                     Math.max(0, nowMillis - refused.lastMillis()) / 1e3))
                             .toList());
         }
@@ -104,12 +104,12 @@ final class NodeReport implements NodeView {
     private final NodeSettings settings;
     private final DataDirectory dataDirectory;
     private final LocalIdentity localIdentity;
-    private final NodeLifecycle life;
-    private final FrameStatistics frames;
+    private final NodeLifecycle lifecycle;
+    private final FrameStatistics frameStatistics;
     private final @Nullable CertificateWatch certificates;
     private final NodeMetrics metrics;
     private final long startedNanos = System.nanoTime();
-    private volatile @Nullable Membership inCluster;
+    private volatile @Nullable Membership membership;
     private volatile Supplier<Activity> activity = () -> Activity.NONE;
     private volatile int httpPort;
     private volatile int singlePort;
@@ -119,18 +119,18 @@ final class NodeReport implements NodeView {
             NodeSettings settings,
             DataDirectory dataDirectory,
             LocalIdentity localIdentity,
-            NodeLifecycle life,
-            FrameStatistics frames,
+            NodeLifecycle lifecycle,
+            FrameStatistics frameStatistics,
             @Nullable CertificateWatch certificates,
             NodeMetrics metrics) {
         this.settings = settings;
         this.dataDirectory = dataDirectory;
         this.localIdentity = localIdentity;
-        this.life = life;
-        this.frames = frames;
+        this.lifecycle = lifecycle;
+        this.frameStatistics = frameStatistics;
         this.certificates = certificates;
         this.metrics = metrics;
-        bind();
+        bindMetrics();
     }
 
     /// Sets the port of the HTTP server, once the server is open.
@@ -153,12 +153,12 @@ final class NodeReport implements NodeView {
     }
 
     /// Adds the sources that exist once the node is a member of its cluster.
-    void setMembership(Membership now) {
-        now.models().bindMetrics(metrics);
-        inCluster = now;
+    void setMembership(Membership current) {
+        current.models().bindMetrics(metrics);
+        membership = current;
     }
 
-    private void bind() {
+    private void bindMetrics() {
         metrics.bindNode(new NodeSource(
                 () -> readiness().isReady(),
                 // Both counts are of the other members, so this node is subtracted.
@@ -170,30 +170,30 @@ final class NodeReport implements NodeView {
                 () -> keys().owned(),
                 () -> keys().ownedFirst(),
                 () -> clock().leadSeconds()));
-        metrics.bindFrames(frames, this::expired);
+        metrics.bindFrames(frameStatistics, this::expiredRequestCount);
         metrics.bindStorage(dataDirectory.counters());
-        metrics.bindDisk(this::damaged, this::freeBytes, settings.storage()::reserveBytes);
+        metrics.bindDisk(this::damagedRowCount, this::freeBytes, settings.storage()::reserveBytes);
     }
 
     /// Returns the number of requests that had expired on arrival or while they were queued.
-    private long expired() {
-        Membership now = inCluster;
-        long late = now == null ? 0 : now.replicas().expiredCount();
-        return frames.expiredCount() + late;
+    private long expiredRequestCount() {
+        Membership current = membership;
+        long expiredInQueue = current == null ? 0 : current.replicas().expiredCount();
+        return frameStatistics.expiredCount() + expiredInQueue;
     }
 
-    private long damaged() {
-        Membership now = inCluster;
-        return now == null ? 0 : now.replicas().damagedCount();
+    private long damagedRowCount() {
+        Membership current = membership;
+        return current == null ? 0 : current.replicas().damagedCount();
     }
 
     @Override
     public CompletionStage<AuditResult> verify(List<Integer> partitions, boolean checksRows, long ticket) {
-        Membership now = inCluster;
-        if (now == null) {
+        Membership current = membership;
+        if (current == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
-        return now.models().verify(partitions, checksRows, ticket, unreachable());
+        return current.models().verify(partitions, checksRows, ticket, unreachable());
     }
 
     private Set<NodeId> unreachable() {
@@ -208,8 +208,8 @@ final class NodeReport implements NodeView {
 
     @Override
     public CompletionStage<KeyState> explain(Key key, boolean isLocal) {
-        Membership now = inCluster;
-        if (now == null) {
+        Membership current = membership;
+        if (current == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
         Set<NodeId> unreachable = unreachable();
@@ -218,13 +218,13 @@ final class NodeReport implements NodeView {
             members().stream().map(Member::id).filter(Objects::nonNull).forEach(unreachable::add);
             unreachable.remove(identity().id());
         }
-        return now.models().explain(now.agreed().namespaces().of(key), key, unreachable, isLocal);
+        return current.models().explain(current.agreed().namespaces().of(key), key, unreachable, isLocal);
     }
 
     @Override
     public OutageHistory outages() {
-        Membership now = inCluster;
-        return now == null ? OutageHistory.NONE : now.outages().history();
+        Membership current = membership;
+        return current == null ? OutageHistory.EMPTY : current.outages().history();
     }
 
     @Override
@@ -239,9 +239,9 @@ final class NodeReport implements NodeView {
     }
 
     private ConflictOutcome outcomeOf(ConflictingKey conflict) {
-        Membership now = inCluster;
+        Membership current = membership;
         Namespaces namespaces =
-                now == null ? settings.namespaces() : now.agreed().namespaces();
+                current == null ? settings.namespaces() : current.agreed().namespaces();
         ConflictRule rule = namespaces.of(conflict.key()).conflict();
         try {
             byte[] row = dataDirectory.objects().uncached().object(conflict.partition(), conflict.key());
@@ -253,17 +253,17 @@ final class NodeReport implements NodeView {
 
     @Override
     public Readiness readiness() {
-        Readiness now = life.current();
+        Readiness current = lifecycle.current();
         String servingRestriction = servingRestriction();
-        return now.isReady() && servingRestriction != null
-                ? new Readiness(now.state(), now.detail() + "; it " + servingRestriction)
-                : now;
+        return current.isReady() && servingRestriction != null
+                ? new Readiness(current.state(), current.detail() + "; it " + servingRestriction)
+                : current;
     }
 
     @Override
     public @Nullable String stuckReason() {
-        Membership now = inCluster;
-        return now == null ? null : now.models().stuck();
+        Membership current = membership;
+        return current == null ? null : current.models().stuckReason();
     }
 
     /// Returns why other nodes refuse this node's certificate, or null if no reason is known.
@@ -276,11 +276,11 @@ final class NodeReport implements NodeView {
 
     /// Returns why this node does not serve requests from its own disk, or null if it does.
     private @Nullable String servingRestriction() {
-        Membership now = inCluster;
+        Membership current = membership;
         if (dataDirectory.isRebuilding()) {
             return "has lost data, and forwards client requests until it has fetched that data from the other nodes";
         }
-        return now == null || now.tracker().isConfirmed() ? null : UNCONFIRMED;
+        return current == null || current.tracker().isConfirmed() ? null : UNCONFIRMED;
     }
 
     @Override
@@ -301,17 +301,17 @@ final class NodeReport implements NodeView {
 
     @Override
     public @Nullable Agreement agreement() {
-        Membership now = inCluster;
-        if (now == null) {
+        Membership current = membership;
+        if (current == null) {
             return null;
         }
-        FormedCluster formed = now.tracker().formed();
+        FormedCluster formed = current.tracker().formed();
         return new Agreement(
                 formed.cluster(),
                 formed.epoch(),
                 formed.partitionMap(),
-                now.agreed().namespaces(),
-                now.agreed().overruled());
+                current.agreed().namespaces(),
+                current.agreed().overruled());
     }
 
     /// Sets the source of the client activity, once the Redis server is bound.
@@ -326,10 +326,10 @@ final class NodeReport implements NodeView {
 
     @Override
     public List<Member> members() {
-        Membership now = inCluster;
-        return now == null
+        Membership current = membership;
+        return current == null
                 ? configuredMembers()
-                : now.tracker().describe(now.addresses().get());
+                : current.tracker().describe(current.addresses().get());
     }
 
     /// Returns the configured nodes. Before the cluster is formed, the configuration is the only information about
@@ -352,8 +352,8 @@ final class NodeReport implements NodeView {
     }
 
     private long partitionsWithLostReplica() {
-        Membership now = inCluster;
-        FormedCluster formed = now == null ? null : now.tracker().formed();
+        Membership current = membership;
+        FormedCluster formed = current == null ? null : current.tracker().formed();
         return formed == null ? 0 : formed.partitionMap().partitionsWithLostReplica(formed.nodes());
     }
 
@@ -363,29 +363,29 @@ final class NodeReport implements NodeView {
     }
 
     private long partitionsFailingWrites() {
-        Membership now = inCluster;
-        return now == null ? 0 : now.models().partitionsWithoutWriteQuorum();
+        Membership current = membership;
+        return current == null ? 0 : current.models().partitionsWithoutWriteQuorum();
     }
 
     /// Returns the number of partitions with fewer reachable replicas than a write in the default namespace needs.
     long partitionsWithoutWriteQuorum() {
-        Membership now = inCluster;
-        if (now == null) {
+        Membership current = membership;
+        if (current == null) {
             return 0;
         }
-        int needed = now.agreed().namespaces().fallback().writeQuorum();
-        return now.tracker().formed().partitionMap().replicaSets().stream()
-                .filter(replicas -> now.tracker().reachableOf(replicas.nodes())
-                        < Math.min(needed, replicas.nodes().size()))
+        int writeQuorum = current.agreed().namespaces().defaultNamespace().writeQuorum();
+        return current.tracker().formed().partitionMap().replicaSets().stream()
+                .filter(replicas -> current.tracker().countReachable(replicas.nodes())
+                        < Math.min(writeQuorum, replicas.nodes().size()))
                 .count();
     }
 
     @Override
     public NodeStatus.Keys keys() {
-        Membership now = inCluster;
-        return now == null
+        Membership current = membership;
+        return current == null
                 ? new NodeStatus.Keys(0, 0, 0)
-                : now.models().status().keys();
+                : current.models().status().keys();
     }
 
     @Override
@@ -393,38 +393,38 @@ final class NodeReport implements NodeView {
         if (certificates == null) {
             return null;
         }
-        CertificateState now = certificates.state();
-        return new NodeStatus.Certificates(now.secondsLeft(), now.errors(), now.warnings());
+        CertificateState current = certificates.state();
+        return new NodeStatus.Certificates(current.secondsLeft(), current.errors(), current.warnings());
     }
 
     @Override
     public NodeStatus.Traffic traffic() {
-        Membership now = inCluster;
+        Membership current = membership;
         return new NodeStatus.Traffic(
                 metrics.readsPerSecond(),
                 metrics.writesPerSecond(),
                 metrics.operations().inFlight(),
-                now == null ? 0 : (int) now.connections().getAsLong());
+                current == null ? 0 : (int) current.connections().getAsLong());
     }
 
     @Override
     public Map<String, Long> droppedFrames() {
         Map<String, Long> dropped = new TreeMap<>();
         for (DropReason reason : DropReason.values()) {
-            dropped.put(reason.text(), frames.droppedFor(reason));
+            dropped.put(reason.text(), frameStatistics.droppedCount(reason));
         }
         return dropped;
     }
 
     @Override
     public NodeStatus.Disk disk() {
-        return new NodeStatus.Disk(freeBytes(), settings.storage().reserveBytes(), dataDirectory.hasRoom());
+        return new NodeStatus.Disk(freeBytes(), settings.storage().reserveBytes(), dataDirectory.hasSpace());
     }
 
     /// Returns the free space on the disk of the data directory, or -1 if it cannot be determined.
     private long freeBytes() {
         try {
-            return Files.getFileStore(dataDirectory.folder()).getUsableSpace();
+            return Files.getFileStore(dataDirectory.path()).getUsableSpace();
         } catch (IOException unreadable) {
             return -1;
         }
@@ -443,46 +443,46 @@ final class NodeReport implements NodeView {
 
     @Override
     public NodeStatus.@Nullable Integrity integrity() {
-        Membership now = inCluster;
-        return now == null ? null : now.models().status().integrity();
+        Membership current = membership;
+        return current == null ? null : current.models().status().integrity();
     }
 
     @Override
     public NodeStatus.@Nullable ConsensusPartitions consensusPartitions() {
-        Membership now = inCluster;
-        return now == null ? null : now.models().status().groups();
+        Membership current = membership;
+        return current == null ? null : current.models().status().groups();
     }
 
     @Override
     public NodeStatus.Clock clock() {
-        double guard = settings.membership().clockGuardMillis() / MILLIS_PER_SECOND;
-        Membership now = inCluster;
-        return now == null
-                ? new NodeStatus.Clock(0, guard, null)
-                : now.tracker().describeClock(guard);
+        double guardSeconds = settings.membership().clockGuardMillis() / MILLIS_PER_SECOND;
+        Membership current = membership;
+        return current == null
+                ? new NodeStatus.Clock(0, guardSeconds, null)
+                : current.tracker().describeClock(guardSeconds);
     }
 
     @Override
     public long wallMillis() {
-        Membership now = inCluster;
-        return now == null ? System.currentTimeMillis() : now.tracker().wallMillis();
+        Membership current = membership;
+        return current == null ? System.currentTimeMillis() : current.tracker().wallMillis();
     }
 
     @Override
     public NodeStatus.@Nullable Databases databases() {
-        Membership now = inCluster;
-        return now == null ? null : now.databases();
+        Membership current = membership;
+        return current == null ? null : current.databases();
     }
 
     @Override
     public @Nullable TransactionService transactions() {
-        Membership now = inCluster;
-        return now == null ? null : now.transactions();
+        Membership current = membership;
+        return current == null ? null : current.transactions();
     }
 
     @Override
-    public boolean switchDatabasesOn() {
-        Membership now = inCluster;
-        return now != null && now.features().switchDatabasesOn();
+    public boolean enableDatabases() {
+        Membership current = membership;
+        return current != null && current.features().switchDatabasesOn();
     }
 }

@@ -30,18 +30,18 @@ final class NodeTopology implements TopologyView {
     private final CurrentCluster cluster;
     private final ConsensusGroups consensus;
     private final NodeReport report;
-    private final PlainPorts ports;
+    private final PlainPorts plainPorts;
 
     NodeTopology(ClusterTracker tracker, CurrentCluster cluster, ConsensusGroups consensus, NodeReport report) {
         this.tracker = tracker;
         this.cluster = cluster;
         this.consensus = consensus;
         this.report = report;
-        this.ports = new PlainPorts(tracker::members, report::singlePort, this::isServing);
+        this.plainPorts = new PlainPorts(tracker::members, report::singlePort, this::isServing);
     }
 
-    PlainPorts ports() {
-        return ports;
+    PlainPorts plainPorts() {
+        return plainPorts;
     }
 
     @Override
@@ -69,11 +69,11 @@ final class NodeTopology implements TopologyView {
         FormedCluster formed = tracker.formed();
         GroupPlan plan = consensus.plan();
         GroupId group = defaultGroupOf(plan);
-        List<NodeId> preferred = group == null ? List.of() : candidatesOf(group, plan);
+        List<NodeId> candidates = group == null ? List.of() : leaderCandidatesOf(group, plan);
         // The candidates for leader of the default namespace come first, in their order. All other nodes follow.
         return tracker.current().nodes().stream()
                 .sorted(Comparator.comparingInt(
-                        node -> preferred.contains(node.id()) ? preferred.indexOf(node.id()) : preferred.size()))
+                        node -> candidates.contains(node.id()) ? candidates.indexOf(node.id()) : candidates.size()))
                 .map(node -> memberOf(node, formed))
                 .toList();
     }
@@ -99,29 +99,29 @@ final class NodeTopology implements TopologyView {
         }
         Namespace namespace = plan.namespaces().getFirst();
         List<NodeId> nodes = tracker.formed().nodes();
-        int reachable = state.reachableOf(nodes);
-        return reachable < Quorums.majorityOf(nodes.size())
-                && !(namespace.sloppy() && reachable >= namespace.writeQuorum())
+        int reachableCount = state.countReachable(nodes);
+        return reachableCount < Quorums.majorityOf(nodes.size())
+                && !(namespace.sloppy() && reachableCount >= namespace.writeQuorum())
                 && report.partitionsWithoutWriteQuorum() > 0;
     }
 
     private boolean isServing() {
-        return report.readiness().isReady() && tracker.answers() && !isCutOff();
+        return report.readiness().isReady() && tracker.mayServe() && !isCutOff();
     }
 
     @Override
     public boolean hasSentinelClients() {
-        return ports.hasSentinelClients();
+        return plainPorts.hasSentinelClients();
     }
 
     @Override
-    public void noteSentinelClient() {
-        ports.noteSentinelClient();
+    public void recordSentinelClient() {
+        plainPorts.noteSentinelClient();
     }
 
     private Topology.Member memberOf(ClusterNode node, FormedCluster formed) {
         FormedCluster.Member member = formed.member(node.id());
-        PlainPortAnnouncement plainPort = node.self() ? ports.own() : ports.of(node.id());
+        PlainPortAnnouncement plainPort = node.self() ? plainPorts.ownAnnouncement() : plainPorts.announcementOf(node.id());
         return new Topology.Member(node, plainPort.port(), member == null ? "" : member.zone(), plainPort.isServing());
     }
 
@@ -131,12 +131,12 @@ final class NodeTopology implements TopologyView {
                 namespace.kind() instanceof NamespaceKind.Raft ? plan.groupsAt(namespaceIndex) : List.of();
         return new Topology.Groups(
                 namespace,
-                groups.stream().map(group -> candidatesOf(group, plan)).toList());
+                groups.stream().map(group -> leaderCandidatesOf(group, plan)).toList());
     }
 
     /// Returns the nodes at which a client should look for the leader of a group: the known leader, if any, and
     /// then all voters. The leader may therefore appear twice.
-    private List<NodeId> candidatesOf(GroupId group, GroupPlan plan) {
+    private List<NodeId> leaderCandidatesOf(GroupId group, GroupPlan plan) {
         ShardStatistics statistics = consensus.statistics();
         NodeId leader = statistics == null ? null : statistics.leaders().get(group);
         List<NodeId> voters = Objects.requireNonNull(plan.replicas().get(group)).voters();

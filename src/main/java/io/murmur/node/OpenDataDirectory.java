@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /// An open data directory that has been checked against the settings of the node.
 ///
-/// @param clean whether the previous run closed the directory cleanly
+/// @param wasCleanShutdown whether the previous run closed the directory cleanly
 /// @param lanes the number of lanes in the directory, which may differ from the configured number
-record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) {
+record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, int lanes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenDataDirectory.class);
 
@@ -36,53 +36,53 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
             throws StartRefused {
         DataLocation location = settings.place().dataLocation();
         try {
-            Path found = DataSearch.find(location);
+            Path path = DataSearch.find(location);
             Opening opening = DataDirectory.open(
-                    found,
+                    path,
                     settings.storage(),
-                    acceptLoss || AcceptLossFile.isIn(found),
+                    acceptLoss || AcceptLossFile.existsIn(path),
                     new SecureRandom(),
                     failure -> fatal.accept(
                             "a write to the data directory failed, and the state of the disk is unknown until the log"
                                     + " has been read again: " + failure.getMessage()));
             return switch (opening) {
                 case Opening.Refused(_, var message) ->
-                    throw new StartRefused(AcceptLossFile.addTo(message, found));
+                    throw new StartRefused(AcceptLossFile.appendHint(message, path));
                 case Opening.Opened opened -> {
-                    DataSearch.markAsLocated(location, found);
-                    yield accepted(opened, settings.lanes());
+                    DataSearch.markAsLocated(location, path);
+                    yield validate(opened, settings.lanes());
                 }
             };
-        } catch (BadSettings ambiguous) {
-            throw new StartRefused(ambiguous.getMessage());
-        } catch (IOException unusable) {
+        } catch (BadSettings badSettings) {
+            throw new StartRefused(badSettings.getMessage());
+        } catch (IOException failure) {
             throw new StartRefused(
                     "the data directory " + location.path() + " (murmur.node.data) cannot be used: "
-                            + FileErrors.describe(unusable),
-                    unusable);
+                            + FileErrors.describe(failure),
+                    failure);
         }
     }
 
-    private static OpenDataDirectory accepted(Opening.Opened opened, int configuredLanes)
+    private static OpenDataDirectory validate(Opening.Opened opened, int configuredLanes)
             throws StartRefused, IOException {
         DataDirectory dataDirectory = opened.dataDirectory();
         int lanes;
         try {
-            String secondClusterRefusal = SecondClusterMark.refusal(dataDirectory);
+            String secondClusterRefusal = SecondClusterMark.refusalReason(dataDirectory);
             if (secondClusterRefusal != null) {
                 throw new StartRefused(secondClusterRefusal);
             }
-            lanes = lanesOf(dataDirectory, configuredLanes);
-            guardAgainstOtherReleases(dataDirectory);
+            lanes = resolveLaneCount(dataDirectory, configuredLanes);
+            checkFeatureLevel(dataDirectory);
             // The operator's permission to accept data loss is valid for one start only.
-            AcceptLossFile.delete(dataDirectory.folder());
+            AcceptLossFile.delete(dataDirectory.path());
         } catch (IOException | StartRefused failed) {
             dataDirectory.close();
             throw failed;
         }
         LOG.info(
                 "Data directory {} of node {}: {}",
-                dataDirectory.folder(),
+                dataDirectory.path(),
                 dataDirectory.identity().node(),
                 opened.fresh() ? "new" : opened.clean() ? "stopped cleanly" : "was not stopped cleanly, recovering");
         if (dataDirectory.isRebuilding()) {
@@ -95,32 +95,32 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean clean, int lanes) 
     /// Refuses a directory whose cluster uses a higher feature level than this release has. Also raises the feature
     /// level of the directory immediately if data in a newer format can arrive before [FeatureTracker] would raise
     /// it.
-    private static void guardAgainstOtherReleases(DataDirectory directory) throws StartRefused, IOException {
-        int common = new StateFile<>(directory.file(FeatureTracker.FILE), FeatureTracker.FORM)
+    private static void checkFeatureLevel(DataDirectory directory) throws StartRefused, IOException {
+        int clusterLevel = new StateFile<>(directory.file(FeatureTracker.FILE), FeatureTracker.FORM)
                 .read()
-                .common();
-        if (common > Feature.ownLevel()) {
-            throw new StartRefused("the cluster of the data directory " + directory.folder() + " uses feature level "
-                    + common + ", but this release has level " + Feature.ownLevel()
+                .commonLevel();
+        if (clusterLevel > Feature.ownLevel()) {
+            throw new StartRefused("the cluster of the data directory " + directory.path() + " uses feature level "
+                    + clusterLevel + ", but this release has level " + Feature.ownLevel()
                     + ". Start the release that the other nodes run.");
         }
         // This release writes data that releases before 520e5395 cannot read, regardless of the cluster's feature
         // level.
-        boolean mayBeOlder = directory.level() == Identity.LEVEL_OF_FORMAT_1 && common < directory.level();
-        if (mayBeOlder) {
-            RowFiles.requireRoomToMigrate(directory.folder());
+        boolean mayHaveOldFormat = directory.level() == Identity.LEVEL_OF_FORMAT_1 && clusterLevel < directory.level();
+        if (mayHaveOldFormat) {
+            RowFiles.requireSpaceToMigrate(directory.path());
         }
         // A restored directory does not know which level the cluster has reached since the backup.
-        if (mayBeOlder || directory.isRebuilding()) {
+        if (mayHaveOldFormat || directory.isRebuilding()) {
             directory.raiseLevel(Feature.ownLevel());
         }
     }
 
-    private static int lanesOf(DataDirectory dataDirectory, int configured) throws StartRefused, IOException {
+    private static int resolveLaneCount(DataDirectory dataDirectory, int configured) throws StartRefused, IOException {
         return switch (LayoutFile.lanes(dataDirectory, configured)) {
             case LayoutFile.Verdict.Refused(var message) ->
-                throw new StartRefused(AcceptLossFile.addTo(message, dataDirectory.folder()));
-            case LayoutFile.Verdict.Agreed(var lanes, var warning) -> {
+                throw new StartRefused(AcceptLossFile.appendHint(message, dataDirectory.path()));
+            case LayoutFile.Verdict.Accepted(var lanes, var warning) -> {
                 if (warning != null) {
                     LOG.warn(warning);
                 }

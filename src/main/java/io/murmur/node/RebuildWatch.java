@@ -14,47 +14,47 @@ import org.slf4j.LoggerFactory;
 final class RebuildWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RebuildWatch.class);
-    private static final Executor POLL_DELAY =
+    private static final Executor POLL_EXECUTOR =
             CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-    private static final Executor RETRY_DELAY =
+    private static final Executor RETRY_EXECUTOR =
             CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Thread::startVirtualThread);
 
     private final DataDirectory dataDirectory;
     private final ReplicationModels models;
-    private final BooleanSupplier knowsEpoch;
+    private final BooleanSupplier knowsLatestEpoch;
     private final BooleanSupplier hasWaitedForMembers;
     private boolean hasAcceptedLoss;
     private boolean isClosed;
 
-    /// @param knowsEpoch whether this node can be sure that its partition map lists all its partitions
+    /// @param knowsLatestEpoch whether this node can be sure that its partition map lists all its partitions
     /// @param hasWaitedForMembers whether members that are missing from that map have had time to contact this node
     RebuildWatch(
             DataDirectory dataDirectory,
             ReplicationModels models,
-            BooleanSupplier knowsEpoch,
+            BooleanSupplier knowsLatestEpoch,
             BooleanSupplier hasWaitedForMembers) {
         this.hasWaitedForMembers = hasWaitedForMembers;
         this.dataDirectory = dataDirectory;
         this.models = models;
-        this.knowsEpoch = knowsEpoch;
+        this.knowsLatestEpoch = knowsLatestEpoch;
     }
 
     /// Checks periodically whether the rebuild is complete, and then ends it. For a node that shares no partition
     /// with other nodes, the rebuild is complete immediately.
-    synchronized void watch() {
+    synchronized void poll() {
         if (isClosed || !dataDirectory.isRebuilding()) {
             return;
         }
         // A partition whose only replica is on this node has no source to fetch from. Accept that loss only when it
         // is certain that the partition map is current.
-        if (!hasAcceptedLoss && knowsEpoch.getAsBoolean() && hasWaitedForMembers.getAsBoolean()) {
+        if (!hasAcceptedLoss && knowsLatestEpoch.getAsBoolean() && hasWaitedForMembers.getAsBoolean()) {
             hasAcceptedLoss = true;
             models.acceptLossOfSoleReplicas();
         }
-        if (knowsEpoch.getAsBoolean() && models.isRebuilt()) {
+        if (knowsLatestEpoch.getAsBoolean() && models.isRebuilt()) {
             finish();
         } else {
-            POLL_DELAY.execute(this::watch);
+            POLL_EXECUTOR.execute(this::poll);
         }
     }
 
@@ -65,7 +65,7 @@ final class RebuildWatch implements AutoCloseable {
                     + " acknowledges writes again");
         } catch (IOException failed) {
             LOG.error("The data directory has been rebuilt, but this could not be recorded: {}", failed.getMessage());
-            RETRY_DELAY.execute(this::watch);
+            RETRY_EXECUTOR.execute(this::poll);
         }
     }
 

@@ -29,8 +29,8 @@ interface ReplicationModel extends AutoCloseable {
     /// Returns the client operations with this model added. They include the operations that list, count or flush all
     /// keys.
     ///
-    /// @param others the operations of the preceding models, or null for the first model
-    ClientOperations operations(@Nullable ClientOperations others);
+    /// @param precedingOperations the operations of the preceding models, or null for the first model
+    ClientOperations operations(@Nullable ClientOperations precedingOperations);
 
     // Durability and recovery.
 
@@ -49,7 +49,7 @@ interface ReplicationModel extends AutoCloseable {
     /// phrase whose subject is the node. Returns null if the replicas are up to date, or if too few other replicas
     /// are available to fetch from. A starting node is not ready until all models return null.
     @Nullable
-    String catchingUp();
+    String describeCatchUp();
 
     /// Lets each replica that has lost data continue with its remaining data, if it is the only replica of its
     /// partition. Called when the node is sure that its partition map is not an outdated one from a backup.
@@ -57,7 +57,7 @@ interface ReplicationModel extends AutoCloseable {
 
     /// Returns how many intact replicas of a partition are needed to rebuild another replica without `murmur
     /// recover`.
-    int sourcesOfRebuild();
+    int rebuildSourcesNeeded();
 
     /// Starts a recovery: an operator has declared all data directories lost, except those of the given nodes.
     void recover(Set<NodeId> survivors);
@@ -67,24 +67,24 @@ interface ReplicationModel extends AutoCloseable {
     void recovered(Set<NodeId> survivors);
 
     /// Returns the hybrid time of the newest write on this node, or 0 if there is no write.
-    long newestWrite();
+    long newestWriteTime();
 
     /// Returns why this model makes no progress and needs a restart of the node, or null while it works.
     @Nullable
-    String stuck();
+    String stuckReason();
 
     // Changes of membership.
 
     /// Called before the rest of the node adopts a later epoch.
-    void prepare(FormedCluster later, AgreedSettings agreed) throws IOException;
+    void prepareEpoch(FormedCluster nextEpoch, AgreedSettings agreedSettings) throws IOException;
 
     /// Called after the rest of the node has adopted a later epoch.
-    void follow(FormedCluster later);
+    void applyEpoch(FormedCluster nextEpoch);
 
     /// Returns the partitions in which this model has caught up, so that their moves may enter the next stage.
     ///
-    /// @param moving the partitions in which this node has to catch up, each with its epoch
-    Set<Integer> caughtUp(Map<Integer, Long> moving);
+    /// @param epochsByPartition the partitions in which this node has to catch up, each with its epoch
+    Set<Integer> caughtUpPartitions(Map<Integer, Long> epochsByPartition);
 
     // Reports for operators.
 
@@ -127,7 +127,7 @@ interface ReplicationModel extends AutoCloseable {
             NodeStatus.@Nullable ConsensusPartitions groups) {
 
         Status plus(Status other) {
-            NodeStatus.Integrity theirs = other.integrity;
+            NodeStatus.Integrity otherIntegrity = other.integrity;
             return new Status(
                     new NodeStatus.Keys(
                             keys.owned() + other.keys.owned(),
@@ -135,10 +135,10 @@ interface ReplicationModel extends AutoCloseable {
                             keys.kept() + other.keys.kept()),
                     storedBytes + other.storedBytes,
                     new NodeStatus.Integrity(
-                            Math.max(integrity.agreementAgeSeconds(), theirs.agreementAgeSeconds()),
-                            Math.max(integrity.behindSeconds(), theirs.behindSeconds()),
-                            Math.max(integrity.scrubAgeSeconds(), theirs.scrubAgeSeconds()),
-                            integrity.flaws() + theirs.flaws()),
+                            Math.max(integrity.agreementAgeSeconds(), otherIntegrity.agreementAgeSeconds()),
+                            Math.max(integrity.behindSeconds(), otherIntegrity.behindSeconds()),
+                            Math.max(integrity.scrubAgeSeconds(), otherIntegrity.scrubAgeSeconds()),
+                            integrity.flaws() + otherIntegrity.flaws()),
                     groups == null ? other.groups : groups);
         }
     }

@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 /// combines the results. Thread-safe.
 final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
 
-    private final List<ReplicationModel> all;
+    private final List<ReplicationModel> models;
 
-    ReplicationModels(List<ReplicationModel> all) {
-        this.all = List.copyOf(all);
+    ReplicationModels(List<ReplicationModel> models) {
+        this.models = List.copyOf(models);
     }
 
     ClientOperations operations() {
         ClientOperations operations = null;
         // Each model wraps the operations of the models before it.
-        for (ReplicationModel model : all) {
+        for (ReplicationModel model : models) {
             operations = model.operations(operations);
         }
         return Objects.requireNonNull(operations);
@@ -42,83 +42,83 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     /// Returns the sum over all models. If the disk is rolled back, the sum decreases, no matter which model made the
     /// lost writes.
     long durableProgress() {
-        return all.stream().mapToLong(ReplicationModel::durableProgress).sum();
+        return models.stream().mapToLong(ReplicationModel::durableProgress).sum();
     }
 
     long openedProgress() {
-        return all.stream().mapToLong(ReplicationModel::openedProgress).sum();
+        return models.stream().mapToLong(ReplicationModel::openedProgress).sum();
     }
 
     @Override
     public boolean isRebuilt() {
-        return all.stream().allMatch(ReplicationModel::isRebuilt);
+        return models.stream().allMatch(ReplicationModel::isRebuilt);
     }
 
     @Nullable
-    String catchingUp() {
-        return joined(ReplicationModel::catchingUp);
+    String describeCatchUp() {
+        return joinDescriptions(ReplicationModel::describeCatchUp);
     }
 
     void acceptLossOfSoleReplicas() {
-        all.forEach(ReplicationModel::acceptLossOfSoleReplicas);
+        models.forEach(ReplicationModel::acceptLossOfSoleReplicas);
     }
 
-    int sourcesOfRebuild() {
-        return all.stream().mapToInt(ReplicationModel::sourcesOfRebuild).max().orElse(0);
+    int rebuildSourcesNeeded() {
+        return models.stream().mapToInt(ReplicationModel::rebuildSourcesNeeded).max().orElse(0);
     }
 
     @Override
     public void recover(Set<NodeId> survivors) {
-        all.forEach(model -> model.recover(survivors));
+        models.forEach(model -> model.recover(survivors));
     }
 
     @Override
     public void recovered(Set<NodeId> survivors) {
-        all.forEach(model -> model.recovered(survivors));
+        models.forEach(model -> model.recovered(survivors));
     }
 
-    long newestWrite() {
-        return all.stream().mapToLong(ReplicationModel::newestWrite).max().orElse(0);
+    long newestWriteTime() {
+        return models.stream().mapToLong(ReplicationModel::newestWriteTime).max().orElse(0);
     }
 
     @Nullable
-    String stuck() {
-        return joined(ReplicationModel::stuck);
+    String stuckReason() {
+        return joinDescriptions(ReplicationModel::stuckReason);
     }
 
-    private @Nullable String joined(Function<ReplicationModel, @Nullable String> query) {
-        String answers = all.stream().map(query).filter(Objects::nonNull).collect(Collectors.joining(", and "));
-        return answers.isEmpty() ? null : answers;
+    private @Nullable String joinDescriptions(Function<ReplicationModel, @Nullable String> query) {
+        String descriptions = models.stream().map(query).filter(Objects::nonNull).collect(Collectors.joining(", and "));
+        return descriptions.isEmpty() ? null : descriptions;
     }
 
-    void prepare(FormedCluster later, AgreedSettings agreed) throws IOException {
-        for (ReplicationModel model : all) {
-            model.prepare(later, agreed);
+    void prepareEpoch(FormedCluster nextEpoch, AgreedSettings agreedSettings) throws IOException {
+        for (ReplicationModel model : models) {
+            model.prepareEpoch(nextEpoch, agreedSettings);
         }
     }
 
-    void follow(FormedCluster later) {
-        all.forEach(model -> model.follow(later));
+    void applyEpoch(FormedCluster nextEpoch) {
+        models.forEach(model -> model.applyEpoch(nextEpoch));
     }
 
-    Set<Integer> caughtUp(Map<Integer, Long> moving) {
-        Set<Integer> done = new TreeSet<>(moving.keySet());
+    Set<Integer> caughtUpPartitions(Map<Integer, Long> epochsByPartition) {
+        Set<Integer> done = new TreeSet<>(epochsByPartition.keySet());
         // A partition has caught up only if it has caught up in every model.
-        all.forEach(model -> done.retainAll(model.caughtUp(moving)));
+        models.forEach(model -> done.retainAll(model.caughtUpPartitions(epochsByPartition)));
         return done;
     }
 
     /// Verifies the partitions in all models concurrently.
     CompletionStage<NodeView.AuditResult> verify(
             List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable) {
-        return all.stream()
+        return models.stream()
                 .map(model -> model.verify(partitions, checksRows, ticket, unreachable))
-                .reduce((one, other) -> one.thenCombine(other, NodeView.AuditResult::plus))
+                .reduce((first, second) -> first.thenCombine(second, NodeView.AuditResult::plus))
                 .orElseThrow();
     }
 
     CompletionStage<NodeView.KeyState> explain(Namespace namespace, Key key, Set<NodeId> unreachable, boolean isLocal) {
-        return all.stream()
+        return models.stream()
                 .filter(model -> model.stores(namespace))
                 .findFirst()
                 .orElseThrow()
@@ -126,26 +126,26 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     }
 
     ReplicationModel.Status status() {
-        return all.stream()
+        return models.stream()
                 .map(ReplicationModel::status)
                 .reduce(ReplicationModel.Status::plus)
                 .orElseThrow();
     }
 
     long partitionsWithoutWriteQuorum() {
-        return all.stream()
+        return models.stream()
                 .flatMap(model -> model.partitionsWithoutWriteQuorum().stream())
                 .distinct()
                 .count();
     }
 
     void bindMetrics(NodeMetrics metrics) {
-        all.forEach(model -> model.bindMetrics(metrics));
+        models.forEach(model -> model.bindMetrics(metrics));
     }
 
     @Override
     public void close() throws IOException {
-        for (ReplicationModel model : all) {
+        for (ReplicationModel model : models) {
             model.close();
         }
     }

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 /// client would, so the check covers every kind of namespace. Thread-safe.
 final class ServiceCheck implements RecoveryHandler.Service {
 
-    private static final long READ_MILLIS = 3_000;
-    private static final int READS_AT_ONCE = 64;
+    private static final long READ_TIMEOUT_MILLIS = 3_000;
+    private static final int READ_BATCH_SIZE = 64;
 
     private final EpochHost epochs;
     private final Supplier<ClusterState> cluster;
@@ -52,37 +52,37 @@ final class ServiceCheck implements RecoveryHandler.Service {
         Recovery recovery = epochs.recovery();
         ClusterState clusterState = cluster.get();
         // Each entry completes the phrase "waiting for ...", for example "n2 to be started again".
-        List<String> waits = new ArrayList<>();
+        List<String> awaited = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         for (FormedCluster.Member member : formed.members()) {
             if (clusterState.isReachable(member.node())) {
                 continue;
             }
             if (epochs.isRunning(member)) {
-                waits.add(member.name() + " to be filled");
-            } else if (recovery.named().containsKey(member.node())) {
-                waits.add(member.name() + " to be started again");
+                awaited.add(member.name() + " to be filled");
+            } else if (recovery.survivors().containsKey(member.node())) {
+                awaited.add(member.name() + " to be started again");
             } else {
                 absent.add(member.name() + (recovery.isVacant(member.node()) ? " (with an empty data directory)" : ""));
             }
         }
         // Absent members are reported only if the other members cannot form the quorums without them.
         if (!absent.isEmpty() && !hasQuorums(formed, node -> !isAbsent(formed, clusterState, node))) {
-            waits.add("more nodes to be started, since too few replicas are left: " + String.join(", ", absent));
+            awaited.add("more nodes to be started, since too few replicas are left: " + String.join(", ", absent));
         }
-        String self = String.valueOf(formed.nameOf(clusterState.self()));
-        if (waits.isEmpty()
-                && !(isReady.getAsBoolean() && hasQuorums(formed, clusterState::isReachable) && readsEverywhere())) {
-            waits.add(self + " to serve all partitions");
+        String ownName = String.valueOf(formed.nameOf(clusterState.self()));
+        if (awaited.isEmpty()
+                && !(isReady.getAsBoolean() && hasQuorums(formed, clusterState::isReachable) && canReadAllPartitions())) {
+            awaited.add(ownName + " to serve all partitions");
         }
         // A cluster that has members of an earlier version cannot decide epochs, so it cannot choose new stewards.
-        if (waits.isEmpty()
+        if (awaited.isEmpty()
                 && epochs.obstacle() == null
                 && (formed.stewards().recovery() < recovery.number()
                         || Orders.lacksStewards(formed, epochs.viewpoint()))) {
-            waits.add("new stewards to be chosen");
+            awaited.add("new stewards to be chosen");
         }
-        return waits;
+        return awaited;
     }
 
     private boolean isAbsent(FormedCluster formed, ClusterState clusterState, NodeId node) {
@@ -90,24 +90,24 @@ final class ServiceCheck implements RecoveryHandler.Service {
         return !clusterState.isReachable(node) && (member == null || !epochs.isRunning(member));
     }
 
-    /// Returns whether the nodes that match `counts` form the read and write quorums of every namespace in every
+    /// Returns whether the nodes that match `isAvailable` form the read and write quorums of every namespace in every
     /// partition.
-    private boolean hasQuorums(FormedCluster formed, Predicate<NodeId> counts) {
-        int needed = namespaces.current().all().stream()
+    private boolean hasQuorums(FormedCluster formed, Predicate<NodeId> isAvailable) {
+        int largestQuorum = namespaces.current().all().stream()
                 .mapToInt(namespace -> Math.max(namespace.writeQuorum(), namespace.readQuorum()))
                 .max()
                 .orElseThrow();
         return formed.partitionMap().replicaSets().stream()
-                .allMatch(set -> set.nodes().stream().filter(counts).count()
-                        >= Math.min(needed, set.nodes().size()));
+                .allMatch(replicaSet -> replicaSet.nodes().stream().filter(isAvailable).count()
+                        >= Math.min(largestQuorum, replicaSet.nodes().size()));
     }
 
     @Override
-    public boolean readsEverywhere() {
+    public boolean canReadAllPartitions() {
         int partitions = epochs.formed().terms().partitions();
-        for (int first = 0; first < partitions; first += READS_AT_ONCE) {
+        for (int batchStart = 0; batchStart < partitions; batchStart += READ_BATCH_SIZE) {
             List<CompletableFuture<Outcome>> replies = IntStream.range(
-                            first, Math.min(partitions, first + READS_AT_ONCE))
+                            batchStart, Math.min(partitions, batchStart + READ_BATCH_SIZE))
                     .mapToObj(this::read)
                     .toList();
             if (!replies.stream().allMatch(reply -> reply.join() instanceof Outcome.Listed)) {
@@ -121,7 +121,7 @@ final class ServiceCheck implements RecoveryHandler.Service {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         // Listing one key is enough to show that the partition serves reads.
         operations.submit(
-                new ClientOperation.List(partition, 0, 1, 0), READ_MILLIS, (outcome, _) -> reply.complete(outcome));
+                new ClientOperation.List(partition, 0, 1, 0), READ_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
         return reply;
     }
 }

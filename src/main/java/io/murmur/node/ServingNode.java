@@ -78,7 +78,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The components of a node that exist once it is a member of a cluster: replicas, coordinators, membership and the
-/// Redis server. [MurmurNode] creates this class and calls [#open]. [EpochHost] passes each later epoch to [#follow].
+/// Redis server. [MurmurNode] creates this class and calls [#open]. [EpochHost] passes each later epoch to
+/// [#applyEpoch].
 final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServingNode.class);
@@ -98,8 +99,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final CurrentCluster cluster;
     private final ReplicaStatistics replicas;
     private final OutageWatch outages;
-    private final RebuildWatch rebuilding;
-    private final DataPath path;
+    private final RebuildWatch rebuildWatch;
+    private final DataPath dataPath;
     private final ClientOperations unmeasuredOperations;
     private final MeasuredOperations operations;
     private final ClusterClock clock = new ClusterClock();
@@ -111,12 +112,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final LeaderlessModel leaderless;
     private final ReplicationModels models;
     private final EpochHost epochs;
-    private final PrefixSearch search;
+    private final PrefixSearch prefixSearch;
     private volatile FormedCluster formed;
-    private volatile AgreedSettings agreed;
+    private volatile AgreedSettings agreedSettings;
     private volatile @Nullable PlanService plans;
     /// The time at which this node began to accept later epochs from other members, or null before that.
-    private volatile @Nullable Long listeningNanos;
+    private volatile @Nullable Long listeningSinceNanos;
 
     private volatile @Nullable RecoveryService recovery;
     private volatile @Nullable RedisServer server;
@@ -157,26 +158,26 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new StateFile<>(data.file(FeatureTracker.FILE), FeatureTracker.FORM),
                 data);
         boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
-        this.agreed =
+        this.agreedSettings =
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);
-        agreed.overruled().forEach(message -> LOG.warn("The configuration differs from the cluster: {}", message));
+        agreedSettings.overruled().forEach(message -> LOG.warn("The configuration differs from the cluster: {}", message));
         this.cluster = new CurrentCluster(
                 data.identity().actor(),
                 formed,
-                agreed.namespaces(),
+                agreedSettings.namespaces(),
                 new SlotOrder(formed.partitionMap(), features, hasServed, System::nanoTime));
         this.gossip = new GossipView(formed.members().size(), System::nanoTime);
-        this.tracker = actors.track(formed, cluster, gossip, clock);
+        this.tracker = actors.newTracker(formed, cluster, gossip, clock);
         this.broker = openBroker();
         this.tracking = openTracking();
         this.consensus =
-                new ConsensusGroups(ConsensusModel.planOf(formed, agreed), actors.linkThread(), tracker::isConfirmed);
+                new ConsensusGroups(ConsensusModel.planOf(formed, agreedSettings), actors.linkThread(), tracker::isConfirmed);
         var consensusDependencies = new ConsensusGroups.Dependencies(
-                new Outbox(actors.ways(), settings.frames()),
+                new Outbox(actors.routes(), settings.frames()),
                 new BusyLinks(
                         actors,
-                        new Outbox(actors.ways(), settings.frames()),
-                        () -> others(node -> tracker.isConfirmed() && tracker.isReachable(node))),
+                        new Outbox(actors.routes(), settings.frames()),
+                        () -> otherMembers(node -> tracker.isConfirmed() && tracker.isReachable(node))),
                 broker,
                 tracking,
                 metrics.keys(),
@@ -188,8 +189,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 fatal,
                 actors::stopOldCopy);
         this.replicas = new ReplicaStatistics(formed.partitionMap().partitions().count());
-        this.outages = watchOutages();
-        this.path = new DataPath(
+        this.outages = newOutageWatch();
+        this.dataPath = new DataPath(
                 opened.lanes(),
                 settings.replicaActors(),
                 settings.coordinators(),
@@ -202,15 +203,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         gossip,
                         () -> metrics.readsPerSecond() + metrics.writesPerSecond(),
                         () -> report.disk().freeBytes()));
-        formed.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
-        this.leaderless = new LeaderlessModel(data, cluster, path, replicas);
+        formed.members().forEach(member -> metrics.latencies().name(member.node(), member.name()));
+        this.leaderless = new LeaderlessModel(data, cluster, dataPath, replicas);
         this.models = new ReplicationModels(
                 List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
-        this.rebuilding = new RebuildWatch(data, models, this::knowsEpoch, this::hasWaitedForMembers);
+        this.rebuildWatch = new RebuildWatch(data, models, this::knowsLatestEpoch, this::hasWaitedForMembers);
         this.unmeasuredOperations = models.operations();
         this.operations =
-                new MeasuredOperations(unmeasuredOperations, metrics.operations(), metrics.delays(), System::nanoTime);
-        this.search = new PrefixSearch(
+                new MeasuredOperations(unmeasuredOperations, metrics.operations(), metrics.latencies(), System::nanoTime);
+        this.prefixSearch = new PrefixSearch(
                 unmeasuredOperations,
                 cluster,
                 formed.terms().partitions(),
@@ -228,7 +229,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// An outdated copy of a data directory may have an old partition map, according to which it lacks no data. A
     /// member confirms a start only if it knows no later epoch, and a majority of the members cannot all have
     /// missed an epoch.
-    private boolean knowsEpoch() {
+    private boolean knowsLatestEpoch() {
         List<NodeId> nodes = formed.nodes();
         return nodes.size() == 1
                 || (tracker.isConfirmed()
@@ -243,16 +244,16 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private boolean mayTurnTimeBack() {
         return features.has(Feature.TIME_GOES_BACK)
                 && tracker.isConfirmed()
-                && clock.unsureMillis() <= settings.membership().clockGuardMillis();
+                && clock.uncertaintyMillis() <= settings.membership().clockGuardMillis();
     }
 
     private void watchClocks() {
         ClockWatch watch = new ClockWatch();
         metrics.bindClockWatch(watch::jumpedSeconds, watch::writtenAheadSeconds);
-        actors.every(Duration.ofSeconds(1), () -> {
+        actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
             if (tracker.isConfirmed()) {
                 Now now = clock.now();
-                watch.check(now.nanos(), now.wallMillis(), HybridTime.millisOf(models.newestWrite()));
+                watch.check(now.nanos(), now.wallMillis(), HybridTime.millisOf(models.newestWriteTime()));
             }
         });
     }
@@ -260,11 +261,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// Returns whether this node has waited long enough for other members to contact it. The backup of a single node
     /// may date from before its cluster grew, and the node can learn this only when a member contacts it.
     private boolean hasWaitedForMembers() {
-        Long since = listeningNanos;
+        Long sinceNanos = listeningSinceNanos;
         long waitNanos = formed.nodes().size() == 1
                 ? TimeUnit.MILLISECONDS.toNanos(settings.bootstrap().founderWaitMillis())
                 : 0;
-        return since != null && System.nanoTime() - since >= waitNanos;
+        return sinceNanos != null && System.nanoTime() - sinceNanos >= waitNanos;
     }
 
     private Broker openBroker() {
@@ -272,45 +273,45 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 settings.redis().pubsub(),
                 actors.self().boot(),
                 Loop.of(actors.linkThread().executor()),
-                new BrokerHost(new Outbox(actors.ways(), settings.frames()), opened.dataDirectory()));
+                new BrokerHost(new Outbox(actors.routes(), settings.frames()), opened.dataDirectory()));
     }
 
     private Tracking openTracking() {
-        Tracking created = new Tracking(
+        Tracking newTracking = new Tracking(
                 settings.redis().trackingBytesMax(),
                 actors.self().boot(),
                 new TrackingHost(broker, features, clock),
                 Safeguards.ALL);
-        created.follow(others(_ -> true));
-        broker.whenRelayed(created::receive);
-        metrics.bindTracking(created::figures);
-        return created;
+        newTracking.updateMembers(otherMembers(_ -> true));
+        broker.setRelayReceiver(newTracking::receive);
+        metrics.bindTracking(newTracking::figures);
+        return newTracking;
     }
 
-    private OutageWatch watchOutages() {
+    private OutageWatch newOutageWatch() {
         NodeId self = actors.self().node();
         ClusterState known = cluster.get();
-        Map<NodeId, Set<Integer>> shared = new TreeMap<>();
-        known.peers().forEach(peer -> shared.put(peer, new TreeSet<>(known.sharedWith(peer))));
+        Map<NodeId, Set<Integer>> sharedPartitions = new TreeMap<>();
+        known.peers().forEach(peer -> sharedPartitions.put(peer, new TreeSet<>(known.sharedWith(peer))));
         StateFile<OutageHistory> file = new StateFile<>(
                 opened.dataDirectory().file("cuts"),
-                new StateFile.Form<>(
-                        OutageHistory.NONE,
+                new StateFile.Codec<>(
+                        OutageHistory.EMPTY,
                         OutageHistory::encode,
                         OutageHistory::decode,
                         "this node does not know of earlier network partitions"));
-        OutageLog log = new OutageLog(shared, file.read(), System.currentTimeMillis());
-        return new OutageWatch(self, log, replicas::createdEventCount, System::currentTimeMillis, file::keep);
+        OutageLog log = new OutageLog(sharedPartitions, file.read(), System.currentTimeMillis());
+        return new OutageWatch(self, log, replicas::createdEventCount, System::currentTimeMillis, file::storeAsync);
     }
 
     private ReplicaDependencies replicaDependencies() {
         DataDirectory dataDirectory = opened.dataDirectory();
         var decider = new LaneDecider(cluster, settings.replica(), Safeguards.ALL);
         var gate = new ReplicaGate(
-                dataDirectory::hasRoom,
-                () -> dataDirectory.room() != FreeSpace.NONE,
-                this::answers,
-                tracker::isClockOff,
+                dataDirectory::hasSpace,
+                () -> dataDirectory.freeSpace() != FreeSpace.NONE,
+                this::mayServe,
+                tracker::isClockSkewed,
                 recoveries::isFilling);
         return new ReplicaDependencies(
                 dataDirectory.identity().actor(),
@@ -321,53 +322,53 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 gate,
                 replicas,
                 row -> {
-                    outages.stored(row);
-                    LeaderlessChanges.stored(row, tracking);
+                    outages.onRowStored(row);
+                    LeaderlessChanges.onRowStored(row, tracking);
                 },
                 clock,
-                actors.ways(),
+                actors.routes(),
                 settings.frames(),
                 new ReplicaDependencies.Stops(fatal, actors::stopOldCopy));
     }
 
-    private boolean answers() {
-        return tracker.answers() && !actors.isMisplaced();
+    private boolean mayServe() {
+        return tracker.mayServe() && !actors.isMisplaced();
     }
 
     /// Recovers the replicas, contacts the other members, and then opens the Redis server. The server opens last, so
     /// that the first commands do not fail for lack of reachable replicas.
     ///
-    /// @param waiting called with the members that the node is waiting for, if the wait is long
-    /// @param broken called if the Redis server stops listening
-    void open(Consumer<List<InetSocketAddress>> waiting, Runnable broken)
+    /// @param onWaiting called with the members that the node is waiting for, if the wait is long
+    /// @param onServerFailure called if the Redis server stops listening
+    void open(Consumer<List<InetSocketAddress>> onWaiting, Runnable onServerFailure)
             throws IOException, ExecutionException, InterruptedException {
         // These three steps must run before a rebuild can end, and before a recovery can start to refill the data
         // directory.
-        models.prepare(formed, agreed);
+        models.prepareEpoch(formed, agreedSettings);
         actors.recordStart(models);
         Promise promise = epochs.readPromise();
-        recoveries.belongTo(
+        recoveries.joinCluster(
                 formed.cluster(), models, () -> cluster.get().partitions().isEmpty());
-        actors.belongTo(
-                formed, path.dispatcher(actors.transfers(), users.inbox(), consensus::receive, broker, metrics.keys()));
-        rebuilding.watch();
+        actors.joinCluster(
+                formed, dataPath.newDispatcher(actors.transfers(), users.inbox(), consensus::receive, broker, metrics.keys()));
+        rebuildWatch.poll();
         leaderless
                 .start(
                         actors,
                         settings,
-                        opened.clean(),
-                        outages::note,
-                        () -> Steps.catchesUpAll(formed, actors.self().node()))
+                        opened.wasCleanShutdown(),
+                        outages::onNotice,
+                        () -> Steps.mustCatchUpAll(formed, actors.self().node()))
                 .get();
         users.start(
                 actors.guardian(),
-                () -> others(_ -> true),
+                () -> otherMembers(_ -> true),
                 Duration.ofMillis(settings.membership().gossipMillis()),
-                new Outbox(actors.ways(), settings.frames()),
+                new Outbox(actors.routes(), settings.frames()),
                 features,
                 tracker::isConfirmed);
         NodeTopology topology = new NodeTopology(tracker, cluster, consensus, report);
-        RedisServer bound = RedisServer.bind(
+        RedisServer redisServer = RedisServer.bind(
                 settings.redis(),
                 new RedisServer.Services(
                         operations,
@@ -382,50 +383,50 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         tls,
                         consensusServices()),
                 new SecureRandom());
-        server = bound;
-        report.setActivitySource(bound::activity);
+        server = redisServer;
+        report.setActivitySource(redisServer::activity);
         metrics.bindAccess(users.users().audit().counts());
-        bound.whenBroken(() -> {
-            if (!departure.hasBegun()) {
-                broken.run();
+        redisServer.onTermination(() -> {
+            if (!departure.hasStartedDrain()) {
+                onServerFailure.run();
             }
         });
-        metrics.bindServer(bound::connections, bound.statistics());
-        metrics.bindGossip(() -> gossip.oldestSeconds(actors.self().node()));
-        report.singlePort(bound.singlePort());
+        metrics.bindServer(redisServer::connections, redisServer.statistics());
+        metrics.bindGossip(() -> gossip.oldestAgeSeconds(actors.self().node()));
+        report.singlePort(redisServer.singlePort());
         report.setMembership(new NodeReport.Membership(
-                () -> agreed,
+                () -> agreedSettings,
                 actors.addresses()::current,
                 tracker,
                 replicas,
                 models,
                 new CrossGroupTransactionService(consensus, tracker::wallMillis),
                 outages,
-                bound::connections,
+                redisServer::connections,
                 features,
-                bound.statistics().refusedSelects()));
-        recovery = recoveryOrder();
+                redisServer.statistics().refusedSelects()));
+        recovery = newRecoveryHandler();
         ClientEndpoints endpoints =
-                new ClientEndpoints(settings.place().address().host(), bound.port(), report.httpPort());
-        tracker.opened(endpoints);
+                new ClientEndpoints(settings.place().address().host(), redisServer.port(), report.httpPort());
+        tracker.setOwnEndpoints(endpoints);
         actors.startMembership(
-                formed, endpoints, topology.ports(), tracker, outages, features, models, epochs::heartbeatAttachment);
+                formed, endpoints, topology.plainPorts(), tracker, outages, features, models, epochs::heartbeatAttachment);
         epochs.start(actors.guardian(), actors.self(), promise);
-        listeningNanos = System.nanoTime();
-        plans = new Plans(epochs, search, settings.exchange().bytesPerSecond());
+        listeningSinceNanos = System.nanoTime();
+        plans = new Plans(epochs, prefixSearch, settings.exchange().bytesPerSecond());
         watchClocks();
-        actors.every(Sentinel.TICK, bound.sentinel()::tick);
+        actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);
         lookForDuplicate();
         MembershipSettings membershipSettings = settings.membership();
         new ReadinessGate(membershipSettings.unreachableMillis(), membershipSettings.heartbeatMillis())
                 .await(
                         () -> new ReadinessGate.View(
-                                departure.hasBegun() ? List.of() : unreachableAddresses(),
+                                departure.hasStartedDrain() ? List.of() : unreachableAddresses(),
                                 report.partitionsWithoutWriteQuorum() == 0),
-                        waiting);
+                        onWaiting);
         prepareUsers();
-        if (!departure.hasBegun()) {
-            bound.open();
+        if (!departure.hasStartedDrain()) {
+            redisServer.open();
         }
     }
 
@@ -433,7 +434,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// During a rolling restart, the operator must wait for null before restarting the next node.
     @Nullable
     String obstacleToReadiness() {
-        if (departure.hasBegun()) {
+        if (departure.hasStartedDrain()) {
             return null;
         }
         // Report the certificate only if no member is reachable. The other nodes may trust an authority that this
@@ -442,74 +443,74 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         if (refusal != null) {
             return "other nodes refuse its certificate: " + refusal;
         }
-        String lacking = models.catchingUp();
-        if (lacking == null && isAboutToAnswer()) {
-            lacking = "finishes its rebuild";
+        String obstacle = models.describeCatchUp();
+        if (obstacle == null && isAboutToServe()) {
+            obstacle = "finishes its rebuild";
         }
-        return lacking == null ? null : "it serves clients, but does not count for a majority while it " + lacking;
+        return obstacle == null ? null : "it serves clients, but does not count for a majority while it " + obstacle;
     }
 
     /// Returns whether the replicas are complete, but the heartbeats do not report this yet.
-    private boolean isAboutToAnswer() {
-        return tracker.isConfirmed() && !tracker.answers() && knowsEpoch() && models.isRebuilt();
+    private boolean isAboutToServe() {
+        return tracker.isConfirmed() && !tracker.mayServe() && knowsLatestEpoch() && models.isRebuilt();
     }
 
     @Override
-    public void follow(FormedCluster later) throws IOException, BadSettings {
+    public void applyEpoch(FormedCluster nextEpoch) throws IOException, BadSettings {
         NodeId self = actors.self().node();
         // This node is not a member in the new epoch.
-        if (later.nameOf(self) == null) {
-            actors.follow(later);
-            departure.ended(later);
+        if (nextEpoch.nameOf(self) == null) {
+            actors.applyEpoch(nextEpoch);
+            departure.onMembershipEnded(nextEpoch);
             return;
         }
-        AgreedSettings next =
-                AgreedSettings.of(settings.cluster().terms(), settings.place().name(), later);
-        Set<NodeId> joined = new TreeSet<>(later.nodes());
+        AgreedSettings nextSettings =
+                AgreedSettings.of(settings.cluster().terms(), settings.place().name(), nextEpoch);
+        Set<NodeId> joined = new TreeSet<>(nextEpoch.nodes());
         formed.nodes().forEach(joined::remove);
-        models.prepare(later, next);
-        cluster.follow(later, next.namespaces());
-        agreed = next;
-        formed = later;
-        Map<NodeId, Set<Integer>> shared = new TreeMap<>();
-        others(_ -> true)
-                .forEach(node -> shared.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
-        outages.follow(shared, joined);
-        features.follow(others(_ -> true));
-        tracking.follow(others(_ -> true));
-        later.members().forEach(member -> metrics.delays().name(member.node(), member.name()));
-        actors.follow(later);
-        tracker.follow(later);
-        models.follow(later);
-        departure.follow(later);
+        models.prepareEpoch(nextEpoch, nextSettings);
+        cluster.applyEpoch(nextEpoch, nextSettings.namespaces());
+        agreedSettings = nextSettings;
+        formed = nextEpoch;
+        Map<NodeId, Set<Integer>> sharedPartitions = new TreeMap<>();
+        otherMembers(_ -> true)
+                .forEach(node -> sharedPartitions.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
+        outages.updateMembers(sharedPartitions, joined);
+        features.updateMembers(otherMembers(_ -> true));
+        tracking.updateMembers(otherMembers(_ -> true));
+        nextEpoch.members().forEach(member -> metrics.latencies().name(member.node(), member.name()));
+        actors.applyEpoch(nextEpoch);
+        tracker.applyEpoch(nextEpoch);
+        models.applyEpoch(nextEpoch);
+        departure.applyEpoch(nextEpoch);
     }
 
     @Override
-    public Steps.Facts facts() {
+    public Steps.NodeProgress facts() {
         FormedCluster known = formed;
         NodeId self = actors.self().node();
         Filling.Progress moves = leaderless.moves();
         Map<Integer, Long> caughtUp = new TreeMap<>(moves.done().caughtUp());
-        Map<Integer, Long> moving = new TreeMap<>();
+        Map<Integer, Long> epochsByPartition = new TreeMap<>();
         for (int partition = 0; partition < known.terms().partitions(); partition++) {
-            PartitionMap.ReplicaSet set = known.partitionMap().replicaSets().get(partition);
-            if (self.equals(set.catchingUp())) {
-                moving.put(partition, set.epoch());
+            PartitionMap.ReplicaSet replicaSet = known.partitionMap().replicaSets().get(partition);
+            if (self.equals(replicaSet.nodeToCatchUp())) {
+                epochsByPartition.put(partition, replicaSet.epoch());
             }
         }
         // `caughtUp` starts as the progress of the leaderless model. A moving partition stays in it only if all
         // models have caught up.
-        Set<Integer> done = models.caughtUp(moving);
-        caughtUp.keySet().removeIf(partition -> moving.containsKey(partition) && !done.contains(partition));
+        Set<Integer> done = models.caughtUpPartitions(epochsByPartition);
+        caughtUp.keySet().removeIf(partition -> epochsByPartition.containsKey(partition) && !done.contains(partition));
         boolean isWaitingForClients = moves.emptyEpoch() == known.epoch() && departure.waitsForClients(known);
-        return new Steps.Facts(
+        return new Steps.NodeProgress(
                 new Moves.Done(caughtUp, moves.done().emptied()),
                 // Report that this node is empty only after it has disconnected its clients, because the report leads
                 // to its removal.
                 isWaitingForClients ? 0 : moves.emptyEpoch(),
-                Steps.searches(known, self)
-                        ? search.of(known, settings.redis().commandTimeoutMillis())
-                        : Steps.Prefix.UNKNOWN);
+                Steps.mustSearchForKeys(known, self)
+                        ? prefixSearch.resultFor(known, settings.redis().commandTimeoutMillis())
+                        : Steps.KeySearchResult.UNKNOWN);
     }
 
     @Override
@@ -518,7 +519,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     }
 
     @Override
-    public boolean counts(NodeId node) {
+    public boolean isServing(NodeId node) {
         return cluster.get().isReachable(node);
     }
 
@@ -542,7 +543,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         return new RedisServer.RaftServices(
                 consensus::plan,
                 consensus.commands(),
-                new MeasuredCommands(metrics.operations(), metrics.delays()),
+                new MeasuredCommands(metrics.operations(), metrics.latencies()),
                 consensus.thread());
     }
 
@@ -556,15 +557,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     private void prepareUsers() throws InterruptedException {
         if (features.has(Feature.SHARED_USERS)) {
-            users.compareWith(others(tracker::isReachable));
+            users.fetchUsersFrom(otherMembers(tracker::isReachable));
         }
-        users.users().prepare();
+        users.users().warmUp();
     }
 
-    private List<NodeId> others(Predicate<NodeId> wanted) {
+    private List<NodeId> otherMembers(Predicate<NodeId> filter) {
         return formed.members().stream()
                 .map(FormedCluster.Member::node)
-                .filter(node -> !node.equals(actors.self().node()) && wanted.test(node))
+                .filter(node -> !node.equals(actors.self().node()) && filter.test(node))
                 .toList();
     }
 
@@ -574,7 +575,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         return recovery;
     }
 
-    private RecoveryHandler recoveryOrder() {
+    private RecoveryHandler newRecoveryHandler() {
         var check = new ServiceCheck(
                 epochs,
                 cluster,
@@ -582,7 +583,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 unmeasuredOperations,
                 () -> report.readiness().isReady());
         return new RecoveryHandler(
-                () -> formed, recoveries, tracker::members, models::newestWrite, models::sourcesOfRebuild, check);
+                () -> formed, recoveries, tracker::members, models::newestWriteTime, models::rebuildSourcesNeeded, check);
     }
 
     /// Returns the addresses of the unreachable members.
@@ -593,7 +594,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// Checks whether another process runs with this node's identity. Only an isolated node needs this check. A node
     /// that reaches other members learns of a duplicate from them.
     void lookForDuplicate() {
-        if (tracker.isAlone() && !departure.hasBegun()) {
+        if (tracker.isAlone() && !departure.hasStartedDrain()) {
             Introduction self = actors.self();
             NodePlace place = settings.place();
             String duplicate = new OwnAddress(
@@ -602,7 +603,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                             self.node().bits(),
                             self.boot(),
                             tls)
-                    .duplicate();
+                    .findDuplicate();
             if (duplicate != null) {
                 fatal.accept(duplicate);
             }
@@ -626,7 +627,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// Closes the components that do not stop with the actor system.
     @Override
     public void close() throws IOException {
-        rebuilding.close();
+        rebuildWatch.close();
         models.close();
     }
 }

@@ -29,18 +29,18 @@ public final class SlotOrder {
     }
 
     private final CommonFeatures features;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private final List<List<NodeId>> former;
     private final List<List<NodeId>> contacts;
     private volatile boolean isSettled;
-    private volatile long changedNanos;
+    private volatile long transitionStartNanos;
 
     /// Creates the order for a partition map.
     ///
     /// @param hasServed whether an earlier process of this node may have served clients
-    public SlotOrder(PartitionMap partitionMap, CommonFeatures features, boolean hasServed, LongSupplier nanos) {
+    public SlotOrder(PartitionMap partitionMap, CommonFeatures features, boolean hasServed, LongSupplier nanoClock) {
         this.features = features;
-        this.nanos = nanos;
+        this.nanoClock = nanoClock;
         this.former = partitionMap.replicaSets().stream()
                 .map(PartitionMap.ReplicaSet::nodes)
                 .toList();
@@ -49,8 +49,8 @@ public final class SlotOrder {
     }
 
     /// Returns the order for the partition map of a later epoch.
-    SlotOrder of(PartitionMap later) {
-        return new SlotOrder(later, features, false, nanos);
+    SlotOrder forEpoch(PartitionMap nextPartitionMap) {
+        return new SlotOrder(nextPartitionMap, features, false, nanoClock);
     }
 
     /// Returns the features that all members support.
@@ -64,10 +64,10 @@ public final class SlotOrder {
             return Phase.BEFORE;
         }
         if (!isSettled) {
-            long now = nanos.getAsLong();
+            long nowNanos = nanoClock.getAsLong();
             // The transition starts at the first call that sees the feature. 0 means that it has not started.
-            changedNanos = changedNanos == 0 ? now : changedNanos;
-            isSettled = now - changedNanos >= TRANSITION_NANOS;
+            transitionStartNanos = transitionStartNanos == 0 ? nowNanos : transitionStartNanos;
+            isSettled = nowNanos - transitionStartNanos >= TRANSITION_NANOS;
         }
         return isSettled ? Phase.SETTLED : Phase.CHANGING;
     }

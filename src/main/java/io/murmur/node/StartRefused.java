@@ -18,11 +18,11 @@ public final class StartRefused extends Exception {
 
     /// Returns the message of the first `IOException` in the chain of causes, because such messages are written for
     /// operators. If there is none, returns the message of the root cause.
-    static @Nullable String causeOf(Throwable failure) {
-        Throwable root = failure;
-        while (!(root instanceof IOException) && root.getCause() != null) {
-            root = root.getCause();
+    static @Nullable String causeMessageOf(Throwable failure) {
+        Throwable cause = failure;
+        while (!(cause instanceof IOException) && cause.getCause() != null) {
+            cause = cause.getCause();
         }
-        return root.getMessage();
+        return cause.getMessage();
     }
 }

@@ -49,25 +49,25 @@ public final class Broker {
     }
 
     private final BrokerSettings settings;
-    private final long boot;
+    private final long bootId;
     private final Loop loop;
     private final Host host;
     private final BrokerStatistics statistics = new BrokerStatistics();
-    private final TopicCounts counts = new TopicCounts();
+    private final TopicCounts localCounts = new TopicCounts();
     private final Map<Loop, FanOut> fanOuts = new LinkedHashMap<>();
     private final Map<NodeId, RemoteBroker> remotes = new TreeMap<>();
     private volatile EventSetting eventSetting;
     private volatile BiConsumer<NodeId, byte[]> relayReceiver = (_, _) -> {};
     private long subscriptionBytes;
-    private long streams;
+    private long lastStreamNumber;
     private boolean isFlushDue;
     private boolean isTickDue;
 
-    /// @param boot the id that distinguishes this process from other processes of the same node
+    /// @param bootId the id that distinguishes this process from other processes of the same node
     /// @param loop the event loop that sends the frames
-    public Broker(BrokerSettings settings, long boot, Loop loop, Host host) {
+    public Broker(BrokerSettings settings, long bootId, Loop loop, Host host) {
         this.settings = settings;
-        this.boot = boot;
+        this.bootId = bootId;
         this.loop = loop;
         this.host = host;
         this.eventSetting = host.stored();
@@ -89,9 +89,9 @@ public final class Broker {
     /// Changes the subscriber count of each topic by `delta`. The result completes when all reachable nodes know the
     /// new counts.
     ///
-    /// @param here queues the change on the subscriber's event loop. It runs under the broker's lock, so no message
-    ///     can come between it and the new counts
-    synchronized CompletionStage<?> change(List<Topic> topics, int delta, Supplier<CompletableFuture<?>> here) {
+    /// @param localSide queues the change on the subscriber's event loop. It runs under the broker's lock, so no
+    ///     message can come between it and the new counts
+    synchronized CompletionStage<?> changeSubscriptions(List<Topic> topics, int delta, Supplier<CompletableFuture<?>> localSide) {
         long bytes = subscriptionBytes
                 + delta * topics.stream().mapToLong(Topic::weight).sum();
         if (bytes > settings.subscriptionBytesMax()) {
@@ -101,10 +101,10 @@ public final class Broker {
         subscriptionBytes = bytes;
         statistics.subscriptions().add((long) delta * topics.size());
         for (Topic topic : topics) {
-            counts.set(topic, counts.of(topic) + delta);
-            sendToAll(new Update.Subscribed(topic, counts.of(topic)));
+            localCounts.set(topic, localCounts.countOf(topic) + delta);
+            sendToAll(new Update.Subscribed(topic, localCounts.countOf(topic)));
         }
-        return topics.isEmpty() ? here.get() : CompletableFuture.allOf(here.get(), acknowledgedBy(remotes.values()));
+        return topics.isEmpty() ? localSide.get() : CompletableFuture.allOf(localSide.get(), acknowledgedBy(remotes.values()));
     }
 
     /// Publishes a message on all reachable nodes.
@@ -114,40 +114,40 @@ public final class Broker {
     ///     all
     public synchronized CompletionStage<Long> publish(Topic channel, byte[] payload) {
         List<RemoteBroker> targets = remotesWith(remote -> remote.wants(channel));
-        List<Topic> here = counts.matching(channel);
+        List<Topic> localSide = localCounts.matching(channel);
         if (targets.stream().anyMatch(remote -> remote.backlogBytes() > BACKLOG_BYTES_SOFT)
-                || (!here.isEmpty()
+                || (!localSide.isEmpty()
                         && fanOuts.values().stream().anyMatch(fanOut -> fanOut.backlogBytes() > BACKLOG_BYTES_SOFT))) {
             throw new RejectedExecutionException(
                     "too many messages to subscribers are in flight; not executed, try again a little later");
         }
         statistics.published().increment();
-        deliver(here, channel, payload);
-        long local = here.stream().mapToLong(counts::of).sum();
-        CompletableFuture<Long> receivers = here.isEmpty()
-                ? CompletableFuture.completedFuture(local)
-                : delivered().thenApply(_ -> local);
+        deliver(localSide, channel, payload);
+        long localReceivers = localSide.stream().mapToLong(localCounts::countOf).sum();
+        CompletableFuture<Long> receivers = localSide.isEmpty()
+                ? CompletableFuture.completedFuture(localReceivers)
+                : whenDelivered().thenApply(_ -> localReceivers);
         forward(targets, channel, payload);
         for (RemoteBroker remote : targets) {
-            receivers = receivers.thenCombine(receiversAt(remote, channel), Long::sum);
+            receivers = receivers.thenCombine(countReceiversAt(remote, channel), Long::sum);
         }
         return receivers;
     }
 
     /// Returns the number of receivers at another node, once that node has acknowledged the message. If its topics
     /// are already known, they are counted now, because a subscriber may leave as soon as it has the message.
-    private static CompletionStage<Long> receiversAt(RemoteBroker remote, Topic channel) {
-        boolean isKnown = remote.isListed();
-        long known = remote.counts().receivers(channel);
-        return remote.acknowledged(1)
+    private static CompletionStage<Long> countReceiversAt(RemoteBroker remote, Topic channel) {
+        boolean hasTopicList = remote.hasAllTopics();
+        long knownReceivers = remote.counts().receivers(channel);
+        return remote.whenAcknowledged(1)
                 .thenApply(hasArrived ->
-                        !hasArrived ? 0 : isKnown ? known : remote.counts().receivers(channel));
+                        !hasArrived ? 0 : hasTopicList ? knownReceivers : remote.counts().receivers(channel));
     }
 
     /// Delivers a message only to the subscribers of this node.
-    public synchronized void deliverHere(byte[] channel, byte[] payload, boolean isSharded) {
+    public synchronized void deliverLocally(byte[] channel, byte[] payload, boolean isSharded) {
         Topic topic = Topic.channel(channel, isSharded);
-        deliver(counts.matching(topic), topic, payload);
+        deliver(localCounts.matching(topic), topic, payload);
     }
 
     private void deliver(List<Topic> topics, Topic channel, byte[] payload) {
@@ -165,9 +165,9 @@ public final class Broker {
     }
 
     /// Returns a future that completes when all earlier messages are in the mailboxes of this node.
-    private CompletableFuture<?> delivered() {
+    private CompletableFuture<?> whenDelivered() {
         return CompletableFuture.allOf(fanOuts.values().stream()
-                .map(fanOut -> fanOut.inOrder(() -> {}))
+                .map(fanOut -> fanOut.runInOrder(() -> {}))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -193,16 +193,16 @@ public final class Broker {
         return tables(true).stream().mapToLong(table -> table.receivers(topic)).sum();
     }
 
-    /// Returns the number of subscribers of a topic on this node, or on all reachable nodes if `everywhere` is
+    /// Returns the number of subscribers of a topic on this node, or on all reachable nodes if `isClusterWide` is
     /// true.
-    public synchronized long subscribers(Topic topic, boolean everywhere) {
-        return tables(everywhere).stream().mapToLong(table -> table.of(topic)).sum();
+    public synchronized long subscribers(Topic topic, boolean isClusterWide) {
+        return tables(isClusterWide).stream().mapToLong(table -> table.countOf(topic)).sum();
     }
 
-    /// Returns the topics of a kind that have subscribers on this node, or on any reachable node if `everywhere` is
+    /// Returns the topics of a kind that have subscribers on this node, or on any reachable node if `isClusterWide` is
     /// true.
-    public synchronized List<Topic> topics(Topic.Kind kind, boolean everywhere) {
-        return tables(everywhere).stream()
+    public synchronized List<Topic> topics(Topic.Kind kind, boolean isClusterWide) {
+        return tables(isClusterWide).stream()
                 .flatMap(table -> table.topics().stream())
                 .filter(topic -> topic.kind() == kind)
                 .distinct()
@@ -210,25 +210,25 @@ public final class Broker {
     }
 
     /// Returns the number of topics of a kind that have subscribers on this node.
-    public synchronized int topicsHere(Topic.Kind kind) {
-        return counts.size(kind);
+    public synchronized int localTopicCount(Topic.Kind kind) {
+        return localCounts.size(kind);
     }
 
     /// Returns a future that completes when all nodes that have just become reachable have sent their topics.
-    public synchronized CompletionStage<?> informed() {
-        return acknowledgedBy(remotesWith(remote -> !remote.isListed()));
+    public synchronized CompletionStage<?> whenTopicsKnown() {
+        return acknowledgedBy(remotesWith(remote -> !remote.hasAllTopics()));
     }
 
-    private List<TopicCounts> tables(boolean everywhere) {
-        List<TopicCounts> tables = new ArrayList<>(List.of(counts));
-        remotesWith(remote -> everywhere && remote.isOpen()).forEach(remote -> tables.add(remote.counts()));
+    private List<TopicCounts> tables(boolean isClusterWide) {
+        List<TopicCounts> tables = new ArrayList<>(List.of(localCounts));
+        remotesWith(remote -> isClusterWide && remote.isOpen()).forEach(remote -> tables.add(remote.counts()));
         return tables;
     }
 
     /// Returns the classes of keyspace events that are published.
     public EventClasses events() {
-        EventSetting set = eventSetting;
-        return set.version() == 0 ? settings.events() : set.classes();
+        EventSetting setting = eventSetting;
+        return setting.version() == 0 ? settings.events() : setting.classes();
     }
 
     /// Returns whether keyspace events of a class are published. Takes no lock.
@@ -242,11 +242,11 @@ public final class Broker {
     /// and all reachable nodes know it.
     public synchronized CompletionStage<?> setEvents(EventClasses classes, long wallMillis) {
         CompletableFuture<?> stored =
-                learn(new EventSetting(Math.max(wallMillis, eventSetting.version() + 1), classes));
+                adoptEventSetting(new EventSetting(Math.max(wallMillis, eventSetting.version() + 1), classes));
         return CompletableFuture.allOf(stored, acknowledgedBy(remotes.values()));
     }
 
-    private CompletableFuture<?> learn(EventSetting setting) {
+    private CompletableFuture<?> adoptEventSetting(EventSetting setting) {
         if (!setting.replaces(eventSetting)) {
             return CompletableFuture.completedFuture(false);
         }
@@ -256,31 +256,31 @@ public final class Broker {
     }
 
     /// Delivers a keyspace event only to the subscribers of this node, if its class is enabled.
-    public void keyEventHere(char kind, String event, Key key) {
-        events().announce(kind, event, key, (channel, payload) -> deliverHere(channel, payload, false));
+    public void publishKeyEventLocally(char kind, String event, Key key) {
+        events().announce(kind, event, key, (channel, payload) -> deliverLocally(channel, payload, false));
     }
 
     /// Delivers a keyspace event to the subscribers of all reachable nodes, if its class is enabled.
-    public void keyEvent(char kind, String event, Key key) {
+    public void publishKeyEvent(char kind, String event, Key key) {
         events().announce(kind, event, key, this::deliverEverywhere);
     }
 
     private synchronized void deliverEverywhere(byte[] name, byte[] payload) {
         Topic channel = Topic.channel(name, false);
-        deliver(counts.matching(channel), channel, payload);
+        deliver(localCounts.matching(channel), channel, payload);
         forward(remotesWith(remote -> remote.wants(channel)), channel, payload);
     }
 
     /// Updates the broker's view of another node: the id of its latest process, and whether membership finds it
     /// reachable.
-    public synchronized void updatePeer(NodeId node, long remoteBoot, boolean isReachable) {
+    public synchronized void updatePeer(NodeId node, long remoteBootId, boolean isReachable) {
         RemoteBroker remote = remotes.get(node);
-        if (remote == null || remote.boot() != remoteBoot) {
+        if (remote == null || remote.bootId() != remoteBootId) {
             if (remote != null) {
                 remote.setReachable(false);
             }
             remote = new RemoteBroker(
-                    boot, remoteBoot, frame -> host.send(node, frame), this::beginStream, statistics.dropped());
+                    bootId, remoteBootId, frame -> host.send(node, frame), this::beginStream, statistics.dropped());
             remotes.put(node, remote);
         }
         remote.setReachable(isReachable);
@@ -289,9 +289,9 @@ public final class Broker {
 
     /// Creates the stream to another node. It begins with this node's event setting and all its topics.
     private OutgoingStream beginStream() {
-        OutgoingStream stream = new OutgoingStream(++streams);
+        OutgoingStream stream = new OutgoingStream(++lastStreamNumber);
         stream.add(new Update.EventsSet(eventSetting).encode());
-        counts.topics().forEach(topic -> stream.add(new Update.Subscribed(topic, counts.of(topic)).encode()));
+        localCounts.topics().forEach(topic -> stream.add(new Update.Subscribed(topic, localCounts.countOf(topic)).encode()));
         stream.add(new Update.Listed().encode());
         return stream;
     }
@@ -308,7 +308,7 @@ public final class Broker {
     }
 
     /// Sets the receiver of the messages that other nodes [#relay]. It is called without the broker's lock.
-    public void whenRelayed(BiConsumer<NodeId, byte[]> receiver) {
+    public void setRelayReceiver(BiConsumer<NodeId, byte[]> receiver) {
         relayReceiver = receiver;
     }
 
@@ -322,24 +322,24 @@ public final class Broker {
     private synchronized void receive(NodeId from, BrokerFrame frame, Consumer<Value> relayed) {
         RemoteBroker remote = remotes.get(from);
         // Ignore a frame from a process other than the one that membership has last reported.
-        if (remote == null || remote.boot() != frame.boot()) {
+        if (remote == null || remote.bootId() != frame.boot()) {
             return;
         }
         try {
-            IncomingStream stream = remote.take(
+            IncomingStream stream = remote.receive(
                     frame,
                     message -> deliver(
-                            counts.matching(message.channel()),
+                            localCounts.matching(message.channel()),
                             message.channel(),
                             message.payload().bytes()),
                     setting -> {
-                        var _ = learn(setting);
+                        var _ = adoptEventSetting(setting);
                     },
                     relayed);
             if (stream != null) {
-                long updates = stream.updates();
+                long updates = stream.receivedUpdates();
                 // Acknowledge the updates only once their messages are in the local mailboxes.
-                var _ = delivered().thenRun(() -> applied(remote, stream, updates));
+                var _ = whenDelivered().thenRun(() -> markApplied(remote, stream, updates));
             }
         } catch (MalformedBytes malformed) {
             LOG.warn("Dropped messages for subscribers from node {}: {}", from, malformed.getMessage());
@@ -347,14 +347,14 @@ public final class Broker {
         flushSoon();
     }
 
-    private synchronized void applied(RemoteBroker remote, IncomingStream stream, long updates) {
+    private synchronized void markApplied(RemoteBroker remote, IncomingStream stream, long updates) {
         stream.applied(updates);
         remote.oweReceipt();
         flushSoon();
     }
 
-    private List<RemoteBroker> remotesWith(Predicate<RemoteBroker> wanted) {
-        return remotes.values().stream().filter(wanted).toList();
+    private List<RemoteBroker> remotesWith(Predicate<RemoteBroker> filter) {
+        return remotes.values().stream().filter(filter).toList();
     }
 
     private void sendToAll(Update update) {
@@ -363,9 +363,9 @@ public final class Broker {
         flushSoon();
     }
 
-    private static CompletableFuture<?> acknowledgedBy(Collection<RemoteBroker> asked) {
+    private static CompletableFuture<?> acknowledgedBy(Collection<RemoteBroker> remoteBrokers) {
         return CompletableFuture.allOf(
-                asked.stream().map(remote -> remote.acknowledged(0)).toArray(CompletableFuture<?>[]::new));
+                remoteBrokers.stream().map(remote -> remote.whenAcknowledged(0)).toArray(CompletableFuture<?>[]::new));
     }
 
     /// Schedules a flush. All updates that are queued before it runs are sent together.

@@ -14,9 +14,9 @@ public record EventClasses(int bits) {
     public static final EventClasses NONE = new EventClasses(0);
 
     /// The classes that the letter `A` stands for.
-    private static final String USUAL = "g$lshzxetd";
-    private static final String LETTERS = USUAL + "nKEm";
-    private static final int CHANNELS = bitOf('K') | bitOf('E');
+    private static final String ALL_ALIAS_LETTERS = "g$lshzxetd";
+    private static final String LETTERS = ALL_ALIAS_LETTERS + "nKEm";
+    private static final int CHANNEL_BITS = bitOf('K') | bitOf('E');
 
     /// Parses the letters of `notify-keyspace-events`.
     ///
@@ -24,18 +24,18 @@ public record EventClasses(int bits) {
     public static EventClasses parse(String text) {
         int bits = 0;
         for (int i = 0; i < text.length(); i++) {
-            int more = text.charAt(i) == 'A' ? (1 << USUAL.length()) - 1 : bitOf(text.charAt(i));
-            if (more == 0) {
+            int letterBits = text.charAt(i) == 'A' ? (1 << ALL_ALIAS_LETTERS.length()) - 1 : bitOf(text.charAt(i));
+            if (letterBits == 0) {
                 throw new MalformedBytes("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
             }
-            bits |= more;
+            bits |= letterBits;
         }
         return new EventClasses(bits);
     }
 
     private static int bitOf(char letter) {
-        int at = LETTERS.indexOf(letter);
-        return at < 0 ? 0 : 1 << at;
+        int index = LETTERS.indexOf(letter);
+        return index < 0 ? 0 : 1 << index;
     }
 
     boolean has(char letter) {
@@ -44,12 +44,12 @@ public record EventClasses(int bits) {
 
     /// Returns whether keyspace or keyevent channels are enabled.
     public boolean publishesAny() {
-        return (bits & CHANNELS) != 0;
+        return (bits & CHANNEL_BITS) != 0;
     }
 
     /// Returns whether events of this class are published on any channel.
-    boolean publishes(char kind) {
-        return publishesAny() && has(kind);
+    boolean publishes(char eventClass) {
+        return publishesAny() && has(eventClass);
     }
 
     /// Returns the letters as `CONFIG GET` shows them.
@@ -60,26 +60,26 @@ public record EventClasses(int bits) {
                 text.append(LETTERS.charAt(i));
             }
         }
-        return text.toString().replace(USUAL, "A");
+        return text.toString().replace(ALL_ALIAS_LETTERS, "A");
     }
 
     /// Passes the channel and the payload of each message for an event to `messages`.
-    void announce(char kind, String event, Key key, BiConsumer<byte[], byte[]> messages) {
-        if (!publishes(kind)) {
+    void announce(char eventClass, String event, Key key, BiConsumer<byte[], byte[]> messages) {
+        if (!publishes(eventClass)) {
             return;
         }
-        byte[] word = event.getBytes(StandardCharsets.UTF_8);
+        byte[] eventName = event.getBytes(StandardCharsets.UTF_8);
         // K publishes the event's name on the channel of the key, and E the key on the channel of the event.
         if (has('K')) {
-            messages.accept(channel("keyspace", key, key.name()), word);
+            messages.accept(channel("keyspace", key, key.name()), eventName);
         }
         if (has('E')) {
-            messages.accept(channel("keyevent", key, word), key.name());
+            messages.accept(channel("keyevent", key, eventName), key.name());
         }
     }
 
-    private static byte[] channel(String family, Key key, byte[] end) {
-        byte[] start = ("__" + family + "@" + key.database() + "__:").getBytes(StandardCharsets.UTF_8);
-        return new BytesWriter(start.length + end.length).raw(start).raw(end).toByteArray();
+    private static byte[] channel(String family, Key key, byte[] suffix) {
+        byte[] prefix = ("__" + family + "@" + key.database() + "__:").getBytes(StandardCharsets.UTF_8);
+        return new BytesWriter(prefix.length + suffix.length).raw(prefix).raw(suffix).toByteArray();
     }
 }

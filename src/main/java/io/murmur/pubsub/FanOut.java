@@ -46,16 +46,16 @@ final class FanOut {
     private final AtomicLong backlogBytes = new AtomicLong();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     /// The topics that have lost a message, and whose subscribers are about to be disconnected.
-    private final Set<Topic> overrun = ConcurrentHashMap.newKeySet();
+    private final Set<Topic> overrunTopics = ConcurrentHashMap.newKeySet();
     /// All subscribers, each with the write queue that its last message used.
-    private final Map<Subscriber, WriteQueue> all = new HashMap<>();
-    private final Map<Topic, Set<Subscriber>> subscribers = new HashMap<>();
-    private final WriteQueue ofSmallTopics = new WriteQueue();
-    private final WriteQueue ofLargeTopics = new WriteQueue();
-    /// The subscribers that the current task has not reached yet. [#visit] is the action to apply to each.
-    private Iterator<Subscriber> rest = Collections.emptyIterator();
-    private Consumer<Subscriber> visit = _ -> {};
-    private @Nullable Push delivering;
+    private final Map<Subscriber, WriteQueue> writeQueueBySubscriber = new HashMap<>();
+    private final Map<Topic, Set<Subscriber>> subscribersByTopic = new HashMap<>();
+    private final WriteQueue smallTopicQueue = new WriteQueue();
+    private final WriteQueue largeTopicQueue = new WriteQueue();
+    /// The subscribers that the current task has not reached yet. [#visitAction] is the action to apply to each.
+    private Iterator<Subscriber> remainingSubscribers = Collections.emptyIterator();
+    private Consumer<Subscriber> visitAction = _ -> {};
+    private @Nullable Push currentPush;
     private long unreadBytes;
     private volatile long scheduledNanos;
 
@@ -71,16 +71,16 @@ final class FanOut {
         backlogBytes.addAndGet(weight);
         enqueue(() -> {
             backlogBytes.addAndGet(-weight);
-            int count = subscribers.getOrDefault(topic, Set.of()).size();
+            int count = subscribersByTopic.getOrDefault(topic, Set.of()).size();
             statistics.delivered().add(count);
-            WriteQueue writeQueue = count <= SMALL_TOPIC_MAX ? ofSmallTopics : ofLargeTopics;
+            WriteQueue writeQueue = count <= SMALL_TOPIC_MAX ? smallTopicQueue : largeTopicQueue;
             writeQueue.count(count, push.weight());
             visitAll(topic, subscriber -> {
                 subscriber.mailbox().add(push);
                 writeQueue.add(subscriber);
-                all.put(subscriber, writeQueue);
+                writeQueueBySubscriber.put(subscriber, writeQueue);
             });
-            delivering = push;
+            currentPush = push;
         });
     }
 
@@ -88,9 +88,9 @@ final class FanOut {
     /// Thread-safe.
     void drop(Topic topic) {
         statistics.dropped().increment();
-        if (overrun.add(topic)) {
+        if (overrunTopics.add(topic)) {
             enqueue(() -> {
-                overrun.remove(topic);
+                overrunTopics.remove(topic);
                 visitAll(
                         topic,
                         subscriber -> subscriber
@@ -101,7 +101,7 @@ final class FanOut {
     }
 
     /// Runs `action` when all earlier messages are in their mailboxes. Thread-safe.
-    CompletableFuture<?> inOrder(Runnable action) {
+    CompletableFuture<?> runInOrder(Runnable action) {
         return CompletableFuture.runAsync(action, this::enqueue);
     }
 
@@ -118,41 +118,41 @@ final class FanOut {
     /// Starts applying an action to the subscribers of a topic. [#fillMailboxes] does the work, a few subscribers
     /// at a time.
     private void visitAll(Topic topic, Consumer<Subscriber> action) {
-        rest = subscribers.getOrDefault(topic, Set.of()).iterator();
-        visit = action;
+        remainingSubscribers = subscribersByTopic.getOrDefault(topic, Set.of()).iterator();
+        visitAction = action;
     }
 
-    /// Adds subscriptions. Must be called from an [#inOrder] action.
-    void join(Subscriber subscriber, List<Topic> topics) {
+    /// Adds subscriptions. Must be called from an [#runInOrder] action.
+    void subscribe(Subscriber subscriber, List<Topic> topics) {
         topics.forEach(topic ->
-                subscribers.computeIfAbsent(topic, _ -> new LinkedHashSet<>(2)).add(subscriber));
+                subscribersByTopic.computeIfAbsent(topic, _ -> new LinkedHashSet<>(2)).add(subscriber));
     }
 
-    /// Removes subscriptions. Must be called from an [#inOrder] action.
-    void leave(Subscriber subscriber, List<Topic> topics) {
+    /// Removes subscriptions. Must be called from an [#runInOrder] action.
+    void unsubscribe(Subscriber subscriber, List<Topic> topics) {
         for (Topic topic : topics) {
-            Set<Subscriber> known = subscribers.get(topic);
-            if (known != null && known.remove(subscriber) && known.isEmpty()) {
-                subscribers.remove(topic);
+            Set<Subscriber> topicSubscribers = subscribersByTopic.get(topic);
+            if (topicSubscribers != null && topicSubscribers.remove(subscriber) && topicSubscribers.isEmpty()) {
+                subscribersByTopic.remove(topic);
             }
         }
     }
 
     void add(Subscriber subscriber) {
-        all.put(subscriber, ofSmallTopics);
+        writeQueueBySubscriber.put(subscriber, smallTopicQueue);
     }
 
     void remove(Subscriber subscriber) {
-        all.remove(subscriber);
+        writeQueueBySubscriber.remove(subscriber);
     }
 
     void wake(Subscriber subscriber) {
-        all.getOrDefault(subscriber, ofSmallTopics).add(subscriber);
+        writeQueueBySubscriber.getOrDefault(subscriber, smallTopicQueue).add(subscriber);
         schedule();
     }
 
     /// Adds `bytes`, which may be negative, to the memory used by the mailboxes.
-    void account(long bytes) {
+    void addUnreadBytes(long bytes) {
         unreadBytes += bytes;
         statistics.unreadBytes().add(bytes);
     }
@@ -165,18 +165,18 @@ final class FanOut {
     }
 
     private void runSlice() {
-        long began = System.nanoTime();
-        long nanos = Math.clamp((began - scheduledNanos) / 2, SLICE_NANOS_MIN, SLICE_NANOS_MAX);
+        long startNanos = System.nanoTime();
+        long sliceNanos = Math.clamp((startNanos - scheduledNanos) / 2, SLICE_NANOS_MIN, SLICE_NANOS_MAX);
         try {
             // Spend at most half of the slice on filling mailboxes, and the rest on writing to sockets.
             boolean hasMore = true;
             while (hasMore) {
-                hasMore = fillMailboxes() && System.nanoTime() - began < nanos / 2;
+                hasMore = fillMailboxes() && System.nanoTime() - startNanos < sliceNanos / 2;
             }
             do {
-                hasMore = ofSmallTopics.writeOne();
-                hasMore |= ofLargeTopics.writeOne();
-            } while (hasMore && System.nanoTime() - began < nanos);
+                hasMore = smallTopicQueue.writeOne();
+                hasMore |= largeTopicQueue.writeOne();
+            } while (hasMore && System.nanoTime() - startNanos < sliceNanos);
             if (unreadBytes > unreadBytesMax) {
                 disconnectSlowest();
             }
@@ -184,38 +184,38 @@ final class FanOut {
             // Clear the flag before checking for work. Otherwise a task that another thread adds in between would
             // never run.
             isScheduled.set(false);
-            if (rest.hasNext() || !queue.isEmpty() || isWriting() || unreadBytes > unreadBytesMax) {
+            if (remainingSubscribers.hasNext() || !queue.isEmpty() || isWriting() || unreadBytes > unreadBytesMax) {
                 schedule();
             }
         }
     }
 
     private boolean isWriting() {
-        return !ofSmallTopics.due.isEmpty() || !ofLargeTopics.due.isEmpty();
+        return !smallTopicQueue.waitingSubscribers.isEmpty() || !largeTopicQueue.waitingSubscribers.isEmpty();
     }
 
     /// Does one step of filling mailboxes. Returns false if there was nothing to do, or a limit was reached.
     private boolean fillMailboxes() {
-        if (!rest.hasNext()) {
-            boolean hasRoom = ofSmallTopics.hasRoom() && ofLargeTopics.hasRoom() && unreadBytes <= unreadBytesMax;
-            Runnable task = hasRoom ? queue.poll() : null;
+        if (!remainingSubscribers.hasNext()) {
+            boolean hasCapacity = smallTopicQueue.hasCapacity() && largeTopicQueue.hasCapacity() && unreadBytes <= unreadBytesMax;
+            Runnable task = hasCapacity ? queue.poll() : null;
             if (task == null) {
                 return false;
             }
             task.run();
         }
-        for (int i = 0; i < SMALL_TOPIC_MAX && rest.hasNext(); i++) {
-            Subscriber subscriber = rest.next();
-            if (subscriber.takesMessages()) {
-                visit.accept(subscriber);
+        for (int i = 0; i < SMALL_TOPIC_MAX && remainingSubscribers.hasNext(); i++) {
+            Subscriber subscriber = remainingSubscribers.next();
+            if (subscriber.acceptsMessages()) {
+                visitAction.accept(subscriber);
             }
         }
-        if (!rest.hasNext()) {
+        if (!remainingSubscribers.hasNext()) {
             // Drop the reference to the message, which may be large.
-            visit = _ -> {};
-            if (delivering != null) {
-                delivering.delivered();
-                delivering = null;
+            visitAction = _ -> {};
+            if (currentPush != null) {
+                currentPush.onDelivered();
+                currentPush = null;
             }
         }
         return true;
@@ -223,7 +223,7 @@ final class FanOut {
 
     private void disconnectSlowest() {
         Subscriber slowest = Collections.max(
-                all.keySet(),
+                writeQueueBySubscriber.keySet(),
                 Comparator.comparingLong(subscriber -> subscriber.mailbox().bytes()));
         slowest.outlet()
                 .disconnect("subscribers left too many messages unread, and this one had the most: "
@@ -233,29 +233,29 @@ final class FanOut {
     /// The subscribers that wait for their sockets to be written, and the totals added to their mailboxes in this
     /// round.
     private static final class WriteQueue {
-        private final SequencedSet<Subscriber> due = new LinkedHashSet<>();
+        private final SequencedSet<Subscriber> waitingSubscribers = new LinkedHashSet<>();
         private long entries;
         private long bytes;
 
         void add(Subscriber subscriber) {
-            due.add(subscriber);
+            waitingSubscribers.add(subscriber);
         }
 
         /// Counts a message. Starts a new round if no subscriber is waiting.
         void count(int receivers, long weight) {
-            entries = receivers + (due.isEmpty() ? 0 : entries);
-            bytes = weight + (due.isEmpty() ? 0 : bytes);
+            entries = receivers + (waitingSubscribers.isEmpty() ? 0 : entries);
+            bytes = weight + (waitingSubscribers.isEmpty() ? 0 : bytes);
         }
 
-        boolean hasRoom() {
-            return due.isEmpty() || (entries < ROUND_ENTRIES && bytes < ROUND_BYTES);
+        boolean hasCapacity() {
+            return waitingSubscribers.isEmpty() || (entries < ROUND_ENTRIES && bytes < ROUND_BYTES);
         }
 
         boolean writeOne() {
-            if (due.isEmpty()) {
+            if (waitingSubscribers.isEmpty()) {
                 return false;
             }
-            due.removeFirst().outlet().writePushes();
+            waitingSubscribers.removeFirst().outlet().writePushes();
             return true;
         }
     }

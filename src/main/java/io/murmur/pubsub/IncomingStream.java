@@ -16,20 +16,20 @@ final class IncomingStream {
     /// The maximum size of an update, which is above the largest configurable value size.
     private static final int UPDATE_BYTES_MAX = 513 << 20;
 
-    private final long boot;
+    private final long bootId;
     private final long number;
     private final TopicCounts counts = new TopicCounts();
     /// The received parts of an incomplete update.
     private final List<ByteSlice> partial = new ArrayList<>();
     private int partialBytes;
-    private boolean isListed;
-    private long segments;
-    private long updates;
+    private boolean hasAllTopics;
+    private long nextSequence;
+    private long receivedUpdates;
     private long applied;
 
-    /// @param boot the id of the sender's process
-    IncomingStream(long boot, long number) {
-        this.boot = boot;
+    /// @param bootId the id of the sender's process
+    IncomingStream(long bootId, long number) {
+        this.bootId = bootId;
         this.number = number;
     }
 
@@ -42,23 +42,23 @@ final class IncomingStream {
     }
 
     /// Returns whether [#counts] has all topics of the sender.
-    boolean isListed() {
-        return isListed;
+    boolean hasAllTopics() {
+        return hasAllTopics;
     }
 
     /// Processes a segment if it is the next one in the sequence, and ignores it otherwise.
     ///
     /// @throws MalformedBytes if the segment is not valid
-    void take(
+    void receive(
             long sequence,
             Value segment,
             Consumer<Update.Published> messages,
             Consumer<EventSetting> settings,
             Consumer<Value> relayed) {
-        if (sequence != segments) {
+        if (sequence != nextSequence) {
             return;
         }
-        segments++;
+        nextSequence++;
         BytesReader in = new BytesReader(segment.bytes());
         while (!in.isAtEnd()) {
             partial.add(in.slice(in.count(UPDATE_BYTES_MAX - partialBytes)));
@@ -67,13 +67,13 @@ final class IncomingStream {
             if (in.u8() == 0) {
                 continue;
             }
-            ByteSlice whole = ByteChain.of(partial).slice(0, partialBytes);
+            ByteSlice encodedUpdate = ByteChain.of(partial).slice(0, partialBytes);
             partial.clear();
             partialBytes = 0;
-            updates++;
-            switch (Update.decode(whole)) {
+            receivedUpdates++;
+            switch (Update.decode(encodedUpdate)) {
                 case Update.Subscribed(var topic, var count) -> counts.set(topic, count);
-                case Update.Listed() -> isListed = true;
+                case Update.Listed() -> hasAllTopics = true;
                 case Update.Published message -> messages.accept(message);
                 case Update.EventsSet(var setting) -> settings.accept(setting);
                 case Update.Relayed(var message) -> relayed.accept(message);
@@ -82,8 +82,8 @@ final class IncomingStream {
     }
 
     /// Returns the number of updates that have arrived.
-    long updates() {
-        return updates;
+    long receivedUpdates() {
+        return receivedUpdates;
     }
 
     /// Records that the first `count` updates have taken effect.
@@ -92,6 +92,6 @@ final class IncomingStream {
     }
 
     BrokerFrame.Receipt receipt() {
-        return new BrokerFrame.Receipt(boot, number, segments, applied);
+        return new BrokerFrame.Receipt(bootId, number, nextSequence, applied);
     }
 }

@@ -13,45 +13,45 @@ import org.jspecify.annotations.Nullable;
 public final class Mailbox {
 
     /// A queue that grew beyond this length is replaced once it is empty, because an `ArrayDeque` never shrinks.
-    private static final int SHORT = 64;
+    private static final int SHORT_QUEUE_MAX = 64;
 
-    private final LongConsumer memory;
+    private final LongConsumer memoryListener;
     private ArrayDeque<Push> ready = new ArrayDeque<>(2);
     /// The messages that must wait for pending confirmations, or null if no confirmations are pending.
-    private @Nullable List<Push> held;
+    private @Nullable List<Push> heldMessages;
     /// The number of bytes of the first push that are already written.
     private int offset;
     private long written;
     private long bytes;
     private boolean wasLong;
 
-    /// @param memory receives each change of the memory in use, in bytes
-    Mailbox(LongConsumer memory) {
-        this.memory = memory;
+    /// @param memoryListener receives each change of the memory in use, in bytes
+    Mailbox(LongConsumer memoryListener) {
+        this.memoryListener = memoryListener;
     }
 
     void add(Push push) {
         bytes += push.weight();
-        memory.accept(push.retain());
-        if (held == null) {
+        memoryListener.accept(push.retain());
+        if (heldMessages == null) {
             ready.add(push);
         } else {
-            held.add(push);
+            heldMessages.add(push);
         }
     }
 
     /// Holds back further messages until [#confirm] is called.
     void hold() {
-        held = new ArrayList<>();
+        heldMessages = new ArrayList<>();
     }
 
     /// Adds confirmations, followed by the messages that were held back.
     void confirm(List<Push> confirmations) {
-        List<Push> later = held;
-        held = null;
+        List<Push> released = heldMessages;
+        heldMessages = null;
         confirmations.forEach(this::add);
-        if (later != null) {
-            ready.addAll(later);
+        if (released != null) {
+            ready.addAll(released);
         }
     }
 
@@ -67,33 +67,33 @@ public final class Mailbox {
 
     /// Returns whether a push is partly written. Nothing else may then be written to the connection before the rest
     /// of it.
-    public boolean isInPush() {
+    public boolean hasPartialPush() {
         return offset > 0;
     }
 
     /// Returns the value that [#written] will have after all currently ready pushes are written.
-    public long end() {
+    public long writtenAfterReady() {
         return written + ready.size();
     }
 
     /// Writes pushes until [#written] reaches `until` or `bytesMax` bytes are written. May stop in the middle of a
     /// push.
     public void writeTo(ByteSink sink, RespVersion protocol, long until, int bytesMax) {
-        wasLong |= ready.size() > SHORT;
-        int bytesLeft = bytesMax;
-        while (written < until && bytesLeft > 0) {
+        wasLong |= ready.size() > SHORT_QUEUE_MAX;
+        int remainingBytes = bytesMax;
+        while (written < until && remainingBytes > 0) {
             Push first = ready.element();
             if (offset == 0) {
                 // A push is encoded once for all subscribers. Only its first byte depends on the protocol of the
                 // connection.
                 sink.put(protocol == RespVersion.RESP3 ? '>' : '*');
                 offset++;
-                bytesLeft--;
+                remainingBytes--;
             }
-            int length = Math.min(bytesLeft, first.length() - offset);
+            int length = Math.min(remainingBytes, first.length() - offset);
             first.writeTo(sink, offset, length);
             offset += length;
-            bytesLeft -= length;
+            remainingBytes -= length;
             if (offset == first.length()) {
                 removeFirst();
             }
@@ -109,7 +109,7 @@ public final class Mailbox {
         offset = 0;
         written++;
         bytes -= push.weight();
-        memory.accept(-push.release());
+        memoryListener.accept(-push.release());
     }
 
     void discard() {

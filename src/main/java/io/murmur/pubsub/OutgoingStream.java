@@ -16,9 +16,9 @@ final class OutgoingStream {
 
     private static final int SEGMENT_BYTES = 32 << 10;
     /// The maximum number of segments in flight. More would delay the replication that shares the connection.
-    private static final int WINDOW = 16;
+    private static final int WINDOW_SEGMENTS = 16;
     /// The estimated memory overhead of a queued update.
-    private static final int WEIGHT = 32;
+    private static final int UPDATE_OVERHEAD_BYTES = 32;
 
     /// A part of the stream.
     record Segment(long sequence, Value bytes) {}
@@ -29,9 +29,9 @@ final class OutgoingStream {
     /// The number of bytes of the first queued update that are already in segments.
     private int offset;
     private long waitingBytes;
-    private long segments;
+    private long nextSequence;
     private long updates;
-    private long applied;
+    private long appliedUpdates;
 
     OutgoingStream(long number) {
         this.number = number;
@@ -43,7 +43,7 @@ final class OutgoingStream {
 
     void add(byte[] update) {
         waiting.add(update);
-        waitingBytes += WEIGHT + update.length;
+        waitingBytes += UPDATE_OVERHEAD_BYTES + update.length;
         updates++;
     }
 
@@ -57,28 +57,28 @@ final class OutgoingStream {
     }
 
     /// Returns the number of updates that have taken effect at the receiver.
-    long applied() {
-        return applied;
+    long appliedUpdates() {
+        return appliedUpdates;
     }
 
     /// Returns the next segment to send, or null if nothing is queued or the window is full.
     @Nullable
     Segment next() {
-        if (waiting.isEmpty() || inFlight.size() >= WINDOW) {
+        if (waiting.isEmpty() || inFlight.size() >= WINDOW_SEGMENTS) {
             return null;
         }
-        BytesWriter out = new BytesWriter((int) Math.min(waitingBytes, SEGMENT_BYTES + WEIGHT));
+        BytesWriter out = new BytesWriter((int) Math.min(waitingBytes, SEGMENT_BYTES + UPDATE_OVERHEAD_BYTES));
         while (!waiting.isEmpty() && out.size() < SEGMENT_BYTES) {
             byte[] update = waiting.element();
             int length = Math.min(update.length - offset, SEGMENT_BYTES - out.size());
-            boolean ends = offset + length == update.length;
-            out.varint(length).raw(update, offset, length).u8(ends ? 1 : 0);
-            offset = ends ? 0 : offset + length;
-            if (ends) {
-                waitingBytes -= WEIGHT + waiting.remove().length;
+            boolean isLastPiece = offset + length == update.length;
+            out.varint(length).raw(update, offset, length).u8(isLastPiece ? 1 : 0);
+            offset = isLastPiece ? 0 : offset + length;
+            if (isLastPiece) {
+                waitingBytes -= UPDATE_OVERHEAD_BYTES + waiting.remove().length;
             }
         }
-        Segment segment = new Segment(segments++, Value.ofOwned(out.toByteArray()));
+        Segment segment = new Segment(nextSequence++, Value.ofOwned(out.toByteArray()));
         inFlight.add(segment);
         return segment;
     }
@@ -93,12 +93,12 @@ final class OutgoingStream {
         if (receipt.stream() != number) {
             return false;
         }
-        boolean hasMoved = receipt.updates() > applied;
-        applied = Math.max(applied, receipt.updates());
+        boolean hasProgressed = receipt.updates() > appliedUpdates;
+        appliedUpdates = Math.max(appliedUpdates, receipt.updates());
         while (!inFlight.isEmpty() && inFlight.element().sequence() < receipt.segments()) {
             inFlight.remove();
-            hasMoved = true;
+            hasProgressed = true;
         }
-        return hasMoved;
+        return hasProgressed;
     }
 }

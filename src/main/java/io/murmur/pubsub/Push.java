@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class Push {
 
     /// The estimated memory overhead of a push.
-    private static final int WEIGHT = 48;
+    private static final int OVERHEAD_BYTES = 48;
     /// The estimated memory of one entry in a subscriber's mailbox.
-    private static final int ENTRY_WEIGHT = 8;
+    private static final int ENTRY_BYTES = 8;
 
     /// The minimum size of a push that is moved off the heap.
     private static final int OFF_HEAP_BYTES_MIN = 4 << 10;
@@ -22,7 +22,7 @@ final class Push {
     private final int length;
     private ByteBuffer bytes;
     private @Nullable Arena offHeap;
-    private int holders;
+    private int referenceCount;
 
     /// @param bytes an encoded RESP array. A RESP3 push differs from it only in the first byte
     Push(byte[] bytes) {
@@ -32,12 +32,12 @@ final class Push {
 
     /// Encodes a message on `channel` for the subscribers of `topic`.
     static byte[] encode(Topic topic, Topic channel, byte[] payload) {
-        Reply word = topic.kind().word("message");
+        Reply messageType = topic.kind().messageType("message");
         Reply name = Reply.bulk(channel.name().bytes());
         return ReplyEncoder.encode(
                 topic.kind() == Topic.Kind.PATTERN
-                        ? Reply.array(word, Reply.bulk(topic.name().bytes()), name, Reply.bulk(payload))
-                        : Reply.array(word, name, Reply.bulk(payload)),
+                        ? Reply.array(messageType, Reply.bulk(topic.name().bytes()), name, Reply.bulk(payload))
+                        : Reply.array(messageType, name, Reply.bulk(payload)),
                 RespVersion.RESP2);
     }
 
@@ -53,8 +53,8 @@ final class Push {
     /// waits for slow subscribers, each young collection would otherwise copy it. It would then fill the old
     /// generation, whose collection pauses the node.
     @SuppressWarnings("MustBeClosedChecker") // The last release closes the arena.
-    void delivered() {
-        if (holders > 0 && length >= OFF_HEAP_BYTES_MIN) {
+    void onDelivered() {
+        if (referenceCount > 0 && length >= OFF_HEAP_BYTES_MIN) {
             Arena arena = Arena.ofConfined();
             offHeap = arena;
             bytes = arena.allocate(length).asByteBuffer().put(bytes.clear());
@@ -62,20 +62,20 @@ final class Push {
     }
 
     long weight() {
-        return WEIGHT + (long) length;
+        return OVERHEAD_BYTES + (long) length;
     }
 
     /// Adds a reference from a mailbox. Returns the additional memory in use.
     long retain() {
         // The shared bytes count only for the first reference.
-        return ENTRY_WEIGHT + (holders++ == 0 ? weight() : 0);
+        return ENTRY_BYTES + (referenceCount++ == 0 ? weight() : 0);
     }
 
     /// Removes a reference from a mailbox. Returns the memory that is freed.
     long release() {
-        if (--holders == 0 && offHeap != null) {
+        if (--referenceCount == 0 && offHeap != null) {
             offHeap.close();
         }
-        return ENTRY_WEIGHT + (holders == 0 ? weight() : 0);
+        return ENTRY_BYTES + (referenceCount == 0 ? weight() : 0);
     }
 }

@@ -35,10 +35,10 @@ final class RemoteBroker {
     /// A future that completes once the other node has applied `updates` updates.
     private record Waiter(long updates, int messages, CompletableFuture<Boolean> done) {}
 
-    private final long ownBoot;
-    private final long boot;
+    private final long localBootId;
+    private final long bootId;
     private final Consumer<BrokerFrame> link;
-    private final Supplier<OutgoingStream> streams;
+    private final Supplier<OutgoingStream> streamFactory;
     private final LongAdder dropped;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
     private IncomingStream incoming;
@@ -48,37 +48,37 @@ final class RemoteBroker {
     private boolean owesReceipt;
     private int idleTicks;
 
-    /// @param streams creates a stream that begins with the current state of this node
+    /// @param streamFactory creates a stream that begins with the current state of this node
     /// @param dropped counts the messages that are lost when a stream ends
     RemoteBroker(
-            long ownBoot, long boot, Consumer<BrokerFrame> link, Supplier<OutgoingStream> streams, LongAdder dropped) {
-        this.ownBoot = ownBoot;
-        this.boot = boot;
+            long localBootId, long bootId, Consumer<BrokerFrame> link, Supplier<OutgoingStream> streamFactory, LongAdder dropped) {
+        this.localBootId = localBootId;
+        this.bootId = bootId;
         this.link = link;
-        this.streams = streams;
+        this.streamFactory = streamFactory;
         this.dropped = dropped;
-        this.incoming = new IncomingStream(boot, 0);
+        this.incoming = new IncomingStream(bootId, 0);
     }
 
-    long boot() {
-        return boot;
+    long bootId() {
+        return bootId;
     }
 
-    void setReachable(boolean now) {
-        if (now && !isReachable) {
-            open();
-        } else if (!now) {
-            end();
+    void setReachable(boolean isReachableNow) {
+        if (isReachableNow && !isReachable) {
+            openStream();
+        } else if (!isReachableNow) {
+            closeStream();
         }
-        isReachable = now;
+        isReachable = isReachableNow;
     }
 
-    private void open() {
-        outgoing = streams.get();
+    private void openStream() {
+        outgoing = streamFactory.get();
         idleTicks = 0;
     }
 
-    private void end() {
+    private void closeStream() {
         outgoing = null;
         while (!waiters.isEmpty()) {
             Waiter waiter = waiters.remove();
@@ -92,8 +92,8 @@ final class RemoteBroker {
     }
 
     /// Returns whether [#counts] has all topics of the other node.
-    boolean isListed() {
-        return incoming.isListed();
+    boolean hasAllTopics() {
+        return incoming.hasAllTopics();
     }
 
     TopicCounts counts() {
@@ -102,7 +102,7 @@ final class RemoteBroker {
 
     /// Returns whether the other node may have a subscriber for `channel`.
     boolean wants(Topic channel) {
-        return isOpen() && (!isListed() || counts().receivers(channel) > 0);
+        return isOpen() && (!hasAllTopics() || counts().receivers(channel) > 0);
     }
 
     /// Returns the estimated memory of the updates and futures that wait for the other node.
@@ -120,20 +120,20 @@ final class RemoteBroker {
     /// topics are known here. It completes with false if the stream ends first.
     ///
     /// @param messages the number of messages to count as dropped in that case
-    CompletableFuture<Boolean> acknowledged(int messages) {
+    CompletableFuture<Boolean> whenAcknowledged(int messages) {
         if (outgoing == null) {
             return CompletableFuture.completedFuture(false);
         }
         Waiter waiter = new Waiter(outgoing.updates(), messages, new CompletableFuture<>());
         waiters.add(waiter);
-        release();
+        completeWaiters();
         return waiter.done();
     }
 
     /// Processes a frame from the other node. Returns the incoming stream that the frame belongs to, or null if it
     /// belongs to no current stream.
     @Nullable
-    IncomingStream take(
+    IncomingStream receive(
             BrokerFrame frame,
             Consumer<Update.Published> messages,
             Consumer<EventSetting> settings,
@@ -142,29 +142,29 @@ final class RemoteBroker {
         owesReceipt |= frame.wantsReceipt();
         // A frame from a mute process shows that it responds again.
         if (isReachable && outgoing == null) {
-            open();
+            openStream();
         }
-        if (outgoing != null && frame.receipt().boot() == ownBoot && outgoing.acknowledge(frame.receipt())) {
+        if (outgoing != null && frame.receipt().boot() == localBootId && outgoing.acknowledge(frame.receipt())) {
             idleTicks = 0;
         }
         // A higher stream number means that the sender has started over. The new stream repeats all its topics.
         if (frame.stream() > incoming.number()) {
-            incoming = new IncomingStream(boot, frame.stream());
+            incoming = new IncomingStream(bootId, frame.stream());
         }
         // Stream number 0 marks a frame that carries only a receipt.
-        boolean continues = frame.stream() != 0 && frame.stream() == incoming.number();
-        if (continues) {
-            incoming.take(frame.sequence(), frame.segment(), messages, settings, relayed);
+        boolean isCurrentStream = frame.stream() != 0 && frame.stream() == incoming.number();
+        if (isCurrentStream) {
+            incoming.receive(frame.sequence(), frame.segment(), messages, settings, relayed);
         }
-        release();
-        return continues ? incoming : null;
+        completeWaiters();
+        return isCurrentStream ? incoming : null;
     }
 
-    private void release() {
+    private void completeWaiters() {
         while (outgoing != null
-                && isListed()
+                && hasAllTopics()
                 && !waiters.isEmpty()
-                && waiters.element().updates() <= outgoing.applied()) {
+                && waiters.element().updates() <= outgoing.appliedUpdates()) {
             waiters.remove().done().complete(true);
         }
     }
@@ -188,7 +188,7 @@ final class RemoteBroker {
 
     /// Returns whether a reply from the other node is outstanding.
     boolean needsTicks() {
-        return isReachable && (outgoing == null || !isListed() || outgoing.applied() < outgoing.updates());
+        return isReachable && (outgoing == null || !hasAllTopics() || outgoing.appliedUpdates() < outgoing.updates());
     }
 
     void tick() {
@@ -197,7 +197,7 @@ final class RemoteBroker {
             return;
         }
         if (++idleTicks >= (hasReceivedFrame ? TIMEOUT_TICKS : FIRST_TIMEOUT_TICKS)) {
-            end();
+            closeStream();
         }
         if (idleTicks % RESEND_TICKS == 0) {
             OutgoingStream stream = outgoing;
@@ -211,11 +211,11 @@ final class RemoteBroker {
     private void transmit(OutgoingStream stream, OutgoingStream.Segment segment) {
         owesReceipt = false;
         link.accept(new BrokerFrame(
-                ownBoot, stream.number(), segment.sequence(), segment.bytes(), true, incoming.receipt()));
+                localBootId, stream.number(), segment.sequence(), segment.bytes(), true, incoming.receipt()));
     }
 
-    private void sendReceipt(boolean wantsOne) {
+    private void sendReceipt(boolean wantsReceipt) {
         owesReceipt = false;
-        link.accept(new BrokerFrame(ownBoot, 0, 0, Value.EMPTY, wantsOne, incoming.receipt()));
+        link.accept(new BrokerFrame(localBootId, 0, 0, Value.EMPTY, wantsReceipt, incoming.receipt()));
     }
 }

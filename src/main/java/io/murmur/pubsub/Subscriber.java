@@ -42,7 +42,7 @@ public final class Subscriber {
         this.broker = broker;
         this.fanOut = fanOut;
         this.outlet = outlet;
-        this.mailbox = new Mailbox(fanOut::account);
+        this.mailbox = new Mailbox(fanOut::addUnreadBytes);
     }
 
     public Mailbox mailbox() {
@@ -64,39 +64,39 @@ public final class Subscriber {
     /// @return the confirmations, once all reachable nodes know the subscriptions
     /// @throws RejectedExecutionException if the subscriptions would exceed the node's memory limit. None is made
     ///     in that case
-    public CompletionStage<List<Reply>> subscribe(List<Topic> named) {
-        List<Topic> added = named.stream()
+    public CompletionStage<List<Reply>> subscribe(List<Topic> requested) {
+        List<Topic> added = requested.stream()
                 .distinct()
                 .filter(topic -> !topics.contains(topic))
                 .toList();
-        CompletionStage<?> known = broker.change(
+        CompletionStage<?> acknowledged = broker.changeSubscriptions(
                 added,
                 1,
-                () -> fanOut.inOrder(() -> {
-                    fanOut.join(this, added);
+                () -> fanOut.runInOrder(() -> {
+                    fanOut.subscribe(this, added);
                     isReset = false;
                     // Hold back messages until the confirmations are in the mailbox.
                     mailbox.hold();
                 }));
         List<Reply> confirmations = new ArrayList<>();
-        for (Topic topic : named) {
+        for (Topic topic : requested) {
             counts.merge(topic.kind(), topics.add(topic) ? 1 : 0, Integer::sum);
             confirmations.add(confirmation(
                     topic.kind(), "subscribe", Reply.bulk(topic.name().bytes())));
         }
-        return known.thenApply(_ -> confirmations);
+        return acknowledged.thenApply(_ -> confirmations);
     }
 
     /// Unsubscribes from topics. The result is used like that of [#subscribe].
     ///
-    /// @param named the topics, or an empty list for all topics of this kind
-    public CompletionStage<List<Reply>> unsubscribe(Topic.Kind kind, List<Topic> named) {
-        List<Topic> meant = named.isEmpty()
+    /// @param requested the topics, or an empty list for all topics of this kind
+    public CompletionStage<List<Reply>> unsubscribe(Topic.Kind kind, List<Topic> requested) {
+        List<Topic> targets = requested.isEmpty()
                 ? topics.stream().filter(topic -> topic.kind() == kind).toList()
-                : named;
+                : requested;
         List<Topic> removed = new ArrayList<>();
         List<Reply> confirmations = new ArrayList<>();
-        for (Topic topic : meant) {
+        for (Topic topic : targets) {
             if (topics.remove(topic)) {
                 removed.add(topic);
                 counts.merge(kind, -1, Integer::sum);
@@ -104,21 +104,21 @@ public final class Subscriber {
             confirmations.add(
                     confirmation(kind, "unsubscribe", Reply.bulk(topic.name().bytes())));
         }
-        if (meant.isEmpty()) {
+        if (targets.isEmpty()) {
             confirmations.add(confirmation(kind, "unsubscribe", Replies.NULL));
         }
-        return leave(removed).thenApply(_ -> confirmations);
+        return removeSubscriptions(removed).thenApply(_ -> confirmations);
     }
 
-    private CompletionStage<?> leave(List<Topic> removed) {
-        return broker.change(removed, -1, () -> fanOut.inOrder(() -> fanOut.leave(this, removed)));
+    private CompletionStage<?> removeSubscriptions(List<Topic> removed) {
+        return broker.changeSubscriptions(removed, -1, () -> fanOut.runInOrder(() -> fanOut.unsubscribe(this, removed)));
     }
 
-    private Reply confirmation(Topic.Kind kind, String word, Reply name) {
+    private Reply confirmation(Topic.Kind kind, String messageType, Reply name) {
         // As in Redis, shard channels are counted apart from channels and patterns.
-        int left =
+        int subscriptionCount =
                 kind == Topic.Kind.SHARD_CHANNEL ? count(kind) : count(Topic.Kind.CHANNEL) + count(Topic.Kind.PATTERN);
-        return Reply.array(kind.word(word), name, Reply.number(left));
+        return Reply.array(kind.messageType(messageType), name, Reply.number(subscriptionCount));
     }
 
     /// Puts confirmations into the mailbox. They come after the last message of an unsubscribed topic, and before
@@ -135,7 +135,7 @@ public final class Subscriber {
     /// Ends all subscriptions without confirmations. No further message enters the mailbox.
     public void reset() {
         isReset = true;
-        leave(List.copyOf(topics));
+        removeSubscriptions(List.copyOf(topics));
         topics.clear();
         counts.clear();
     }
@@ -154,7 +154,7 @@ public final class Subscriber {
     }
 
     /// Runs `action` on the event loop if the subscriber has a topic that is not `allowed`. Thread-safe.
-    public void unlessAll(Predicate<Topic> allowed, Runnable action) {
+    public void runIfAnyForbidden(Predicate<Topic> allowed, Runnable action) {
         outlet.loop()
                 .schedule(
                         () -> {
@@ -165,7 +165,7 @@ public final class Subscriber {
                         0);
     }
 
-    boolean takesMessages() {
+    boolean acceptsMessages() {
         return !isReset && !isClosed;
     }
 

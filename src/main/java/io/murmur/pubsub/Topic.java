@@ -19,13 +19,13 @@ public record Topic(Kind kind, Value name) {
         }
 
         /// Returns this kind's variant of `message`, `subscribe` or `unsubscribe`, such as `pmessage`.
-        public Reply word(String plain) {
-            return Reply.bulk(prefix + plain);
+        public Reply messageType(String baseName) {
+            return Reply.bulk(prefix + baseName);
         }
     }
 
     /// The estimated memory of a subscription, without its name.
-    private static final int WEIGHT = 250;
+    private static final int OVERHEAD_BYTES = 250;
 
     /// Returns the topic of a channel. The caller must not change `name` afterwards.
     public static Topic channel(byte[] name, boolean isSharded) {
@@ -33,6 +33,6 @@ public record Topic(Kind kind, Value name) {
     }
 
     long weight() {
-        return WEIGHT + (long) name.length();
+        return OVERHEAD_BYTES + (long) name.length();
     }
 }

@@ -15,20 +15,20 @@ final class TopicCounts {
     private final Map<Topic, Integer> counts = new LinkedHashMap<>();
     private final Map<Topic, GlobPattern> patterns = new LinkedHashMap<>();
 
-    private final Map<Topic.Kind, Integer> sizes = new EnumMap<>(Topic.Kind.class);
+    private final Map<Topic.Kind, Integer> topicsPerKind = new EnumMap<>(Topic.Kind.class);
 
     /// Returns the number of topics of a kind that have subscribers.
     int size(Topic.Kind kind) {
-        return sizes.getOrDefault(kind, 0);
+        return topicsPerKind.getOrDefault(kind, 0);
     }
 
-    int of(Topic topic) {
+    int countOf(Topic topic) {
         return counts.getOrDefault(topic, 0);
     }
 
     void set(Topic topic, int count) {
         // The number of topics changes only if the count goes from zero to positive, or back.
-        sizes.merge(topic.kind(), Integer.signum(count) - Integer.signum(of(topic)), Integer::sum);
+        topicsPerKind.merge(topic.kind(), Integer.signum(count) - Integer.signum(countOf(topic)), Integer::sum);
         if (count == 0) {
             counts.remove(topic);
             patterns.remove(topic);
@@ -63,7 +63,7 @@ final class TopicCounts {
     long receivers(Topic channel) {
         long sum = 0;
         for (Topic topic : matching(channel)) {
-            sum += of(topic);
+            sum += countOf(topic);
         }
         return sum;
     }

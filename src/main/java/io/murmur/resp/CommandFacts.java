@@ -65,13 +65,13 @@ public record CommandFacts(
 
     /// Derives the ACL categories of a command from its row.
     ///
-    /// @param named the categories that the row lists explicitly, with `@`. They replace the category that follows
-    ///     from `group`.
-    static List<String> categoriesOf(List<String> flags, List<String> named, String group) {
-        List<String> found = new ArrayList<>(flags);
-        named.forEach(category -> found.add(category.substring(1)));
-        if (named.isEmpty()) {
-            found.add(
+    /// @param explicitCategories the categories that the row lists explicitly, with `@`. They replace the category
+    ///     that follows from `group`.
+    static List<String> categoriesOf(List<String> flags, List<String> explicitCategories, String group) {
+        List<String> candidates = new ArrayList<>(flags);
+        explicitCategories.forEach(category -> candidates.add(category.substring(1)));
+        if (explicitCategories.isEmpty()) {
+            candidates.add(
                     switch (group) {
                         case "generic" -> "keyspace";
                         case "sorted-set" -> "sortedset";
@@ -80,18 +80,18 @@ public record CommandFacts(
                     });
         }
         if (flags.contains("readonly") && !group.equals("scripting")) {
-            found.add("read");
+            candidates.add("read");
         }
         if (flags.contains("admin")) {
-            found.add("dangerous");
+            candidates.add("dangerous");
         }
-        if (found.contains("slow")) {
-            found.remove("fast");
+        if (candidates.contains("slow")) {
+            candidates.remove("fast");
         } else if (!flags.contains("fast")) {
-            found.add("slow");
+            candidates.add("slow");
         }
         // This drops the flags that are not categories, and puts the rest into the order of Redis.
-        return CATEGORIES.stream().filter(found::contains).toList();
+        return CATEGORIES.stream().filter(candidates::contains).toList();
     }
 
     /// Returns whether the command is supported in at least some namespaces.
@@ -100,7 +100,7 @@ public record CommandFacts(
     }
 
     /// Returns whether any client may send the command, even before logging in and regardless of its permissions.
-    public boolean isForEveryone() {
+    public boolean needsNoAuth() {
         return flags.contains("no_auth");
     }
 
@@ -114,28 +114,28 @@ public record CommandFacts(
     }
 
     /// Returns whether `size` is a valid number of arguments for this command, including the name.
-    public boolean accepts(int size) {
+    public boolean acceptsArgumentCount(int size) {
         return arity > 0 ? size == arity : size >= -arity;
     }
 
     /// Returns how `request` uses one of its keys.
     ///
-    /// @param index the index of the key in the list that [KeyPositions#in] returns
+    /// @param index the index of the key in the list that [KeyPositions#positionsIn] returns
     public KeyPositions.Use useOfKey(int index, Request request) {
         // SET with the option GET also reads the old value. Its options begin at position 3.
-        if (name.equals("SET") && IntStream.range(3, request.size()).anyMatch(at -> request.is(at, "GET"))) {
+        if (name.equals("SET") && IntStream.range(3, request.size()).anyMatch(position -> request.is(position, "GET"))) {
             return KeyPositions.Use.BOTH;
         }
         return name.equals("BITFIELD") && onlyGetsFields(request) ? KeyPositions.Use.READ : keys.useOf(index);
     }
 
     private static boolean onlyGetsFields(Request bitfield) {
-        int at = 2;
-        while (at < bitfield.size() && (bitfield.is(at, "GET") || bitfield.is(at, "OVERFLOW"))) {
+        int position = 2;
+        while (position < bitfield.size() && (bitfield.is(position, "GET") || bitfield.is(position, "OVERFLOW"))) {
             // GET has two arguments, and OVERFLOW has one.
-            at += bitfield.is(at, "GET") ? 3 : 2;
+            position += bitfield.is(position, "GET") ? 3 : 2;
         }
-        return at == bitfield.size();
+        return position == bitfield.size();
     }
 
     /// Returns the error reply for an unsupported command. For a command in the state [CommandState#RAFT], returns
@@ -154,8 +154,8 @@ public record CommandFacts(
 
     /// Creates a `NOTSUPPORTED` error. For a command that no namespace supports, the message includes the words
     /// "unknown command", because many client libraries look for them before they fall back to other commands.
-    private Reply notSupported(String when) {
+    private Reply notSupported(String problem) {
         return new Reply.Failure(
-                "NOTSUPPORTED", name + when + meaning + (isServed() ? "." : ". Treat it as an unknown command."));
+                "NOTSUPPORTED", name + problem + meaning + (isServed() ? "." : ". Treat it as an unknown command."));
     }
 }

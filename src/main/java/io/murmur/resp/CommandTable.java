@@ -19,7 +19,7 @@ public final class CommandTable {
     private static final String SEPARATOR = " | ";
     private static final int COLUMNS = 8;
 
-    private static final int CONTAINER_ARGUMENTS_MAX = 2;
+    private static final int SUBCOMMAND_NAME_WORDS = 2;
 
     private final List<CommandFacts> all;
     private final NameTable<CommandFacts> byName;
@@ -34,11 +34,11 @@ public final class CommandTable {
             byName.put(facts.name(), facts);
         }
         for (CommandFacts facts : all) {
-            int space = facts.name().indexOf(' ');
-            if (space > 0 && byName.get(facts.name().substring(0, space)) == null) {
+            int spaceIndex = facts.name().indexOf(' ');
+            if (spaceIndex > 0 && byName.get(facts.name().substring(0, spaceIndex)) == null) {
                 throw new IllegalArgumentException("the container of " + facts.name() + " is missing");
-            } else if (space > 0) {
-                containers.add(facts.name().substring(0, space));
+            } else if (spaceIndex > 0) {
+                containers.add(facts.name().substring(0, spaceIndex));
             }
         }
     }
@@ -68,15 +68,15 @@ public final class CommandTable {
         }
         // The columns are: name, arity, flags, keys, group, state, summary, differences from Redis.
         List<String> flags = new ArrayList<>(words(cells.get(2)));
-        List<String> named = flags.stream().filter(word -> word.startsWith("@")).toList();
-        flags.removeAll(named);
+        List<String> explicitCategories = flags.stream().filter(word -> word.startsWith("@")).toList();
+        flags.removeAll(explicitCategories);
         try {
             return new CommandFacts(
                     cells.get(0),
                     Integer.parseInt(cells.get(1)),
                     flags,
-                    CommandFacts.categoriesOf(flags, named, cells.get(4)),
-                    positions(words(cells.get(3)), flags),
+                    CommandFacts.categoriesOf(flags, explicitCategories, cells.get(4)),
+                    parseKeyPositions(words(cells.get(3)), flags),
                     cells.get(4),
                     CommandState.parse(cells.get(5)),
                     cells.get(6),
@@ -97,32 +97,32 @@ public final class CommandTable {
     /// 3. The use of each key, such as `write read`, unless the uses follow from the flags.
     ///
     /// One of the first two parts may be missing.
-    private static KeyPositions positions(List<String> words, List<String> flags) {
-        int fixed = isNumber(words, 0) ? 3 : 0;
-        boolean hasFurther = isNumber(words, fixed + 1);
-        int numbers = fixed + (hasFurther ? 2 : 0);
-        if (numbers == 0 || words.size() < numbers) {
+    private static KeyPositions parseKeyPositions(List<String> words, List<String> flags) {
+        int fixedWords = isNumber(words, 0) ? 3 : 0;
+        boolean hasMovableKeys = isNumber(words, fixedWords + 1);
+        int positionWords = fixedWords + (hasMovableKeys ? 2 : 0);
+        if (positionWords == 0 || words.size() < positionWords) {
             throw new IllegalArgumentException(
                     "key positions must be three numbers, or say which argument has the number of keys");
         }
         List<KeyPositions.Use> uses = new ArrayList<>();
-        for (String word : words.subList(numbers, words.size())) {
+        for (String word : words.subList(positionWords, words.size())) {
             uses.add(KeyPositions.Use.valueOf(word.toUpperCase(Locale.ROOT)));
         }
         if (uses.isEmpty()) {
             uses.add(flags.contains("readonly") ? KeyPositions.Use.READ : KeyPositions.Use.WRITE);
         }
-        List<Integer> at = fixed == 0
+        List<Integer> at = fixedWords == 0
                 ? List.of(0, 0, 0)
-                : words.subList(0, fixed).stream().map(Integer::valueOf).toList();
+                : words.subList(0, fixedWords).stream().map(Integer::valueOf).toList();
         return new KeyPositions(
                 at.get(0),
                 at.get(1),
                 at.get(2),
-                hasFurther
-                        ? KeyPositions.Further.valueOf(words.get(fixed).toUpperCase(Locale.ROOT))
+                hasMovableKeys
+                        ? KeyPositions.Further.valueOf(words.get(fixedWords).toUpperCase(Locale.ROOT))
                         : KeyPositions.Further.NONE,
-                hasFurther ? Integer.parseInt(words.get(fixed + 1)) : 0,
+                hasMovableKeys ? Integer.parseInt(words.get(fixedWords + 1)) : 0,
                 uses);
     }
 
@@ -171,6 +171,6 @@ public final class CommandTable {
 
     /// Returns the subcommand that the first two arguments of a request name, or null if there is none.
     public @Nullable CommandFacts findSubcommand(Request request) {
-        return request.size() < CONTAINER_ARGUMENTS_MAX ? null : byName.get(request.text(0) + " " + request.text(1));
+        return request.size() < SUBCOMMAND_NAME_WORDS ? null : byName.get(request.text(0) + " " + request.text(1));
     }
 }

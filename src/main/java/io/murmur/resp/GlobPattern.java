@@ -27,44 +27,44 @@ public final class GlobPattern {
     /// After a mismatch, the algorithm backtracks only to the last `*`. Every earlier `*` has already matched the
     /// shortest text that works.
     ///
-    /// @param work receives the number of steps periodically during a long match, and may abort the match by
+    /// @param onSteps receives the number of steps periodically during a long match, and may abort the match by
     ///     throwing an exception
-    public boolean matches(byte[] text, LongConsumer work) {
+    public boolean matches(byte[] text, LongConsumer onSteps) {
         long steps = 0;
-        int at = 0;
-        int textAt = 0;
-        int starAt = -1;
-        int starTextAt = 0;
-        while (textAt < text.length) {
+        int patternIndex = 0;
+        int textIndex = 0;
+        int lastStarIndex = -1;
+        int backtrackTextIndex = 0;
+        while (textIndex < text.length) {
             // A character class costs as many steps as it is long.
-            steps += at < pattern.length && pattern[at] == '[' ? classEnd(at) - at : 1;
+            steps += patternIndex < pattern.length && pattern[patternIndex] == '[' ? classEnd(patternIndex) - patternIndex : 1;
             if (steps >= STEPS_PER_REPORT) {
-                work.accept(steps);
+                onSteps.accept(steps);
                 steps = 0;
             }
-            if (at < pattern.length && pattern[at] == '*') {
-                starAt = at++;
-                starTextAt = textAt;
-            } else if (at < pattern.length && matchesToken(at, text[textAt])) {
-                at = tokenEnd(at);
-                textAt++;
-            } else if (starAt >= 0) {
+            if (patternIndex < pattern.length && pattern[patternIndex] == '*') {
+                lastStarIndex = patternIndex++;
+                backtrackTextIndex = textIndex;
+            } else if (patternIndex < pattern.length && matchesToken(patternIndex, text[textIndex])) {
+                patternIndex = tokenEnd(patternIndex);
+                textIndex++;
+            } else if (lastStarIndex >= 0) {
                 // Backtrack: let the last star match one more character, and retry the pattern after it.
-                at = starAt + 1;
-                textAt = ++starTextAt;
+                patternIndex = lastStarIndex + 1;
+                textIndex = ++backtrackTextIndex;
             } else {
                 return false;
             }
         }
         // The text is used up. Trailing stars match the empty text.
-        while (at < pattern.length && pattern[at] == '*') {
-            at++;
+        while (patternIndex < pattern.length && pattern[patternIndex] == '*') {
+            patternIndex++;
             steps++;
         }
         if (steps >= STEPS_PER_REPORT) {
-            work.accept(steps);
+            onSteps.accept(steps);
         }
-        return at == pattern.length;
+        return patternIndex == pattern.length;
     }
 
     /// Returns the literal prefix of the pattern. Every matching text begins with it.
@@ -76,51 +76,51 @@ public final class GlobPattern {
         return Arrays.copyOf(pattern, end);
     }
 
-    private boolean matchesToken(int at, byte letter) {
-        return switch (pattern[at]) {
+    private boolean matchesToken(int patternIndex, byte character) {
+        return switch (pattern[patternIndex]) {
             case '?' -> true;
-            case '[' -> matchesClass(at, letter);
+            case '[' -> matchesClass(patternIndex, character);
             // A backslash at the end of the pattern matches itself.
-            case '\\' -> pattern[at + 1 < pattern.length ? at + 1 : at] == letter;
-            default -> pattern[at] == letter;
+            case '\\' -> pattern[patternIndex + 1 < pattern.length ? patternIndex + 1 : patternIndex] == character;
+            default -> pattern[patternIndex] == character;
         };
     }
 
-    private int tokenEnd(int at) {
-        return switch (pattern[at]) {
-            case '[' -> classEnd(at);
-            case '\\' -> Math.min(at + 2, pattern.length);
-            default -> at + 1;
+    private int tokenEnd(int patternIndex) {
+        return switch (pattern[patternIndex]) {
+            case '[' -> classEnd(patternIndex);
+            case '\\' -> Math.min(patternIndex + 2, pattern.length);
+            default -> patternIndex + 1;
         };
     }
 
-    /// Returns the position after the character class that begins at `at`. An unclosed class extends to the end of
-    /// the pattern.
-    private int classEnd(int at) {
-        int next = at + 1;
-        while (next < pattern.length && pattern[next] != ']') {
-            next += pattern[next] == '\\' && next + 1 < pattern.length ? 2 : 1;
+    /// Returns the position after the character class that begins at `patternIndex`. An unclosed class extends to the
+    /// end of the pattern.
+    private int classEnd(int patternIndex) {
+        int index = patternIndex + 1;
+        while (index < pattern.length && pattern[index] != ']') {
+            index += pattern[index] == '\\' && index + 1 < pattern.length ? 2 : 1;
         }
-        return Math.min(next + 1, pattern.length);
+        return Math.min(index + 1, pattern.length);
     }
 
-    private boolean matchesClass(int at, byte letter) {
-        int next = at + 1;
-        boolean negated = next < pattern.length && pattern[next] == '^';
-        next += negated ? 1 : 0;
+    private boolean matchesClass(int patternIndex, byte character) {
+        int index = patternIndex + 1;
+        boolean negated = index < pattern.length && pattern[index] == '^';
+        index += negated ? 1 : 0;
         boolean found = false;
-        while (next < pattern.length && pattern[next] != ']') {
-            if (pattern[next] == '\\' && next + 1 < pattern.length) {
-                found |= pattern[next + 1] == letter;
-                next += 2;
-            } else if (next + 2 < pattern.length && pattern[next + 1] == '-') {
-                int low = Math.min(pattern[next] & 0xFF, pattern[next + 2] & 0xFF);
-                int high = Math.max(pattern[next] & 0xFF, pattern[next + 2] & 0xFF);
-                found |= (letter & 0xFF) >= low && (letter & 0xFF) <= high;
-                next += 3;
+        while (index < pattern.length && pattern[index] != ']') {
+            if (pattern[index] == '\\' && index + 1 < pattern.length) {
+                found |= pattern[index + 1] == character;
+                index += 2;
+            } else if (index + 2 < pattern.length && pattern[index + 1] == '-') {
+                int low = Math.min(pattern[index] & 0xFF, pattern[index + 2] & 0xFF);
+                int high = Math.max(pattern[index] & 0xFF, pattern[index + 2] & 0xFF);
+                found |= (character & 0xFF) >= low && (character & 0xFF) <= high;
+                index += 3;
             } else {
-                found |= pattern[next] == letter;
-                next++;
+                found |= pattern[index] == character;
+                index++;
             }
         }
         return found != negated;

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /// netcat. Quoting works as in Redis: `"a\r\x00"` and `'it\'s'`.
 final class InlineRequest {
 
-    private static final String BLANKS = " \t\0\013\f\r\n";
-    private static final String ESCAPED = "nrtba";
-    private static final String UNESCAPED = "\n\r\t\b\007";
+    private static final String WHITESPACE = " \t\0\013\f\r\n";
+    private static final String ESCAPE_LETTERS = "nrtba";
+    private static final String ESCAPE_VALUES = "\n\r\t\b\007";
 
     private final byte[] line;
     private final int end;
-    private final BytesWriter word = new BytesWriter(32);
-    private int at;
+    private final BytesWriter currentWord = new BytesWriter(32);
+    private int position;
 
     private InlineRequest(byte[] line, int end) {
         this.line = line;
@@ -32,27 +32,27 @@ final class InlineRequest {
     private byte @Nullable [][] words() {
         List<byte[]> words = new ArrayList<>();
         while (true) {
-            while (at < end && isBlank(line[at])) {
-                at++;
+            while (position < end && isWhitespace(line[position])) {
+                position++;
             }
-            if (at == end) {
+            if (position == end) {
                 return words.toArray(byte[][]::new);
             }
             if (!readWord()) {
                 return null;
             }
-            words.add(word.toByteArray());
+            words.add(currentWord.toByteArray());
         }
     }
 
     /// Reads one argument. Returns false if its quotes are invalid.
     private boolean readWord() {
-        word.reset();
-        while (at < end && !isBlank(line[at])) {
-            byte letter = line[at++];
-            if (letter != '"' && letter != '\'') {
-                word.u8(letter);
-            } else if (!readQuoted(letter) || (at < end && !isBlank(line[at]))) {
+        currentWord.reset();
+        while (position < end && !isWhitespace(line[position])) {
+            byte character = line[position++];
+            if (character != '"' && character != '\'') {
+                currentWord.u8(character);
+            } else if (!readQuoted(character) || (position < end && !isWhitespace(line[position]))) {
                 return false;
             }
         }
@@ -61,42 +61,42 @@ final class InlineRequest {
 
     /// Reads up to and including the closing quote. Returns false if there is none.
     private boolean readQuoted(byte quote) {
-        while (at < end) {
-            byte letter = line[at++];
-            if (letter == quote) {
+        while (position < end) {
+            byte character = line[position++];
+            if (character == quote) {
                 return true;
             }
-            if (letter == '\\' && at < end) {
+            if (character == '\\' && position < end) {
                 readEscaped(quote);
             } else {
-                word.u8(letter);
+                currentWord.u8(character);
             }
         }
         return false;
     }
 
     private void readEscaped(byte quote) {
-        byte letter = line[at++];
+        byte character = line[position++];
         if (quote == '\'') {
             // Within single quotes, only \' is an escape. Any other backslash is kept.
-            if (letter != '\'') {
-                word.u8('\\');
+            if (character != '\'') {
+                currentWord.u8('\\');
             }
-            word.u8(letter);
-        } else if (letter == 'x' && at + 1 < end && hex(line[at]) >= 0 && hex(line[at + 1]) >= 0) {
-            word.u8(hex(line[at]) << 4 | hex(line[at + 1]));
-            at += 2;
+            currentWord.u8(character);
+        } else if (character == 'x' && position + 1 < end && hexValue(line[position]) >= 0 && hexValue(line[position + 1]) >= 0) {
+            currentWord.u8(hexValue(line[position]) << 4 | hexValue(line[position + 1]));
+            position += 2;
         } else {
-            int index = ESCAPED.indexOf(letter);
-            word.u8(index >= 0 ? UNESCAPED.charAt(index) : letter);
+            int index = ESCAPE_LETTERS.indexOf(character);
+            currentWord.u8(index >= 0 ? ESCAPE_VALUES.charAt(index) : character);
         }
     }
 
-    private static int hex(byte digit) {
+    private static int hexValue(byte digit) {
         return Character.digit(digit, 16);
     }
 
-    private static boolean isBlank(byte letter) {
-        return BLANKS.indexOf(letter) >= 0;
+    private static boolean isWhitespace(byte character) {
+        return WHITESPACE.indexOf(character) >= 0;
     }
 }

@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 /// @param last the position of the last key; a negative number counts from the end, so -1 is the last argument
 /// @param step the distance from one key to the next
 /// @param further how to find the keys that have no fixed positions
-/// @param furtherAt the position at which the search for those keys starts
+/// @param furtherStart the position at which the search for those keys starts
 /// @param uses how the command uses its first key, its second key and so on. The last entry applies to all remaining
 ///     keys.
-public record KeyPositions(int first, int last, int step, Further further, int furtherAt, List<Use> uses) {
+public record KeyPositions(int first, int last, int step, Further further, int furtherStart, List<Use> uses) {
     /// The ways to find keys whose positions depend on other arguments.
     public enum Further {
         NONE,
@@ -63,70 +63,70 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         if (first < 0 || (first == 0) != (step == 0) || (first > 0 && last >= 0 && last < first)) {
             throw new IllegalArgumentException("invalid key positions: " + first + " " + last + " " + step);
         }
-        if ((further == Further.NONE) != (furtherAt <= 0)) {
-            throw new IllegalArgumentException("invalid start position for further keys: " + furtherAt);
+        if ((further == Further.NONE) != (furtherStart <= 0)) {
+            throw new IllegalArgumentException("invalid start position for further keys: " + furtherStart);
         }
     }
 
     /// Returns how the command uses a key, regardless of its options.
     ///
-    /// @param index the index of the key in the list that [#in] returns
+    /// @param index the index of the key in the list that [#positionsIn] returns
     Use useOf(int index) {
         return uses.get(Math.min(index, uses.size() - 1));
     }
 
     /// Returns whether the command can have keys.
-    public boolean hasAny() {
-        return first > 0 || furtherAt > 0;
+    public boolean hasKeys() {
+        return first > 0 || furtherStart > 0;
     }
 
     /// Returns the positions of the keys in `request`.
     ///
     /// @throws CommandError if the request has fewer keys than it declares
-    public List<Integer> in(Request request) {
-        int to = last >= 0 ? Math.min(last, request.size() - 1) : request.size() + last;
+    public List<Integer> positionsIn(Request request) {
+        int lastPosition = last >= 0 ? Math.min(last, request.size() - 1) : request.size() + last;
         List<Integer> positions = new ArrayList<>();
-        for (int at = first; at > 0 && at <= to; at += step) {
-            positions.add(at);
+        for (int position = first; position > 0 && position <= lastPosition; position += step) {
+            positions.add(position);
         }
         switch (further) {
             case NONE -> {}
             case COUNTED -> addCounted(request, 1, positions);
             case DECLARED -> addCounted(request, 0, positions);
             case STREAMS -> addStreams(request, positions);
-            case STORE -> addStored(request, positions);
+            case STORE -> addStoreDestination(request, positions);
         }
         return positions;
     }
 
     private void addCounted(Request request, int min, List<Integer> positions) {
-        long count = request.number(furtherAt, INVALID_ARGUMENTS);
-        if (count < min || count >= request.size() - furtherAt) {
+        long count = request.number(furtherStart, INVALID_ARGUMENTS);
+        if (count < min || count >= request.size() - furtherStart) {
             throw new CommandError(INVALID_ARGUMENTS);
         }
-        IntStream.rangeClosed(furtherAt + 1, furtherAt + (int) count).forEach(positions::add);
+        IntStream.rangeClosed(furtherStart + 1, furtherStart + (int) count).forEach(positions::add);
     }
 
     private void addStreams(Request request, List<Integer> positions) {
-        int at = furtherAt;
-        while (at < request.size() && !request.is(at, "STREAMS")) {
+        int position = furtherStart;
+        while (position < request.size() && !request.is(position, "STREAMS")) {
             // Skip the names of the group and the consumer, because either could be `STREAMS`.
-            at += request.is(at, "GROUP") ? 3 : 1;
+            position += request.is(position, "GROUP") ? 3 : 1;
         }
-        int following = request.size() - 1 - at;
-        if (following <= 0 || following % 2 != 0) {
+        int argumentsAfterStreams = request.size() - 1 - position;
+        if (argumentsAfterStreams <= 0 || argumentsAfterStreams % 2 != 0) {
             throw new CommandError(INVALID_ARGUMENTS);
         }
-        IntStream.rangeClosed(at + 1, at + following / 2).forEach(positions::add);
+        IntStream.rangeClosed(position + 1, position + argumentsAfterStreams / 2).forEach(positions::add);
     }
 
-    private void addStored(Request request, List<Integer> positions) {
-        for (int at = furtherAt; at + 1 < request.size(); at++) {
-            if (request.is(at, "STORE") || request.is(at, "STOREDIST")) {
-                positions.add(++at);
-            } else if (request.is(at, "BY") || request.is(at, "GET")) {
+    private void addStoreDestination(Request request, List<Integer> positions) {
+        for (int position = furtherStart; position + 1 < request.size(); position++) {
+            if (request.is(position, "STORE") || request.is(position, "STOREDIST")) {
+                positions.add(++position);
+            } else if (request.is(position, "BY") || request.is(position, "GET")) {
                 // Skip the pattern of this option, because it could be the word STORE.
-                at++;
+                position++;
             }
         }
     }

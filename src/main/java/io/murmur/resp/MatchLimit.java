@@ -12,8 +12,8 @@ public final class MatchLimit implements LongConsumer {
     private long steps;
 
     @Override
-    public void accept(long more) {
-        steps += more;
+    public void accept(long additionalSteps) {
+        steps += additionalSteps;
         if (steps > STEPS_MAX) {
             throw new CommandError("the pattern takes too long to match; use a shorter one");
         }

@@ -31,19 +31,19 @@ public final class NameTable<T> {
     /// @throws IllegalArgumentException if the name already exists or the table is full
     public void put(String name, T value) {
         byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);
-        int at = find(bytes);
-        if (values[at] != null || size > mask / 2) {
+        int slot = findSlot(bytes);
+        if (values[slot] != null || size > mask / 2) {
             throw new IllegalArgumentException("the name \"" + name + "\" already exists, or the table is full");
         }
-        names[at] = bytes;
-        values[at] = value;
+        names[slot] = bytes;
+        values[slot] = value;
         size++;
     }
 
     /// Returns the value for `name`, or null if there is none.
     @SuppressWarnings("unchecked") // Only put() writes, and it writes values of type T.
     public @Nullable T get(byte[] name) {
-        return (T) values[find(name)];
+        return (T) values[findSlot(name)];
     }
 
     public @Nullable T get(String name) {
@@ -52,12 +52,12 @@ public final class NameTable<T> {
 
     /// Returns the slot that holds `name`, or else the free slot where it belongs. Collisions are resolved by
     /// linear probing.
-    private int find(byte[] name) {
-        int at = hash(name) & mask;
-        while (values[at] != null && !equal(names[at], name)) {
-            at = (at + 1) & mask;
+    private int findSlot(byte[] name) {
+        int slot = hash(name) & mask;
+        while (values[slot] != null && !equalsIgnoreCase(names[slot], name)) {
+            slot = (slot + 1) & mask;
         }
-        return at;
+        return slot;
     }
 
     /// Returns whether `bytes` equals `word`, ignoring case.
@@ -66,19 +66,19 @@ public final class NameTable<T> {
             return false;
         }
         for (int i = 0; i < bytes.length; i++) {
-            if (upper(bytes[i]) != upper((byte) word.charAt(i))) {
+            if (toUpperCase(bytes[i]) != toUpperCase((byte) word.charAt(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean equal(byte[] left, byte[] right) {
+    private static boolean equalsIgnoreCase(byte[] left, byte[] right) {
         if (left.length != right.length) {
             return false;
         }
         for (int i = 0; i < left.length; i++) {
-            if (upper(left[i]) != upper(right[i])) {
+            if (toUpperCase(left[i]) != toUpperCase(right[i])) {
                 return false;
             }
         }
@@ -88,13 +88,13 @@ public final class NameTable<T> {
     private static int hash(byte[] name) {
         int hash = 0;
         for (byte letter : name) {
-            hash = hash * 31 + upper(letter);
+            hash = hash * 31 + toUpperCase(letter);
         }
         // Mix the high bits into the low bits, which select the slot.
         return hash ^ (hash >>> 15);
     }
 
-    private static int upper(byte letter) {
+    private static int toUpperCase(byte letter) {
         return letter >= 'a' && letter <= 'z' ? letter - 32 : letter;
     }
 }

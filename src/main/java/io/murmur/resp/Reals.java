@@ -7,7 +7,7 @@ import java.util.Locale;
 /// Parses the floating-point numbers that clients send. NaN is rejected, and negative zero becomes zero.
 public final class Reals {
     /// The maximum length of a number as text, which is more than any valid number needs.
-    private static final int TEXT_MAX = 400;
+    private static final int TEXT_LENGTH_MAX = 400;
 
     private Reals() {}
 
@@ -16,29 +16,29 @@ public final class Reals {
     /// @throws CommandError with the message `errorMessage` if the text is not a valid number
     public static double parse(byte[] text, String errorMessage) {
         String number = new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-        double real = switch (number) {
+        double value = switch (number) {
             case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
             case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
-            default -> finite(number);
+            default -> parseFinite(number);
         };
-        if (Double.isNaN(real)) {
+        if (Double.isNaN(value)) {
             throw new CommandError(errorMessage);
         }
         // Adding 0.0 turns -0.0 into 0.0.
-        return real + 0.0;
+        return value + 0.0;
     }
 
     /// Parses a finite number. Returns NaN if the text is not a number, is too large, or is so small that it would be
     /// rounded to 0.
-    private static double finite(String number) {
-        if (number.length() > TEXT_MAX) {
+    private static double parseFinite(String number) {
+        if (number.length() > TEXT_LENGTH_MAX) {
             return Double.NaN;
         }
         try {
             // BigDecimal also rejects forms that only Java accepts, such as "1d" and hexadecimal numbers.
             boolean isZero = new BigDecimal(number).signum() == 0;
-            double real = Double.parseDouble(number);
-            return Double.isInfinite(real) || (real == 0 && !isZero) ? Double.NaN : real;
+            double value = Double.parseDouble(number);
+            return Double.isInfinite(value) || (value == 0 && !isZero) ? Double.NaN : value;
         } catch (NumberFormatException _) {
             return Double.NaN;
         }

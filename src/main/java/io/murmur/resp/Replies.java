@@ -9,7 +9,7 @@ public final class Replies {
     public static final Reply QUEUED = new Reply.Simple("QUEUED");
     public static final Reply NULL = new Reply.Null();
     public static final Reply NULL_ARRAY = new Reply.NullArray();
-    public static final Reply EMPTY = new Reply.Array(List.of());
+    public static final Reply EMPTY_ARRAY = new Reply.Array(List.of());
     public static final Reply ZERO = new Reply.Int(0);
     public static final Reply DATABASES_OFF =
             Reply.error("DB index is out of range: this cluster has only database 0 until its operator"
@@ -20,33 +20,33 @@ public final class Replies {
     private Replies() {}
 
     /// Returns the approximate number of bytes that a reply takes, in memory or in a message.
-    public static long weightOf(Reply reply) {
+    public static long estimateBytes(Reply reply) {
         return switch (reply) {
             case Reply.Bulk bulk -> OVERHEAD_BYTES + (long) bulk.bytes().length;
-            case Reply.Verbatim(var text) -> weightOf(text);
-            case Reply.Simple(var text) -> weightOf(text);
-            case Reply.Failure(var code, var message) -> weightOf(code) + weightOf(message);
-            case Reply.Array(var elements) -> weightOf(elements);
-            case Reply.Set(var elements) -> weightOf(elements);
-            case Reply.Map(var elements) -> weightOf(elements);
+            case Reply.Verbatim(var text) -> estimateBytes(text);
+            case Reply.Simple(var text) -> estimateBytes(text);
+            case Reply.Failure(var code, var message) -> estimateBytes(code) + estimateBytes(message);
+            case Reply.Array(var elements) -> estimateBytes(elements);
+            case Reply.Set(var elements) -> estimateBytes(elements);
+            case Reply.Map(var elements) -> estimateBytes(elements);
             case Reply.Int _, Reply.Real _, Reply.Bool _, Reply.Null _, Reply.NullArray _ -> OVERHEAD_BYTES;
         };
     }
 
-    private static long weightOf(List<Reply> elements) {
-        long weight = OVERHEAD_BYTES;
+    private static long estimateBytes(List<Reply> elements) {
+        long totalBytes = OVERHEAD_BYTES;
         for (Reply element : elements) {
-            weight += weightOf(element);
+            totalBytes += estimateBytes(element);
         }
-        return weight;
+        return totalBytes;
     }
 
     /// Estimates the size of a string. A non-ASCII character takes up to three bytes.
-    private static long weightOf(String text) {
-        long weight = OVERHEAD_BYTES;
+    private static long estimateBytes(String text) {
+        long totalBytes = OVERHEAD_BYTES;
         for (int i = 0; i < text.length(); i++) {
-            weight += text.charAt(i) < 0x80 ? 1 : 3;
+            totalBytes += text.charAt(i) < 0x80 ? 1 : 3;
         }
-        return weight;
+        return totalBytes;
     }
 }

@@ -17,7 +17,7 @@ public sealed interface Reply {
     record Real(double value) implements Reply {
 
         /// The magnitude up to which Redis writes a whole number with all its digits.
-        private static final double WHOLE_MAX = 0x1p62;
+        private static final double INTEGER_FORMAT_MAX = 0x1p62;
         private static final int TRAILING_ZEROS_MAX = 7;
         private static final int LEADING_ZEROS_MAX = 4;
 
@@ -26,7 +26,7 @@ public sealed interface Reply {
             if (Double.isInfinite(value)) {
                 return value > 0 ? "inf" : "-inf";
             }
-            if (value == Math.rint(value) && Math.abs(value) <= WHOLE_MAX) {
+            if (value == Math.rint(value) && Math.abs(value) <= INTEGER_FORMAT_MAX) {
                 return Long.toString((long) value);
             }
             BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();

@@ -19,15 +19,15 @@ public final class ReplyEncoder {
     private static final byte[] RESP3_NULL = ascii("_\r\n");
     private static final byte[] TRUE = ascii("#t\r\n");
     private static final byte[] FALSE = ascii("#f\r\n");
-    private static final byte[] VERBATIM_KIND = ascii("txt:");
+    private static final byte[] VERBATIM_PREFIX = ascii("txt:");
     private static final int DEPTH_MAX = 16;
 
     private ReplyEncoder() {}
 
     /// Returns the encoded bytes of one reply. Intended for tests and constants.
-    public static byte[] encode(Reply reply, RespVersion protocol) {
-        BytesWriter writer = new BytesWriter(64 + (int) Replies.weightOf(reply));
-        write(reply, protocol, new ByteSink() {
+    public static byte[] encode(Reply reply, RespVersion version) {
+        BytesWriter writer = new BytesWriter(64 + (int) Replies.estimateBytes(reply));
+        write(reply, version, new ByteSink() {
             @Override
             public void put(int value) {
                 writer.u8(value);
@@ -42,44 +42,44 @@ public final class ReplyEncoder {
     }
 
     /// Writes `reply` to `sink`.
-    public static void write(Reply reply, RespVersion protocol, ByteSink sink) {
-        write(reply, protocol, sink, DEPTH_MAX);
+    public static void write(Reply reply, RespVersion version, ByteSink sink) {
+        write(reply, version, sink, DEPTH_MAX);
     }
 
-    private static void write(Reply reply, RespVersion protocol, ByteSink sink, int depthLeft) {
-        if (depthLeft == 0) {
+    private static void write(Reply reply, RespVersion version, ByteSink sink, int remainingDepth) {
+        if (remainingDepth == 0) {
             throw new IllegalArgumentException("a reply nests deeper than " + DEPTH_MAX);
         }
-        boolean isResp3 = protocol == RespVersion.RESP3;
+        boolean isResp3 = version == RespVersion.RESP3;
         switch (reply) {
             case Reply.Bulk bulk -> bulk('$', bulk.bytes(), sink);
-            case Reply.Simple(var text) -> simple(text, sink);
-            case Reply.Failure failure -> line('-', failure.text(), sink);
-            case Reply.Int(var value) -> header(':', value, sink);
-            case Reply.Real real when isResp3 -> line(',', real.text(), sink);
+            case Reply.Simple(var text) -> writeSimple(text, sink);
+            case Reply.Failure failure -> writeLine('-', failure.text(), sink);
+            case Reply.Int(var value) -> writeHeader(':', value, sink);
+            case Reply.Real real when isResp3 -> writeLine(',', real.text(), sink);
             case Reply.Real real -> bulk('$', ascii(real.text()), sink);
             case Reply.Bool(var value) when isResp3 -> put(value ? TRUE : FALSE, sink);
-            case Reply.Bool(var value) -> header(':', value ? 1 : 0, sink);
+            case Reply.Bool(var value) -> writeHeader(':', value ? 1 : 0, sink);
             case Reply.Null() -> put(isResp3 ? RESP3_NULL : RESP2_NULL, sink);
             case Reply.NullArray() -> put(isResp3 ? RESP3_NULL : RESP2_NULL_ARRAY, sink);
-            case Reply.Verbatim(var text) -> verbatim(text, isResp3, sink);
+            case Reply.Verbatim(var text) -> writeVerbatim(text, isResp3, sink);
             case Reply.Array(var elements) ->
-                elements('*', elements.size(), elements).write(protocol, sink, depthLeft);
+                elements('*', elements.size(), elements).write(version, sink, remainingDepth);
             case Reply.Set(var elements) ->
-                elements(isResp3 ? '~' : '*', elements.size(), elements).write(protocol, sink, depthLeft);
+                elements(isResp3 ? '~' : '*', elements.size(), elements).write(version, sink, remainingDepth);
             case Reply.Map(var elements) ->
                 elements(isResp3 ? '%' : '*', isResp3 ? elements.size() / 2 : elements.size(), elements)
-                        .write(protocol, sink, depthLeft);
+                        .write(version, sink, remainingDepth);
         }
     }
 
     /// An array, set or map that is ready to be written: its type marker, the count for its header, and its
     /// elements.
     private record Elements(char marker, int count, List<Reply> replies) {
-        void write(RespVersion protocol, ByteSink sink, int depthLeft) {
-            header(marker, count, sink);
+        void write(RespVersion version, ByteSink sink, int remainingDepth) {
+            writeHeader(marker, count, sink);
             for (Reply element : replies) {
-                ReplyEncoder.write(element, protocol, sink, depthLeft - 1);
+                ReplyEncoder.write(element, version, sink, remainingDepth - 1);
             }
         }
     }
@@ -88,15 +88,15 @@ public final class ReplyEncoder {
         return new Elements(marker, count, replies);
     }
 
-    private static void simple(String text, ByteSink sink) {
+    private static void writeSimple(String text, ByteSink sink) {
         if (text.equals("OK")) {
             put(OK, sink);
         } else {
-            line('+', text, sink);
+            writeLine('+', text, sink);
         }
     }
 
-    private static void line(char marker, String text, ByteSink sink) {
+    private static void writeLine(char marker, String text, ByteSink sink) {
         sink.put(marker);
         byte[] bytes = ReplyText.encode(text);
         for (int i = 0; i < bytes.length; i++) {
@@ -108,52 +108,52 @@ public final class ReplyEncoder {
         put(LINE_END, sink);
     }
 
-    private static void verbatim(String text, boolean isResp3, ByteSink sink) {
+    private static void writeVerbatim(String text, boolean isResp3, ByteSink sink) {
         byte[] bytes = ReplyText.encode(text);
         if (!isResp3) {
             bulk('$', bytes, sink);
             return;
         }
-        header('=', bytes.length + VERBATIM_KIND.length, sink);
-        put(VERBATIM_KIND, sink);
+        writeHeader('=', bytes.length + VERBATIM_PREFIX.length, sink);
+        put(VERBATIM_PREFIX, sink);
         put(bytes, sink);
         put(LINE_END, sink);
     }
 
     private static void bulk(char marker, byte[] bytes, ByteSink sink) {
-        header(marker, bytes.length, sink);
+        writeHeader(marker, bytes.length, sink);
         put(bytes, sink);
         put(LINE_END, sink);
     }
 
-    private static void header(char marker, long number, ByteSink sink) {
+    private static void writeHeader(char marker, long number, ByteSink sink) {
         sink.put(marker);
         if (number >= 0 && number < 10) {
             sink.put('0' + (int) number);
         } else {
-            digits(number, sink);
+            writeDigits(number, sink);
         }
         put(LINE_END, sink);
     }
 
-    private static void digits(long number, ByteSink sink) {
+    private static void writeDigits(long number, ByteSink sink) {
         // This number cannot be negated.
         if (number == Long.MIN_VALUE) {
             put(ascii(Long.toString(number)), sink);
             return;
         }
-        long rest = number;
-        if (rest < 0) {
+        long magnitude = number;
+        if (magnitude < 0) {
             sink.put('-');
-            rest = -rest;
+            magnitude = -magnitude;
         }
         // Write the digits from the left, without allocating a string.
         long divisor = 1;
-        while (rest / divisor >= 10) {
+        while (magnitude / divisor >= 10) {
             divisor *= 10;
         }
         for (; divisor > 0; divisor /= 10) {
-            sink.put('0' + (int) (rest / divisor % 10));
+            sink.put('0' + (int) (magnitude / divisor % 10));
         }
     }
 

@@ -53,12 +53,12 @@ public final class ReplyFormat {
         }
     }
 
-    private static void text(int kind, String text, BytesWriter out) {
-        out.u8(kind).bytes(ReplyText.encode(text));
+    private static void text(int tag, String text, BytesWriter out) {
+        out.u8(tag).bytes(ReplyText.encode(text));
     }
 
-    private static void elements(int kind, List<Reply> elements, BytesWriter out) {
-        out.u8(kind).varint(elements.size());
+    private static void elements(int tag, List<Reply> elements, BytesWriter out) {
+        out.u8(tag).varint(elements.size());
         elements.forEach(element -> write(element, out));
     }
 
@@ -67,8 +67,8 @@ public final class ReplyFormat {
     }
 
     private static Reply read(BytesReader in, int depth) {
-        int kind = in.u8();
-        return switch (kind) {
+        int tag = in.u8();
+        return switch (tag) {
             case INT -> new Reply.Int(in.i64());
             case REAL -> new Reply.Real(Double.longBitsToDouble(in.i64()));
             case OK -> Replies.OK;
@@ -81,9 +81,9 @@ public final class ReplyFormat {
             case VERBATIM -> new Reply.Verbatim(text(in));
             case ARRAY -> new Reply.Array(elements(in, depth));
             case SET -> new Reply.Set(elements(in, depth));
-            case MAP -> map(elements(in, depth));
+            case MAP -> toMap(elements(in, depth));
             case BULK -> Reply.bulk(in.bytes());
-            default -> throw new MalformedBytes("unknown reply type " + kind);
+            default -> throw new MalformedBytes("unknown reply type " + tag);
         };
     }
 
@@ -91,7 +91,7 @@ public final class ReplyFormat {
         return ReplyText.decode(in.bytes());
     }
 
-    private static Reply map(List<Reply> elements) {
+    private static Reply toMap(List<Reply> elements) {
         if (elements.size() % 2 != 0) {
             throw new MalformedBytes("a map reply has a name without a value");
         }

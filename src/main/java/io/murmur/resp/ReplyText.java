@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /// the original byte.
 public final class ReplyText {
 
-    private static final int ESCAPE = 0xDC00;
+    private static final int ESCAPE_BASE = 0xDC00;
     private static final int ESCAPE_MIN = 0xDC80;
     private static final int ESCAPE_MAX = 0xDCFF;
     private static final char REPLACEMENT = 0xFFFD;
@@ -31,22 +31,22 @@ public final class ReplyText {
         CharBuffer out = CharBuffer.allocate(bytes.length);
         // The decoder stops at each invalid byte. Escape that byte, and continue.
         while (decoder.decode(in, out, true).isError()) {
-            out.put((char) (ESCAPE + Byte.toUnsignedInt(in.get())));
+            out.put((char) (ESCAPE_BASE + Byte.toUnsignedInt(in.get())));
         }
         return out.flip().toString();
     }
 
     public static byte[] encode(String text) {
-        byte[] plain = text.getBytes(StandardCharsets.UTF_8);
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         if (!hasEscape(text)) {
-            return plain;
+            return utf8;
         }
-        BytesWriter out = new BytesWriter(plain.length);
-        text.codePoints().forEachOrdered(letter -> {
-            if (isEscape(letter)) {
-                out.u8(letter - ESCAPE);
+        BytesWriter out = new BytesWriter(utf8.length);
+        text.codePoints().forEachOrdered(codePoint -> {
+            if (isEscape(codePoint)) {
+                out.u8(codePoint - ESCAPE_BASE);
             } else {
-                out.raw(Character.toString(letter).getBytes(StandardCharsets.UTF_8));
+                out.raw(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8));
             }
         });
         return out.toByteArray();
@@ -61,7 +61,7 @@ public final class ReplyText {
         return false;
     }
 
-    private static boolean isEscape(int letter) {
-        return letter >= ESCAPE_MIN && letter <= ESCAPE_MAX;
+    private static boolean isEscape(int codePoint) {
+        return codePoint >= ESCAPE_MIN && codePoint <= ESCAPE_MAX;
     }
 }

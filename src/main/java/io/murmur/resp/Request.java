@@ -9,7 +9,7 @@ import java.util.Arrays;
 /// arrays without another copy.
 public final class Request {
 
-    private static final int LONG_DIGITS_MAX = 20;
+    private static final int LONG_CHARS_MAX = 20;
     /// The approximate memory that the JVM needs for an argument in addition to its bytes.
     private static final int ARGUMENT_OVERHEAD_BYTES = 24;
 
@@ -48,7 +48,7 @@ public final class Request {
     }
 
     /// Returns the arguments from `index` on as a separate request, which shares their bytes with this request.
-    public Request from(int index) {
+    public Request subRequest(int index) {
         // The total length is not reduced, so the weight of the result is an overestimate.
         return new Request(Arrays.copyOfRange(arguments, index, arguments.length), bytes);
     }
@@ -63,7 +63,7 @@ public final class Request {
     }
 
     /// Returns an argument without copying it. Index 0 is the command name.
-    public byte[] at(int index) {
+    public byte[] bytesAt(int index) {
         return arguments[index];
     }
 
@@ -93,7 +93,7 @@ public final class Request {
     ///
     /// @param errorMessage the error message if the argument is not an integer
     public long number(int index, String errorMessage) {
-        if (arguments[index].length <= LONG_DIGITS_MAX) {
+        if (arguments[index].length <= LONG_CHARS_MAX) {
             String digits = text(index);
             try {
                 long number = Long.parseLong(digits);

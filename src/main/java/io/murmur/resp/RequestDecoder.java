@@ -60,10 +60,10 @@ public final class RequestDecoder {
     private int completeArguments;
     private byte[] argument = NO_BYTES;
     private long argumentLength;
-    private long argumentRead;
+    private long argumentBytesRead;
     private long requestBytes;
-    private boolean skipping;
-    private Reply.Failure refusal = new Reply.Failure("", "");
+    private boolean isSkipping;
+    private Reply.Failure pendingError = new Reply.Failure("", "");
 
     /// Creates a decoder for a client that does not have to log in.
     public RequestDecoder(RequestLimits limits) {
@@ -92,7 +92,7 @@ public final class RequestDecoder {
         return lineLength
                 // `requestBytes` already includes the bytes of the current argument that have arrived, so only the
                 // unfilled part of its buffer is added.
-                + (skipping ? 0 : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentRead);
+                + (isSkipping ? 0 : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentBytesRead);
     }
 
     /// Performs one step of the state machine. Returns null if the step has no result for the caller.
@@ -101,23 +101,23 @@ public final class RequestDecoder {
             return Decoded.Incomplete.INSTANCE;
         }
         return switch (state) {
-            case BETWEEN_REQUESTS -> begin(chunk);
+            case BETWEEN_REQUESTS -> startRequest(chunk);
             case LINE ->
-                readLine(chunk, limits.inlineBytesMax()) ? inline() : lineNotComplete("too big inline request");
+                readLine(chunk, limits.inlineBytesMax()) ? parseInline() : lineNotComplete("too big inline request");
             case COUNT -> readLine(chunk, HEADER_BYTES_MAX) ? count() : lineNotComplete("invalid multibulk length");
             case LENGTH -> readLine(chunk, HEADER_BYTES_MAX) ? length() : lineNotComplete("invalid bulk length");
             case ANNOUNCED -> Decoded.Incomplete.INSTANCE;
             case BYTES -> bytes(chunk);
             case BYTES_END ->
-                readLine(chunk, 1) ? argumentEnded() : lineNotComplete("expected the end of a bulk string");
-            case BROKEN -> new Decoded.ProtocolError(refusal.message());
+                readLine(chunk, 1) ? finishArgument() : lineNotComplete("expected the end of a bulk string");
+            case BROKEN -> new Decoded.ProtocolError(pendingError.message());
         };
     }
 
-    private @Nullable Decoded begin(ByteBuffer chunk) {
+    private @Nullable Decoded startRequest(ByteBuffer chunk) {
         lineLength = 0;
         requestBytes = 0;
-        skipping = false;
+        isSkipping = false;
         if (chunk.get(chunk.position()) == '*') {
             chunk.get();
             state = State.COUNT;
@@ -148,11 +148,11 @@ public final class RequestDecoder {
         return false;
     }
 
-    private Decoded lineNotComplete(String whenTooLong) {
-        return lineIsTooLong ? protocolError(whenTooLong) : Decoded.Incomplete.INSTANCE;
+    private Decoded lineNotComplete(String tooLongMessage) {
+        return lineIsTooLong ? protocolError(tooLongMessage) : Decoded.Incomplete.INSTANCE;
     }
 
-    private @Nullable Decoded inline() {
+    private @Nullable Decoded parseInline() {
         byte[][] words = InlineRequest.split(line, lineLength);
         if (words == null) {
             return protocolError("unbalanced quotes in request");
@@ -180,8 +180,8 @@ public final class RequestDecoder {
     }
 
     private @Nullable Decoded count() {
-        long count = numberFrom(0);
-        if (count < -1 || count > RequestLimits.ARGUMENTS_SKIPPED_MAX) {
+        long count = parseNumber(0);
+        if (count < -1 || count > RequestLimits.PROTOCOL_ARGUMENTS_MAX) {
             return protocolError("invalid multibulk length");
         }
         if (count > RequestLimits.UNAUTHENTICATED_ARGUMENTS_MAX && isUnauthenticated.getAsBoolean()) {
@@ -196,10 +196,10 @@ public final class RequestDecoder {
         argumentCount = (int) count;
         completeArguments = 0;
         if (count > limits.argumentsMax()) {
-            skip(error("a request of " + count + " arguments is too large, at most " + limits.argumentsMax()
+            startSkipping(error("a request of " + count + " arguments is too large, at most " + limits.argumentsMax()
                     + " are allowed: send it in parts"));
         }
-        arguments = skipping ? new byte[0][] : new byte[Math.min(argumentCount, INITIAL_ARGUMENTS)][];
+        arguments = isSkipping ? new byte[0][] : new byte[Math.min(argumentCount, INITIAL_ARGUMENTS)][];
         state = State.LENGTH;
         return null;
     }
@@ -208,20 +208,20 @@ public final class RequestDecoder {
         if (lineLength == 0 || line[0] != '$') {
             return protocolError("expected '$', got '" + (lineLength == 0 ? ' ' : printable(line[0])) + "'");
         }
-        argumentLength = numberFrom(1);
+        argumentLength = parseNumber(1);
         lineLength = 0;
-        if (argumentLength < 0 || argumentLength > RequestLimits.ARGUMENT_BYTES_SKIPPED_MAX) {
+        if (argumentLength < 0 || argumentLength > RequestLimits.PROTOCOL_ARGUMENT_BYTES_MAX) {
             return protocolError("invalid bulk length");
         }
         if (argumentLength > RequestLimits.UNAUTHENTICATED_ARGUMENT_BYTES_MAX && isUnauthenticated.getAsBoolean()) {
             return protocolError("unauthenticated bulk length");
         }
         if (argumentLength > limits.argumentBytesMax()) {
-            skip(tooLarge(argumentLength, limits.argumentBytesMax()));
+            startSkipping(tooLarge(argumentLength, limits.argumentBytesMax()));
         } else if (requestBytes + argumentLength > limits.requestBytesMax()) {
-            skip(error("a request of more than " + limits.requestBytesMax() + " bytes is too large: send it in parts"));
+            startSkipping(error("a request of more than " + limits.requestBytesMax() + " bytes is too large: send it in parts"));
         }
-        if (argumentLength > LARGE_BYTES && !skipping) {
+        if (argumentLength > LARGE_BYTES && !isSkipping) {
             state = State.ANNOUNCED;
             return new Decoded.Announced((int) argumentLength);
         }
@@ -239,23 +239,23 @@ public final class RequestDecoder {
     /// Rejects the request that has the announced argument. The decoder skips the rest of the request, and then
     /// returns [Decoded.Skipped] with the error `failure`.
     public void refuse(Reply.Failure failure) {
-        skip(failure);
+        startSkipping(failure);
         argument = NO_BYTES;
         // The caller may also refuse a request whose argument it has already accepted. The state then stays as it is.
         state = state == State.ANNOUNCED ? State.BYTES : state;
     }
 
     private @Nullable Decoded bytes(ByteBuffer chunk) {
-        int more = (int) Math.min(chunk.remaining(), argumentLength - argumentRead);
-        if (skipping) {
-            chunk.position(chunk.position() + more);
+        int chunkBytes = (int) Math.min(chunk.remaining(), argumentLength - argumentBytesRead);
+        if (isSkipping) {
+            chunk.position(chunk.position() + chunkBytes);
         } else {
-            ensureCapacity((int) argumentRead + more);
-            chunk.get(argument, (int) argumentRead, more);
-            requestBytes += more;
+            ensureCapacity((int) argumentBytesRead + chunkBytes);
+            chunk.get(argument, (int) argumentBytesRead, chunkBytes);
+            requestBytes += chunkBytes;
         }
-        argumentRead += more;
-        if (argumentRead < argumentLength) {
+        argumentBytesRead += chunkBytes;
+        if (argumentBytesRead < argumentLength) {
             return Decoded.Incomplete.INSTANCE;
         }
         state = State.BYTES_END;
@@ -268,36 +268,36 @@ public final class RequestDecoder {
         }
     }
 
-    private @Nullable Decoded argumentEnded() {
+    private @Nullable Decoded finishArgument() {
         if (lineLength != 0) {
             return protocolError("expected the end of a bulk string");
         }
-        if (!skipping) {
+        if (!isSkipping) {
             if (completeArguments == arguments.length) {
                 arguments = Arrays.copyOf(arguments, Math.min(argumentCount, arguments.length * 2));
             }
             arguments[completeArguments] = argument;
         }
         argument = NO_BYTES;
-        argumentRead = 0;
+        argumentBytesRead = 0;
         completeArguments++;
         state = State.LENGTH;
-        return completeArguments == argumentCount ? requestEnded() : null;
+        return completeArguments == argumentCount ? finishRequest() : null;
     }
 
-    private Decoded requestEnded() {
+    private Decoded finishRequest() {
         state = State.BETWEEN_REQUESTS;
         Decoded decoded =
-                skipping ? new Decoded.Skipped(refusal) : new Decoded.Complete(new Request(arguments, requestBytes));
+                isSkipping ? new Decoded.Skipped(pendingError) : new Decoded.Complete(new Request(arguments, requestBytes));
         clearRequest();
         return decoded;
     }
 
     /// Switches to skipping: the rest of the current request is read, but not stored.
-    private void skip(Reply.Failure failure) {
-        if (!skipping) {
-            skipping = true;
-            refusal = failure;
+    private void startSkipping(Reply.Failure failure) {
+        if (!isSkipping) {
+            isSkipping = true;
+            pendingError = failure;
             arguments = new byte[0][];
         }
     }
@@ -318,7 +318,7 @@ public final class RequestDecoder {
 
     private Decoded protocolError(String reason) {
         state = State.BROKEN;
-        refusal = error(reason);
+        pendingError = error(reason);
         line = NO_BYTES;
         lineLength = 0;
         clearRequest();
@@ -328,20 +328,20 @@ public final class RequestDecoder {
     private void clearRequest() {
         arguments = new byte[0][];
         argument = NO_BYTES;
-        argumentRead = 0;
+        argumentBytesRead = 0;
         requestBytes = 0;
         completeArguments = 0;
     }
 
     /// Parses the line from `start` on as a decimal number. Returns [Long#MIN_VALUE] if it is not a number.
-    private long numberFrom(int start) {
+    private long parseNumber(int start) {
         boolean hasSign = start < lineLength && (line[start] == '-' || line[start] == '+');
-        int at = hasSign ? start + 1 : start;
-        if (at == lineLength || lineLength > HEADER_BYTES_MAX) {
+        int firstDigit = hasSign ? start + 1 : start;
+        if (firstDigit == lineLength || lineLength > HEADER_BYTES_MAX) {
             return Long.MIN_VALUE;
         }
         long number = 0;
-        for (int i = at; i < lineLength; i++) {
+        for (int i = firstDigit; i < lineLength; i++) {
             if (line[i] < '0' || line[i] > '9') {
                 return Long.MIN_VALUE;
             }

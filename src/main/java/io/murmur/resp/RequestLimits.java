@@ -16,11 +16,11 @@ public record RequestLimits(long requestBytesMax, int argumentBytesMax, int argu
 
     /// The length above which an argument is treated as invalid RESP instead of being skipped. Redis has the same
     /// limit.
-    static final long ARGUMENT_BYTES_SKIPPED_MAX = 512L * 1024 * 1024;
+    static final long PROTOCOL_ARGUMENT_BYTES_MAX = 512L * 1024 * 1024;
 
     /// The number of arguments above which a request is treated as invalid RESP instead of being skipped. Redis has
     /// the same limit.
-    static final long ARGUMENTS_SKIPPED_MAX = Integer.MAX_VALUE;
+    static final long PROTOCOL_ARGUMENTS_MAX = Integer.MAX_VALUE;
 
     /// The limits on the number and length of arguments for a client that has not logged in. They are enough for a
     /// login, and Redis has the same limits.
@@ -29,13 +29,13 @@ public record RequestLimits(long requestBytesMax, int argumentBytesMax, int argu
     static final int UNAUTHENTICATED_ARGUMENT_BYTES_MAX = 16 * 1024;
 
     public RequestLimits {
-        require(argumentBytesMax, 64, ARGUMENT_BYTES_SKIPPED_MAX, "argumentBytesMax");
-        require(requestBytesMax, argumentBytesMax, Integer.MAX_VALUE, "requestBytesMax");
-        require(argumentsMax, 16, ARGUMENTS_SKIPPED_MAX, "argumentsMax");
-        require(inlineBytesMax, 64, 1024 * 1024, "inlineBytesMax");
+        requireInRange(argumentBytesMax, 64, PROTOCOL_ARGUMENT_BYTES_MAX, "argumentBytesMax");
+        requireInRange(requestBytesMax, argumentBytesMax, Integer.MAX_VALUE, "requestBytesMax");
+        requireInRange(argumentsMax, 16, PROTOCOL_ARGUMENTS_MAX, "argumentsMax");
+        requireInRange(inlineBytesMax, 64, 1024 * 1024, "inlineBytesMax");
     }
 
-    private static void require(long value, long min, long max, String name) {
+    private static void requireInRange(long value, long min, long max, String name) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(name + " is " + value + "; it must be from " + min + " to " + max);
         }

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /// script's work budget, about one Lua instruction.
 ///
 /// Copying the arguments and the reply is counted separately. Keys, collection elements and string chunks are counted
-/// by [Workspace#spend] as they are used.
+/// by [Workspace#spendSteps] as they are used.
 final class CommandCost {
-    static final int STEPS_AT_LEAST = 100;
+    static final int BASE_STEPS = 100;
     private static final int COPIED_BYTES_PER_STEP = 128;
     private static final int SEARCHED_BYTES_PER_STEP = 16;
     private static final int CELLS_PER_STEP = 4;
@@ -23,27 +23,27 @@ final class CommandCost {
     private CommandCost() {}
 
     /// Returns the extra steps of a command that has succeeded.
-    static long of(CommandFacts facts, Request request, Workspace keys, int database) {
+    static long extraSteps(CommandFacts facts, Request request, Workspace workspace, int database) {
         return switch (facts.name()) {
             case "APPEND", "SETRANGE", "SETBIT", "BITFIELD", "PFADD" ->
-                items(facts, request, keys, database).mapToLong(Item::weight).sum() / COPIED_BYTES_PER_STEP;
+                items(facts, request, workspace, database).mapToLong(Item::weight).sum() / COPIED_BYTES_PER_STEP;
             case "BITCOUNT", "BITPOS" ->
-                items(facts, request, keys, database).mapToLong(Item::weight).sum() / SEARCHED_BYTES_PER_STEP;
+                items(facts, request, workspace, database).mapToLong(Item::weight).sum() / SEARCHED_BYTES_PER_STEP;
             case "BITOP", "PFCOUNT", "PFMERGE" ->
-                lengths(facts, request, keys, database).sum() / SEARCHED_BYTES_PER_STEP;
+                lengths(facts, request, workspace, database).sum() / SEARCHED_BYTES_PER_STEP;
             // LCS fills a table with one cell for each pair of bytes.
-            case "LCS" -> lengths(facts, request, keys, database).reduce(1, Math::multiplyExact) / CELLS_PER_STEP;
+            case "LCS" -> lengths(facts, request, workspace, database).reduce(1, Math::multiplyExact) / CELLS_PER_STEP;
             default -> 0;
         };
     }
 
-    private static Stream<Item> items(CommandFacts facts, Request request, Workspace keys, int database) {
-        return facts.keys().in(request).stream()
-                .flatMap(position -> Stream.ofNullable(keys.find(Key.in(database, request.at(position)))));
+    private static Stream<Item> items(CommandFacts facts, Request request, Workspace workspace, int database) {
+        return facts.keys().positionsIn(request).stream()
+                .flatMap(position -> Stream.ofNullable(workspace.find(Key.inDatabase(database, request.bytesAt(position)))));
     }
 
-    private static LongStream lengths(CommandFacts facts, Request request, Workspace keys, int database) {
-        return items(facts, request, keys, database)
+    private static LongStream lengths(CommandFacts facts, Request request, Workspace workspace, int database) {
+        return items(facts, request, workspace, database)
                 .mapToLong(item -> StoredString.lengthOf(item.content()) + (long) Workspace.OVERHEAD_BYTES);
     }
 }

@@ -30,55 +30,55 @@ final class Conversions {
         this.budget = budget;
     }
 
-    Object toValue(Reply reply, boolean isResp3) {
-        budget.work(ELEMENT_STEPS);
+    Object toLuaValue(Reply reply, boolean isResp3) {
+        budget.chargeSteps(ELEMENT_STEPS);
         return switch (reply) {
             case Reply.Bulk bulk -> {
                 budget.allocate(bulk.bytes().length);
                 yield Values.text(bulk.bytes());
             }
             case Reply.Int(var number) -> (double) number;
-            case Reply.Simple(var text) -> wrap("ok", encode(text));
-            case Reply.Failure failure -> wrap("err", encode(failure.text()));
+            case Reply.Simple(var text) -> singleFieldTable("ok", encode(text));
+            case Reply.Failure failure -> singleFieldTable("err", encode(failure.text()));
             case Reply.Null _, Reply.NullArray _ -> isResp3 ? NIL : false;
-            case Reply.Real real -> isResp3 ? wrap("double", real.value()) : encode(real.text());
-            case Reply.Bool(var truth) -> isResp3 ? Boolean.valueOf(truth) : Double.valueOf(truth ? 1 : 0);
+            case Reply.Real real -> isResp3 ? singleFieldTable("double", real.value()) : encode(real.text());
+            case Reply.Bool(var flag) -> isResp3 ? Boolean.valueOf(flag) : Double.valueOf(flag ? 1 : 0);
             case Reply.Verbatim(var text) -> isResp3 ? verbatim(text) : encode(text);
-            case Reply.Array(var elements) -> list(elements, isResp3);
-            case Reply.Set(var elements) -> isResp3 ? wrap("set", keyed(elements, false)) : list(elements, false);
-            case Reply.Map(var elements) -> isResp3 ? wrap("map", keyed(elements, true)) : list(elements, false);
+            case Reply.Array(var elements) -> toListTable(elements, isResp3);
+            case Reply.Set(var elements) -> isResp3 ? singleFieldTable("set", toKeyedTable(elements, false)) : toListTable(elements, false);
+            case Reply.Map(var elements) -> isResp3 ? singleFieldTable("map", toKeyedTable(elements, true)) : toListTable(elements, false);
         };
     }
 
     /// Creates a table with a single field.
-    Table wrap(String field, Object value) {
+    Table singleFieldTable(String field, Object value) {
         Table table = new Table(budget, 0, 1);
         table.put(field, value);
         return table;
     }
 
     private String encode(String text) {
-        return budget.counted(Values.text(ReplyText.encode(text)));
+        return budget.chargeString(Values.text(ReplyText.encode(text)));
     }
 
     private Table verbatim(String text) {
-        Table fields = wrap("format", "txt");
+        Table fields = singleFieldTable("format", "txt");
         fields.put("string", encode(text));
-        return wrap("verbatim_string", fields);
+        return singleFieldTable("verbatim_string", fields);
     }
 
-    private Table list(List<Reply> elements, boolean isResp3) {
+    private Table toListTable(List<Reply> elements, boolean isResp3) {
         Table table = new Table(budget, elements.size(), 0);
         for (int i = 0; i < elements.size(); i++) {
-            table.put(i + 1, toValue(elements.get(i), isResp3));
+            table.put(i + 1, toLuaValue(elements.get(i), isResp3));
         }
         return table;
     }
 
-    private Table keyed(List<Reply> elements, boolean hasValues) {
+    private Table toKeyedTable(List<Reply> elements, boolean hasValues) {
         Table table = new Table(budget);
         for (int i = 0; i < elements.size(); i += hasValues ? 2 : 1) {
-            table.put(toValue(elements.get(i), true), hasValues ? toValue(elements.get(i + 1), true) : true);
+            table.put(toLuaValue(elements.get(i), true), hasValues ? toLuaValue(elements.get(i + 1), true) : true);
         }
         return table;
     }
@@ -92,11 +92,11 @@ final class Conversions {
         return switch (value) {
             case String text -> Reply.bulk(Values.bytes(text));
             case Double number -> Reply.number(Numbers.toLong(number));
-            case Boolean truth when isResp3 -> new Reply.Bool(truth);
-            case Boolean truth when truth -> Reply.number(1);
+            case Boolean flag when isResp3 -> new Reply.Bool(flag);
+            case Boolean flag when flag -> Reply.number(1);
             case Table table -> {
-                Reply scalar = scalarIn(table);
-                yield scalar == null ? aggregate(table, isResp3, depth + 1) : scalar;
+                Reply scalar = toScalarReply(table);
+                yield scalar == null ? toAggregateReply(table, isResp3, depth + 1) : scalar;
             }
             default -> Replies.NULL;
         };
@@ -104,18 +104,18 @@ final class Conversions {
 
     /// Converts a table that stands for a single value, such as `{err = "..."}` or `{ok = "..."}`. Returns null for
     /// any other table.
-    private @Nullable Reply scalarIn(Table table) {
+    private @Nullable Reply toScalarReply(Table table) {
         if (table.get("err") instanceof String message) {
             return toFailure(message, "");
         }
         if (table.get("ok") instanceof String status) {
-            return new Reply.Simple(line(status));
+            return new Reply.Simple(toStatusLine(status));
         }
         if (table.get("double") instanceof Double number) {
             return number.isNaN() ? Reply.bulk("nan") : new Reply.Real(number);
         }
         if (table.get("big_number") instanceof String digits) {
-            return Reply.bulk(line(digits));
+            return Reply.bulk(toStatusLine(digits));
         }
         if (table.get("verbatim_string") instanceof Table fields
                 && fields.get("format") instanceof String
@@ -125,22 +125,22 @@ final class Conversions {
         return null;
     }
 
-    private Reply aggregate(Table table, boolean isResp3, int depth) {
+    private Reply toAggregateReply(Table table, boolean isResp3, int depth) {
         if (depth > DEPTH_MAX) {
             throw new Aborted(
                     "TOOLARGE", "the reply of a script is nested more than " + DEPTH_MAX + " deep; nothing was done");
         }
         List<Reply> elements = new ArrayList<>();
         if (table.get("map") instanceof Table map) {
-            for (int at = map.seek(0); at >= 0; at = map.seek(at + 1)) {
-                elements.add(toReply(map.keyAt(at), isResp3, depth));
-                elements.add(toReply(map.valueAt(at), isResp3, depth));
+            for (int slot = map.nextPosition(0); slot >= 0; slot = map.nextPosition(slot + 1)) {
+                elements.add(toReply(map.keyAt(slot), isResp3, depth));
+                elements.add(toReply(map.valueAt(slot), isResp3, depth));
             }
             return new Reply.Map(elements);
         }
         if (table.get("set") instanceof Table set) {
-            for (int at = set.seek(0); at >= 0; at = set.seek(at + 1)) {
-                elements.add(toReply(set.keyAt(at), isResp3, depth));
+            for (int slot = set.nextPosition(0); slot >= 0; slot = set.nextPosition(slot + 1)) {
+                elements.add(toReply(set.keyAt(slot), isResp3, depth));
             }
             return new Reply.Set(elements);
         }
@@ -153,7 +153,7 @@ final class Conversions {
 
     /// Converts a message to an error reply. The first word of `message` becomes the error code.
     Reply toFailure(String message, String suffix) {
-        String text = withoutLineEnds(line(message) + suffix);
+        String text = withoutLineEnds(toStatusLine(message) + suffix);
         int space = text.indexOf(' ');
         return space < 0 || space == text.length() - 1
                 ? new Reply.Failure(text, "")
@@ -162,19 +162,19 @@ final class Conversions {
 
     /// Removes line breaks from the end of an error, as Redis does.
     static String withoutLineEnds(String text) {
-        int to = text.length();
-        while (to > 0 && isLineEnd(text.charAt(to - 1))) {
-            to--;
+        int end = text.length();
+        while (end > 0 && isLineEnd(text.charAt(end - 1))) {
+            end--;
         }
-        return text.substring(0, to);
+        return text.substring(0, end);
     }
 
-    static boolean isLineEnd(char letter) {
-        return letter == '\r' || letter == '\n';
+    static boolean isLineEnd(char character) {
+        return character == '\r' || character == '\n';
     }
 
     /// Converts the text of a status or error. Redis reads it as a C string, so it ends at the first zero byte.
-    private String line(String text) {
+    private String toStatusLine(String text) {
         return decode(Numbers.beforeZero(text.substring(0, Math.min(text.length(), LINE_BYTES_MAX))));
     }
 

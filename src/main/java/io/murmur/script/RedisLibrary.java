@@ -20,8 +20,8 @@ final class RedisLibrary {
     private static final int FRACTION_STEPS = 150;
     private static final int ARGUMENT_STEPS = 20;
     private static final int DIGEST_STEPS = 40;
-    private static final String NO_COMMAND = "Please specify at least one argument for this redis lib call";
-    private static final String INVALID_ARGUMENT = "Lua redis lib command arguments must be strings or integers";
+    private static final String NO_COMMAND_MESSAGE = "Please specify at least one argument for this redis lib call";
+    private static final String INVALID_ARGUMENT_MESSAGE = "Lua redis lib command arguments must be strings or integers";
 
     private final Supplier<ScriptClient> client;
     private final Conversions conversions;
@@ -33,18 +33,18 @@ final class RedisLibrary {
     }
 
     void addTo(Table library) {
-        library.function("call", in -> call(in, true));
-        library.function("pcall", in -> call(in, false));
+        library.function("call", args -> call(args, true));
+        library.function("pcall", args -> call(args, false));
         library.function("acl_check_cmd", this::isAllowed);
         library.function("sha1hex", this::digest);
-        library.function("error_reply", in -> reply(in, true));
-        library.function("status_reply", in -> reply(in, false));
-        library.procedure("setresp", this::setProtocol);
-        library.procedure("log", this::log);
-        library.procedure("set_repl", this::setReplication);
+        library.function("error_reply", args -> reply(args, true));
+        library.function("status_reply", args -> reply(args, false));
+        library.multiResultFunction("setresp", this::setProtocol);
+        library.multiResultFunction("log", this::log);
+        library.multiResultFunction("set_repl", this::setReplication);
         library.function("replicate_commands", _ -> true);
         library.function("breakpoint", _ -> false);
-        library.procedure("debug", _ -> Values.of());
+        library.multiResultFunction("debug", _ -> Values.of());
         LOG_LEVELS.forEach(name -> library.define(name, (double) LOG_LEVELS.indexOf(name)));
         REPLICATION_MODES.forEach(name -> library.define(name, (double) REPLICATION_MODES.indexOf(name)));
         library.define("REPL_SLAVE", library.get("REPL_REPLICA"));
@@ -53,13 +53,13 @@ final class RedisLibrary {
     }
 
     /// Implements `redis.call`, which throws an error reply as a Lua error, and `redis.pcall`, which returns it.
-    private Object call(Arguments in, boolean raises) {
-        Request request = requestOf(in);
+    private Object call(Arguments args, boolean throwsOnError) {
+        Request request = requestOf(args);
         Reply reply = request == null
-                ? Reply.error(in.size() == 0 ? NO_COMMAND : INVALID_ARGUMENT)
-                : client.get().send(request);
-        Object value = conversions.toValue(reply, client.get().isResp3());
-        if (raises && reply instanceof Reply.Failure) {
+                ? Reply.error(args.size() == 0 ? NO_COMMAND_MESSAGE : INVALID_ARGUMENT_MESSAGE)
+                : client.get().execute(request);
+        Object value = conversions.toLuaValue(reply, client.get().isResp3());
+        if (throwsOnError && reply instanceof Reply.Failure) {
             throw ScriptError.of(value);
         }
         return value;
@@ -67,60 +67,60 @@ final class RedisLibrary {
 
     /// Converts the arguments to a request. Returns null if there are none, or if one of them is neither a string
     /// nor a number.
-    private static @Nullable Request requestOf(Arguments in) {
-        byte[][] words = new byte[in.size()][];
+    private static @Nullable Request requestOf(Arguments args) {
+        byte[][] commandArguments = new byte[args.size()][];
         long bytes = 0;
-        for (int i = 0; i < words.length; i++) {
-            Object value = in.at(i) instanceof Double number ? wordOf(number, in) : in.at(i);
-            if (!(value instanceof String word)) {
+        for (int i = 0; i < commandArguments.length; i++) {
+            Object value = args.at(i) instanceof Double number ? formatNumber(number, args) : args.at(i);
+            if (!(value instanceof String argument)) {
                 return null;
             }
-            bytes += word.length();
-            in.budget().checkFits(bytes);
-            in.budget().work(ARGUMENT_STEPS + word.length() / 8);
-            words[i] = Values.bytes(word);
+            bytes += argument.length();
+            args.budget().checkFits(bytes);
+            args.budget().chargeSteps(ARGUMENT_STEPS + argument.length() / 8);
+            commandArguments[i] = Values.bytes(argument);
         }
-        return words.length == 0 ? null : Request.ofBytes(words);
+        return commandArguments.length == 0 ? null : Request.ofBytes(commandArguments);
     }
 
     /// Returns the shortest text that represents the number exactly.
-    private static String wordOf(double number, Arguments in) {
+    private static String formatNumber(double number, Arguments args) {
         if (Double.isNaN(number)) {
-            return Numbers.general(number, Numbers.DIGITS, in.budget());
+            return Numbers.formatGeneral(number, Numbers.DIGITS, args.budget());
         }
-        in.budget().work(number == (long) number ? 0 : FRACTION_STEPS);
+        args.budget().chargeSteps(number == (long) number ? 0 : FRACTION_STEPS);
         return new Reply.Real(number).text();
     }
 
-    private boolean isAllowed(Arguments in) {
-        Request request = requestOf(in);
+    private boolean isAllowed(Arguments args) {
+        Request request = requestOf(args);
         if (request == null) {
-            throw error(in.size() == 0 ? NO_COMMAND : INVALID_ARGUMENT);
+            throw error(args.size() == 0 ? NO_COMMAND_MESSAGE : INVALID_ARGUMENT_MESSAGE);
         }
         CommandFacts facts = client.get().find(request);
         if (facts == null) {
             throw error("Invalid command passed to redis.acl_check_cmd()");
         }
-        if (!facts.accepts(request.size())) {
+        if (!facts.acceptsArgumentCount(request.size())) {
             throw error("Wrong number of args for redis.acl_check_cmd()");
         }
         return client.get().refusal(facts, request) == null;
     }
 
-    private String digest(Arguments in) {
-        require(in.size() == 1, "wrong number of arguments");
-        String text = Objects.requireNonNullElse(Values.asText(in.at(0), in.budget()), "");
-        in.budget().work(DIGEST_STEPS + text.length() / 4);
-        return in.budget().counted(Script.digestOf(Values.bytes(text)));
+    private String digest(Arguments args) {
+        require(args.size() == 1, "wrong number of arguments");
+        String text = Objects.requireNonNullElse(Values.asText(args.at(0), args.budget()), "");
+        args.budget().chargeSteps(DIGEST_STEPS + text.length() / 4);
+        return args.budget().chargeString(Script.digestOf(Values.bytes(text)));
     }
 
     /// Implements `redis.error_reply` and `redis.status_reply`.
-    private Table reply(Arguments in, boolean isError) {
-        if (in.size() != 1 || !(in.at(0) instanceof String text)) {
-            return conversions.wrap("err", "ERR wrong number or type of arguments");
+    private Table reply(Arguments args, boolean isError) {
+        if (args.size() != 1 || !(args.at(0) instanceof String text)) {
+            return conversions.singleFieldTable("err", "ERR wrong number or type of arguments");
         }
         if (!isError) {
-            return conversions.wrap("ok", text);
+            return conversions.singleFieldTable("ok", text);
         }
         String message = Numbers.beforeZero(text.startsWith("-") ? text.substring(1) : text);
         // The first word is the error code. A message of a single word gets the code ERR.
@@ -130,37 +130,37 @@ final class RedisLibrary {
         while (from < message.length() && Conversions.isLineEnd(message.charAt(from))) {
             from++;
         }
-        return conversions.wrap(
-                "err", in.budget().counted(code + Conversions.withoutLineEnds(message.substring(from))));
+        return conversions.singleFieldTable(
+                "err", args.budget().chargeString(code + Conversions.withoutLineEnds(message.substring(from))));
     }
 
-    private Object[] setProtocol(Arguments in) {
-        require(in.size() == 1, "redis.setresp() requires one argument.");
-        require(startsWithNumber(in, 2, 3), "RESP version must be 2 or 3.");
-        client.get().setResp3(in.integer(0) == 3);
+    private Object[] setProtocol(Arguments args) {
+        require(args.size() == 1, "redis.setresp() requires one argument.");
+        require(isFirstArgumentInRange(args, 2, 3), "RESP version must be 2 or 3.");
+        client.get().setResp3(args.integer(0) == 3);
         return Values.of();
     }
 
     /// Implements `redis.log`. It only validates the arguments and logs nothing, because a script may be executed
     /// several times before it takes effect.
-    private Object[] log(Arguments in) {
-        require(in.size() >= 2, "redis.log() requires two arguments or more.");
-        require(Values.asNumber(in.at(0), in.budget()) != null, "First argument must be a number (log level).");
-        require(startsWithNumber(in, 0, LOG_LEVELS.size() - 1), "Invalid debug level.");
+    private Object[] log(Arguments args) {
+        require(args.size() >= 2, "redis.log() requires two arguments or more.");
+        require(Values.asNumber(args.at(0), args.budget()) != null, "First argument must be a number (log level).");
+        require(isFirstArgumentInRange(args, 0, LOG_LEVELS.size() - 1), "Invalid debug level.");
         return Values.of();
     }
 
     /// Implements `redis.set_repl`. It only validates the argument, because all changes are always replicated.
-    private Object[] setReplication(Arguments in) {
-        require(in.size() == 1, "redis.set_repl() requires one argument.");
+    private Object[] setReplication(Arguments args) {
+        require(args.size() == 1, "redis.set_repl() requires one argument.");
         require(
-                startsWithNumber(in, 0, REPLICATION_MODES.size() - 1),
+                isFirstArgumentInRange(args, 0, REPLICATION_MODES.size() - 1),
                 "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
         return Values.of();
     }
 
-    private static boolean startsWithNumber(Arguments in, int min, int max) {
-        Double number = Values.asNumber(in.at(0), in.budget());
+    private static boolean isFirstArgumentInRange(Arguments args, int min, int max) {
+        Double number = Values.asNumber(args.at(0), args.budget());
         return number != null && number.intValue() >= min && number.intValue() <= max;
     }
 
@@ -171,6 +171,6 @@ final class RedisLibrary {
     }
 
     private ScriptError error(String message) {
-        return ScriptError.of(conversions.wrap("err", "ERR " + message));
+        return ScriptError.of(conversions.singleFieldTable("err", "ERR " + message));
     }
 }

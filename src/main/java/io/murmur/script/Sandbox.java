@@ -23,37 +23,37 @@ import org.jspecify.annotations.Nullable;
 /// Runs scripts for [ScriptCommands], one at a time. All scripts share one interpreter, whose globals are read-only.
 final class Sandbox {
     /// The index of the first key in the arguments of `EVAL`.
-    static final int FIRST_KEY = 3;
+    static final int FIRST_KEY_INDEX = 3;
     private static final int START_STEPS = 50;
 
-    private final CommandTable table;
+    private final CommandTable commandTable;
     private final Interpreter lua;
     private final Libraries libraries;
     private final Conversions conversions;
     /// The workspace whose scripts are being charged to the budget. The reference is weak, because a workspace
     /// holds all its changes in memory.
     private WeakReference<Workspace> chargedWorkspace = new WeakReference<>(null);
-    private @Nullable ScriptClient running;
+    private @Nullable ScriptClient runningClient;
 
-    Sandbox(CommandTable table, WorkLimits limits) {
-        this.table = table;
+    Sandbox(CommandTable commandTable, WorkLimits limits) {
+        this.commandTable = commandTable;
         this.lua = new Interpreter(new Budget(limits, this::checkTime));
         this.libraries = new Libraries(lua);
         this.conversions = new Conversions(lua.budget());
-        libraries.add("redis", new RedisLibrary(() -> Objects.requireNonNull(running), conversions)::addTo);
+        libraries.add("redis", new RedisLibrary(() -> Objects.requireNonNull(runningClient), conversions)::addTo);
     }
 
     private void checkTime() {
-        Workspace keys = chargedWorkspace.get();
-        if (keys != null) {
-            keys.checkTime();
+        Workspace workspace = chargedWorkspace.get();
+        if (workspace != null) {
+            workspace.checkTime();
         }
     }
 
     /// Prepares and returns the budget for the next script. Scripts of the same transaction share one budget.
-    Budget budgetFor(Workspace keys) {
-        if (!chargedWorkspace.refersTo(keys)) {
-            chargedWorkspace = new WeakReference<>(keys);
+    Budget budgetFor(Workspace workspace) {
+        if (!chargedWorkspace.refersTo(workspace)) {
+            chargedWorkspace = new WeakReference<>(workspace);
             lua.budget().startBatch();
         }
         lua.budget().startScript();
@@ -64,21 +64,21 @@ final class Sandbox {
         if (isReadOnly && script.writes() == Script.Writes.DECLARED) {
             return Reply.error("Can not execute a script with write flag using *_ro command.");
         }
-        Budget budget = budgetFor(call.keys());
-        budget.work(START_STEPS);
+        Budget budget = budgetFor(call.workspace());
+        budget.chargeSteps(START_STEPS);
         // Seed `math.random` from the workspace, so that the script behaves the same on every node.
-        libraries.reset(call.keys().random().nextLong());
+        libraries.reset(call.workspace().random().nextLong());
         ScriptClient client =
-                new ScriptClient(table, engine, call, isReadOnly || script.writes() == Script.Writes.NEVER, budget);
+                new ScriptClient(commandTable, engine, call, isReadOnly || script.writes() == Script.Writes.NEVER, budget);
         try {
-            running = client;
-            lua.globals().define("KEYS", arguments(call.request(), FIRST_KEY, FIRST_KEY + keyCount));
+            runningClient = client;
+            lua.globals().define("KEYS", arguments(call.request(), FIRST_KEY_INDEX, FIRST_KEY_INDEX + keyCount));
             lua.globals()
                     .define(
                             "ARGV",
                             arguments(
                                     call.request(),
-                                    FIRST_KEY + keyCount,
+                                    FIRST_KEY_INDEX + keyCount,
                                     call.request().size()));
             Object result = lua.apply(lua.load(script.code()));
             return conversions.toReply(result, client.isResp3());
@@ -90,7 +90,7 @@ final class Sandbox {
             // stacks.
             throw new Aborted("TOOLARGE", "a script has used up the stack of its thread; nothing was done");
         } finally {
-            running = null;
+            runningClient = null;
             lua.globals().define("KEYS", NIL);
             lua.globals().define("ARGV", NIL);
         }
@@ -99,7 +99,7 @@ final class Sandbox {
     private Table arguments(Request request, int from, int to) {
         Table values = new Table(lua.budget(), to - from, 0);
         for (int i = from; i < to; i++) {
-            values.put(i - from + 1, lua.budget().counted(Values.text(request.at(i))));
+            values.put(i - from + 1, lua.budget().chargeString(Values.text(request.bytesAt(i))));
         }
         return values;
     }
@@ -108,7 +108,7 @@ final class Sandbox {
         if (error instanceof Table fields) {
             return fields.get("err") instanceof String message ? message : "ERR unknown error";
         }
-        String text = error instanceof Boolean truth ? truth.toString() : Values.asText(error, lua.budget());
+        String text = error instanceof Boolean flag ? flag.toString() : Values.asText(error, lua.budget());
         return "ERR " + (text == null ? Values.typeOf(error) : text);
     }
 }

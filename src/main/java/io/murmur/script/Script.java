@@ -45,13 +45,13 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
         try {
             // The compiler skips a first line that starts with #.
             Code code = Compiler.compile(source, "user_script", budget);
-            return new Script(digest, code, declaredIn(Values.text(source)), source.length);
+            return new Script(digest, code, parseShebang(Values.text(source)), source.length);
         } catch (ScriptError invalid) {
             throw new CommandError("Error compiling script (new function): " + invalid.value());
         }
     }
 
-    private static Writes declaredIn(String source) {
+    private static Writes parseShebang(String source) {
         if (!source.startsWith("#!")) {
             return Writes.UNDECLARED;
         }
@@ -59,23 +59,23 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
         if (end < 0) {
             throw new CommandError("Invalid script shebang");
         }
-        List<String> words = List.of(source.substring(0, end).strip().split("\\s+", -1));
-        if (!words.getFirst().equals("#!lua")) {
-            throw new CommandError("Unexpected engine in script shebang: " + words.getFirst());
+        List<String> tokens = List.of(source.substring(0, end).strip().split("\\s+", -1));
+        if (!tokens.getFirst().equals("#!lua")) {
+            throw new CommandError("Unexpected engine in script shebang: " + tokens.getFirst());
         }
-        List<String> flags = words.stream()
+        List<String> flags = tokens.stream()
                 .skip(1)
-                .flatMap(option -> flagsOf(option).stream())
+                .flatMap(option -> parseFlags(option).stream())
                 .toList();
         return flags.contains("no-writes") ? Writes.NEVER : Writes.DECLARED;
     }
 
-    private static List<String> flagsOf(String option) {
+    private static List<String> parseFlags(String option) {
         if (!option.startsWith(FLAGS_OPTION)) {
             throw new CommandError("Unknown lua shebang option: " + option);
         }
-        String listed = option.substring(FLAGS_OPTION.length());
-        List<String> flags = listed.isEmpty() ? List.of() : List.of(listed.split(",", -1));
+        String flagList = option.substring(FLAGS_OPTION.length());
+        List<String> flags = flagList.isEmpty() ? List.of() : List.of(flagList.split(",", -1));
         for (String flag : flags) {
             if (!FLAGS.contains(flag)) {
                 throw new CommandError("Unexpected flag in script shebang: " + flag);

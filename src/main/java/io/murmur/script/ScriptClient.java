@@ -21,23 +21,23 @@ import org.jspecify.annotations.Nullable;
 final class ScriptClient {
     private static final int STEPS_PER_RULE_BYTE = 4;
 
-    private final CommandTable table;
+    private final CommandTable commandTable;
     private final Engine engine;
-    private final Workspace keys;
+    private final Workspace workspace;
     private final boolean isReadOnly;
     private final Budget budget;
     private final @Nullable User user;
     private Client client;
 
-    ScriptClient(CommandTable table, Engine engine, Invocation call, boolean isReadOnly, Budget budget) {
+    ScriptClient(CommandTable commandTable, Engine engine, Invocation call, boolean isReadOnly, Budget budget) {
         Client caller = call.client();
-        budget.work((long) STEPS_PER_RULE_BYTE * caller.userRules().length());
-        this.table = table;
+        budget.chargeSteps((long) STEPS_PER_RULE_BYTE * caller.userRules().length());
+        this.commandTable = commandTable;
         this.engine = engine;
-        this.keys = call.keys();
+        this.workspace = call.workspace();
         this.isReadOnly = isReadOnly;
         this.budget = budget;
-        this.user = caller.userRules().isEmpty() ? null : User.of(caller.userName(), caller.userRules());
+        this.user = caller.userRules().isEmpty() ? null : User.parse(caller.userName(), caller.userRules());
         // A script always starts with RESP2, whatever protocol its caller uses.
         this.client = new Client(caller.database(), false, caller.userName(), caller.userRules());
     }
@@ -53,12 +53,12 @@ final class ScriptClient {
     /// Looks up the command or subcommand of a request. Returns null if it is unknown.
     @Nullable
     CommandFacts find(Request request) {
-        CommandFacts facts = table.find(request.at(0));
-        if (facts == null || facts.keys().hasAny() || request.size() == 1) {
+        CommandFacts facts = commandTable.find(request.bytesAt(0));
+        if (facts == null || facts.keys().hasKeys() || request.size() == 1) {
             return facts;
         }
-        CommandFacts subcommand = table.findSubcommand(request);
-        return subcommand == null && !table.isContainer(facts) ? facts : subcommand;
+        CommandFacts subcommand = commandTable.findSubcommand(request);
+        return subcommand == null && !commandTable.isContainer(facts) ? facts : subcommand;
     }
 
     /// Checks the permissions of the user. Returns the error reply if the user may not send `request`, and null
@@ -68,7 +68,7 @@ final class ScriptClient {
         if (user == null) {
             return null;
         }
-        budget.scan((long) client.userRules().length() * request.size());
+        budget.chargeScan((long) client.userRules().length() * request.size());
         try {
             Refusal refusal = user.refusal(facts, request);
             return refusal == null ? null : Reply.error("ACL failure in script: " + refusal.message());
@@ -77,13 +77,13 @@ final class ScriptClient {
         }
     }
 
-    Reply send(Request request) {
-        budget.work(CommandCost.STEPS_AT_LEAST);
+    Reply execute(Request request) {
+        budget.chargeSteps(CommandCost.BASE_STEPS);
         CommandFacts facts = find(request);
         if (facts == null) {
             return Reply.error("Unknown Redis command called from script");
         }
-        if (!facts.accepts(request.size())) {
+        if (!facts.acceptsArgumentCount(request.size())) {
             return Reply.error("Wrong number of args calling Redis command from script");
         }
         if (!facts.isServed()) {
@@ -93,7 +93,7 @@ final class ScriptClient {
         if (facts.group().equals("scripting")
                 || facts.name().equals("KV.ONCE")
                 || facts.name().equals(LockCommands.FENCE)
-                || !engine.knows(request.at(0))) {
+                || !engine.hasCommand(request.bytesAt(0))) {
             return Reply.error("This Redis command is not allowed from script");
         }
         Reply refusal = refusal(facts, request);
@@ -103,20 +103,20 @@ final class ScriptClient {
         if (isReadOnly && (facts.flags().contains("write") || facts.name().endsWith("PUBLISH"))) {
             return Reply.error("Write commands are not allowed from read-only scripts.");
         }
-        long stepsBefore = keys.steps();
-        Reply reply = engine.run(request, keys, client);
-        budget.work(keys.steps() - stepsBefore);
-        Client next = client.after(request, reply);
+        long stepsBefore = workspace.steps();
+        Reply reply = engine.run(request, workspace, client);
+        budget.chargeSteps(workspace.steps() - stepsBefore);
+        Client nextClient = client.afterCommand(request, reply);
         // Reject a SELECT of a database that is not enabled.
-        if (next.database() != client.database()
-                && next.database() >= keys.environment().databases()) {
+        if (nextClient.database() != client.database()
+                && nextClient.database() >= workspace.environment().databases()) {
             return Replies.DATABASES_OFF;
         }
-        client = next;
+        client = nextClient;
         // Commands never block inside a script.
-        var _ = keys.takeBlocked();
+        var _ = workspace.takeBlocked();
         if (!(reply instanceof Reply.Failure)) {
-            budget.work(CommandCost.of(facts, request, keys, client.database()));
+            budget.chargeSteps(CommandCost.extraSteps(facts, request, workspace, client.database()));
         }
         return reply;
     }

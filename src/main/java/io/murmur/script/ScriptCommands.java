@@ -29,12 +29,12 @@ public final class ScriptCommands implements Engine.Extension {
     private static final Reply NOT_BUSY = new Reply.Failure("NOTBUSY", "No scripts in execution right now.");
     private static final int CACHED_SCRIPTS_MAX = 1_000;
     private static final long CACHED_SOURCE_BYTES_MAX = 2 << 20;
-    private static final int NAME_BYTES_SHOWN = 128;
+    private static final int QUOTED_NAME_BYTES_MAX = 128;
 
     private final Sandbox sandbox;
     /// The cache of compiled scripts by digest, least recently used first. Only [StoredScripts] decides whether a
     /// script exists.
-    private final LinkedHashMap<String, Script> compiled = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<String, Script> compiledScripts = new LinkedHashMap<>(16, 0.75f, true);
     private long cachedSourceBytes;
 
     public ScriptCommands(CommandTable table, WorkLimits limits) {
@@ -47,39 +47,39 @@ public final class ScriptCommands implements Engine.Extension {
         commands.put("EVAL_RO", call -> runSource(call, engine, true));
         commands.put("EVALSHA", call -> runStored(call, engine, false));
         commands.put("EVALSHA_RO", call -> runStored(call, engine, true));
-        commands.put("SCRIPT", this::manage);
+        commands.put("SCRIPT", this::runSubcommand);
         commands.put(
                 ListingCommands.LOADED_SCRIPTS,
-                call -> new Reply.Array(new StoredScripts(call.keys())
+                call -> new Reply.Array(new StoredScripts(call.workspace())
                         .loaded().stream().map(Reply::bulk).toList()));
     }
 
     private Reply runSource(Invocation call, Engine engine, boolean isReadOnly) {
         int keyCount = keyCount(call.request());
-        byte[] source = call.request().at(1);
-        Script script = prepare(Script.digestOf(source), source, call);
-        StoredScripts stored = new StoredScripts(call.keys());
+        byte[] source = call.request().bytesAt(1);
+        Script script = getOrCompile(Script.digestOf(source), source, call);
+        StoredScripts stored = new StoredScripts(call.workspace());
         // EVAL also stores the script, so that a later EVALSHA finds it.
-        if (stored.use(script.digest()) == null) {
-            stored.keepTemporarily(script.digest(), source);
+        if (stored.fetch(script.digest()) == null) {
+            stored.storeTemporarily(script.digest(), source);
         }
         return sandbox.run(script, keyCount, isReadOnly, call, engine);
     }
 
     private Reply runStored(Invocation call, Engine engine, boolean isReadOnly) {
-        String digest = digestAt(call.request(), 1);
+        String digest = parseDigest(call.request(), 1);
         if (digest == null) {
             return NO_SCRIPT;
         }
         int keyCount = keyCount(call.request());
-        byte[] source = new StoredScripts(call.keys()).use(digest);
-        if (source == null && call.keys().environment().commitsAcrossGroups()) {
+        byte[] source = new StoredScripts(call.workspace()).fetch(digest);
+        if (source == null && call.workspace().environment().commitsAcrossGroups()) {
             // EVAL may have stored the script in another group.
-            call.keys().refuseTransaction(new Aborted(NO_SCRIPT.code(), NO_SCRIPT.message()));
+            call.workspace().refuseTransaction(new Aborted(NO_SCRIPT.code(), NO_SCRIPT.message()));
         }
         return source == null
                 ? NO_SCRIPT
-                : sandbox.run(prepare(digest, source, call), keyCount, isReadOnly, call, engine);
+                : sandbox.run(getOrCompile(digest, source, call), keyCount, isReadOnly, call, engine);
     }
 
     private static int keyCount(Request request) {
@@ -87,36 +87,36 @@ public final class ScriptCommands implements Engine.Extension {
         if (count < 0) {
             throw new CommandError("Number of keys can't be negative");
         }
-        if (count > request.size() - Sandbox.FIRST_KEY) {
+        if (count > request.size() - Sandbox.FIRST_KEY_INDEX) {
             throw new CommandError("Number of keys can't be greater than number of args");
         }
         return (int) count;
     }
 
-    private static @Nullable String digestAt(Request request, int index) {
-        byte[] digest = request.at(index);
+    private static @Nullable String parseDigest(Request request, int index) {
+        byte[] digest = request.bytesAt(index);
         return digest.length == Script.DIGEST_LENGTH ? Values.text(digest).toLowerCase(Locale.ROOT) : null;
     }
 
-    private Script prepare(String digest, byte[] source, Invocation call) {
-        Script script = compiled.get(digest);
+    private Script getOrCompile(String digest, byte[] source, Invocation call) {
+        Script script = compiledScripts.get(digest);
         if (script == null) {
-            script = Script.compile(digest, source, sandbox.budgetFor(call.keys()));
-            compiled.put(digest, script);
+            script = Script.compile(digest, source, sandbox.budgetFor(call.workspace()));
+            compiledScripts.put(digest, script);
             cachedSourceBytes += script.sourceBytes();
-            while (compiled.size() > CACHED_SCRIPTS_MAX || cachedSourceBytes > CACHED_SOURCE_BYTES_MAX) {
-                cachedSourceBytes -= compiled.pollFirstEntry().getValue().sourceBytes();
+            while (compiledScripts.size() > CACHED_SCRIPTS_MAX || cachedSourceBytes > CACHED_SOURCE_BYTES_MAX) {
+                cachedSourceBytes -= compiledScripts.pollFirstEntry().getValue().sourceBytes();
             }
         }
         return script;
     }
 
-    private Reply manage(Invocation call) {
+    private Reply runSubcommand(Invocation call) {
         Request request = call.request();
-        String name = request.text(1, NAME_BYTES_SHOWN);
+        String name = request.text(1, QUOTED_NAME_BYTES_MAX);
         return switch (name.toUpperCase(Locale.ROOT)) {
             case "LOAD" -> request.size() == 3 ? load(call) : wrongArity("load");
-            case "EXISTS" -> request.size() > 2 ? exist(call) : wrongArity("exists");
+            case "EXISTS" -> request.size() > 2 ? exists(call) : wrongArity("exists");
             case "FLUSH" -> flush(call);
             case "KILL" -> request.size() == 2 ? NOT_BUSY : wrongArity("kill");
             default -> Reply.error("unknown subcommand '" + name + "'. Try SCRIPT HELP.");
@@ -128,18 +128,18 @@ public final class ScriptCommands implements Engine.Extension {
     }
 
     private Reply load(Invocation call) {
-        byte[] source = call.request().at(2);
-        String digest = prepare(Script.digestOf(source), source, call).digest();
-        new StoredScripts(call.keys()).keep(digest, source);
+        byte[] source = call.request().bytesAt(2);
+        String digest = getOrCompile(Script.digestOf(source), source, call).digest();
+        new StoredScripts(call.workspace()).store(digest, source);
         return Reply.bulk(digest);
     }
 
-    private static Reply exist(Invocation call) {
-        StoredScripts stored = new StoredScripts(call.keys());
+    private static Reply exists(Invocation call) {
+        StoredScripts stored = new StoredScripts(call.workspace());
         List<Reply> replies = new ArrayList<>();
         for (int i = 2; i < call.request().size(); i++) {
-            String digest = digestAt(call.request(), i);
-            replies.add(Reply.number(digest != null && stored.use(digest) != null ? 1 : 0));
+            String digest = parseDigest(call.request(), i);
+            replies.add(Reply.number(digest != null && stored.fetch(digest) != null ? 1 : 0));
         }
         return new Reply.Array(replies);
     }
@@ -149,7 +149,7 @@ public final class ScriptCommands implements Engine.Extension {
         if (request.size() > 3 || (request.size() == 3 && !request.is(2, "SYNC") && !request.is(2, "ASYNC"))) {
             return Reply.error("SCRIPT FLUSH only support SYNC|ASYNC option");
         }
-        new StoredScripts(call.keys()).clear();
+        new StoredScripts(call.workspace()).clear();
         return Replies.OK;
     }
 }

@@ -18,101 +18,101 @@ import org.jspecify.annotations.Nullable;
 /// program that generates many scripts therefore rewrites only a short list each time.
 final class StoredScripts {
     static final int LOADED_MAX = 2_000;
-    static final int SENT_PER_LIST_MAX = 32;
+    static final int EVAL_SCRIPTS_PER_LIST_MAX = 32;
     static final long LIFETIME_MILLIS = 30L * 24 * 60 * 60 * 1_000;
-    private static final String LOADED = "loaded";
-    private static final String SENT = "sent ";
+    private static final String LOADED_LIST = "loaded";
+    private static final String EVAL_LIST_PREFIX = "sent ";
 
-    private final Workspace keys;
+    private final Workspace workspace;
 
-    StoredScripts(Workspace keys) {
-        this.keys = keys;
+    StoredScripts(Workspace workspace) {
+        this.workspace = workspace;
     }
 
     /// Returns the source code of a script, or null if it is not stored.
     ///
     /// This method also extends the lifetime of the script, so that a script in use never expires. Some clients
     /// send `EVAL` only once per connection, and cannot recover from `NOSCRIPT` in a transaction.
-    byte @Nullable [] use(String digest) {
+    byte @Nullable [] fetch(String digest) {
         Key key = key(digest);
-        Item item = keys.find(key);
+        Item item = workspace.find(key);
         if (item == null) {
             return null;
         }
         // Renew only after half of the lifetime, so that most uses write nothing.
-        if (item.expiresAt() < keys.untrackedMillis() + LIFETIME_MILLIS / 2) {
-            keys.setExpiry(key, keys.untrackedMillis() + LIFETIME_MILLIS);
+        if (item.expiresAt() < workspace.untrackedMillis() + LIFETIME_MILLIS / 2) {
+            workspace.setExpiry(key, workspace.untrackedMillis() + LIFETIME_MILLIS);
         }
         return item.content().value().bytes();
     }
 
     /// Stores a script of `SCRIPT LOAD`. It is kept until [#clear] is called.
-    void keep(String digest, byte[] source) {
-        Item before = keys.find(key(digest));
-        if (before != null && !before.expires()) {
+    void store(String digest, byte[] source) {
+        Item existing = workspace.find(key(digest));
+        if (existing != null && !existing.expires()) {
             return;
         }
-        List<String> loaded = read(LOADED);
+        List<String> loaded = readList(LOADED_LIST);
         if (loaded.size() >= LOADED_MAX) {
             throw new CommandError(LOADED_MAX + " scripts are loaded, which is the limit; SCRIPT FLUSH removes them");
         }
         loaded.add(digest);
-        write(LOADED, loaded);
-        keys.put(key(digest), Item.text(source));
+        writeList(LOADED_LIST, loaded);
+        workspace.put(key(digest), Item.text(source));
         // If EVAL stored the script earlier, take it off that list, so that it cannot be evicted.
-        List<String> sent = read(listOf(digest));
-        if (sent.remove(digest)) {
-            write(listOf(digest), sent);
+        List<String> evalDigests = readList(evalListName(digest));
+        if (evalDigests.remove(digest)) {
+            writeList(evalListName(digest), evalDigests);
         }
     }
 
     /// Stores a script of `EVAL` that is not stored yet. It is kept until it expires or newer scripts evict it.
-    void keepTemporarily(String digest, byte[] source) {
-        List<String> sent = read(listOf(digest));
-        sent.remove(digest);
-        sent.add(digest);
-        if (sent.size() > SENT_PER_LIST_MAX) {
-            keys.delete(key(sent.removeFirst()));
+    void storeTemporarily(String digest, byte[] source) {
+        List<String> evalDigests = readList(evalListName(digest));
+        evalDigests.remove(digest);
+        evalDigests.add(digest);
+        if (evalDigests.size() > EVAL_SCRIPTS_PER_LIST_MAX) {
+            workspace.delete(key(evalDigests.removeFirst()));
         }
-        write(listOf(digest), sent);
-        keys.put(key(digest), Item.text(source).until(keys.untrackedMillis() + LIFETIME_MILLIS));
+        writeList(evalListName(digest), evalDigests);
+        workspace.put(key(digest), Item.text(source).withExpiry(workspace.untrackedMillis() + LIFETIME_MILLIS));
     }
 
-    /// Returns the source code of all scripts that [#keep] has stored.
+    /// Returns the source code of all scripts that [#store] has stored.
     List<byte[]> loaded() {
-        return read(LOADED).stream()
-                .map(digest -> Objects.requireNonNull(use(digest)))
+        return readList(LOADED_LIST).stream()
+                .map(digest -> Objects.requireNonNull(fetch(digest)))
                 .toList();
     }
 
     void clear() {
-        deleteListed(LOADED);
+        deleteListed(LOADED_LIST);
         for (int digit = 0; digit < 16; digit++) {
-            deleteListed(listOf(Integer.toHexString(digit)));
+            deleteListed(evalListName(Integer.toHexString(digit)));
         }
     }
 
-    private void deleteListed(String list) {
-        read(list).forEach(digest -> keys.delete(key(digest)));
-        keys.delete(key(list));
+    private void deleteListed(String listName) {
+        readList(listName).forEach(digest -> workspace.delete(key(digest)));
+        workspace.delete(key(listName));
     }
 
-    private static String listOf(String digest) {
-        return SENT + digest.charAt(0);
+    private static String evalListName(String digest) {
+        return EVAL_LIST_PREFIX + digest.charAt(0);
     }
 
-    private List<String> read(String list) {
-        Item item = keys.find(key(list));
+    private List<String> readList(String listName) {
+        Item item = workspace.find(key(listName));
         String joined = item == null ? "" : Values.text(item.content().value().bytes());
         List<String> digests = new ArrayList<>();
-        for (int at = 0; at < joined.length(); at += Script.DIGEST_LENGTH) {
-            digests.add(joined.substring(at, at + Script.DIGEST_LENGTH));
+        for (int offset = 0; offset < joined.length(); offset += Script.DIGEST_LENGTH) {
+            digests.add(joined.substring(offset, offset + Script.DIGEST_LENGTH));
         }
         return digests;
     }
 
-    private void write(String list, List<String> digests) {
-        keys.put(key(list), Item.text(Values.bytes(String.join("", digests))));
+    private void writeList(String listName, List<String> digests) {
+        workspace.put(key(listName), Item.text(Values.bytes(String.join("", digests))));
     }
 
     private static Key key(String name) {

@@ -85,20 +85,20 @@ final class BatchLoop {
     }
 
     private void runBatch() {
-        State previous = state;
+        State previousState = state;
         state = State.RUNNING;
         batch.setBusy(false);
         if (!thread.isClosed()) {
-            thread.guard(() -> run(previous));
+            thread.guard(() -> run(previousState));
         }
         if (state == State.RUNNING) {
             state = State.IDLE;
         }
     }
 
-    private void run(State previous) {
+    private void run(State previousState) {
         Invariant.check(
-                previous != State.IDLE && previous != State.RUNNING && previous != State.SYNCING,
+                previousState != State.IDLE && previousState != State.RUNNING && previousState != State.SYNCING,
                 "only one task may be queued for a batch");
         if (!peers.takesPart()) {
             runWithoutReplicas();
@@ -109,7 +109,7 @@ final class BatchLoop {
             loop.schedule(this::runBatch, DISK_WAIT_MILLIS);
             return;
         }
-        handleArrived();
+        processMessages();
         batch.endWork();
         batch.sendAll();
         if (!batch.hasRecord()) {
@@ -117,8 +117,8 @@ final class BatchLoop {
             if (!batch.arrived.isEmpty()) {
                 runBatchAfterReading(State.OPEN);
             }
-            finish();
-        } else if (previous == State.READING_AGAIN) {
+            finishBatch();
+        } else if (previousState == State.READING_AGAIN) {
             state = State.SYNCING;
             loop.execute(() -> thread.guard(this::sync));
         } else {
@@ -131,14 +131,14 @@ final class BatchLoop {
             Invariant.check(state == State.SYNCING, "no batch may run between a record and its sync");
             // Queue the next batch first, so that batches continue even if a replica fails on a corrupt row below.
             runBatchAfterReading(State.OPEN);
-            long began = thread.nanos();
+            long startNanos = thread.nanos();
             files.append();
-            batch.endSync(thread.nanos() - began);
-            finish();
+            batch.endSync(thread.nanos() - startNanos);
+            finishBatch();
         }
     }
 
-    private void finish() {
+    private void finishBatch() {
         files.writeInBackground();
         groups.tickLater();
     }
@@ -146,51 +146,51 @@ final class BatchLoop {
     /// Runs the batch after the thread has read its sockets. An event loop reads its sockets before it runs a
     /// scheduled task. Reading can queue further tasks, so the scheduled task queues the batch once more, behind
     /// them.
-    private void runBatchAfterReading(State next) {
-        state = next;
+    private void runBatchAfterReading(State nextState) {
+        state = nextState;
         batch.setBusy(true);
         loop.schedule(() -> loop.execute(this::runBatch), 0);
     }
 
     /// Delivers the waiting messages, and then ends the batch of each affected group. Ending a batch can produce
     /// messages for this node, so both steps repeat until no message is left or the record is full.
-    private void handleArrived() {
-        thread.readTime();
+    private void processMessages() {
+        thread.refreshTime();
         batch.beginWork();
         isOutOfTime = false;
-        for (deliverArrived(); !batch.touched.isEmpty(); deliverArrived()) {
-            for (GroupHost one : batch.touched.clear()) {
-                groups.endBatch(one);
-                if (one.group().needsFlush()) {
+        for (deliverMessages(); !batch.touched.isEmpty(); deliverMessages()) {
+            for (GroupHost item : batch.touched.drain()) {
+                groups.endBatch(item);
+                if (item.group().needsFlush()) {
                     loop.execute(files::checkpoint);
                 }
             }
         }
     }
 
-    private void deliverArrived() {
+    private void deliverMessages() {
         while (batch.hasRecordSpace()) {
             // Once the time budget is used up, commands stay queued, and only other messages are taken.
-            Arrivals.Addressed one = batch.arrived.poll(!isOutOfTime);
+            Arrivals.AddressedMessage item = batch.arrived.poll(!isOutOfTime);
             // With no message left, deliver the replies to the transaction coordinator, which may produce new
             // messages.
-            if (one == null && !groups.transactions.deliverReplies()) {
+            if (item == null && !groups.transactions.deliverReplies()) {
                 return;
-            } else if (one == null) {
+            } else if (item == null) {
                 continue;
             }
-            batch.expectBytes(one.bytes());
-            if (one.message() instanceof GroupMessage.Page) {
+            batch.expectBytes(item.bytes());
+            if (item.message() instanceof GroupMessage.Page) {
                 // The rows of a snapshot are not written to the log, but they also take memory until the next
                 // checkpoint.
-                files.noteChanged(one.bytes());
+                files.addChangedBytes(item.bytes());
             }
-            batch.setCurrentMessage(one);
-            groups.deliver(one);
+            batch.setCurrentMessage(item);
+            groups.deliver(item);
             batch.setCurrentMessage(null);
-            if (one.isCommand() && batch.isOverTimeBudget()) {
+            if (item.isCommand() && batch.isOverTimeBudget()) {
                 isOutOfTime = true;
-                peers.busy.noteLateBatch();
+                peers.busy.onBatchOverBudget();
             }
         }
     }
@@ -199,11 +199,11 @@ final class BatchLoop {
     /// clients, so replies and reports are delivered. Messages for the local replicas are dropped.
     private void runWithoutReplicas() {
         // `true` includes commands, so that the whole queue is drained.
-        for (Arrivals.Addressed one = batch.arrived.poll(true); one != null; one = batch.arrived.poll(true)) {
-            if (one.message() instanceof GroupMessage.ToCaller
-                    || one.message() instanceof GroupMessage.ToAuditor
-                    || one.message() instanceof GroupMessage.InDoubt) {
-                groups.deliver(one);
+        for (Arrivals.AddressedMessage item = batch.arrived.poll(true); item != null; item = batch.arrived.poll(true)) {
+            if (item.message() instanceof GroupMessage.ToCaller
+                    || item.message() instanceof GroupMessage.ToAuditor
+                    || item.message() instanceof GroupMessage.InDoubt) {
+                groups.deliver(item);
             }
         }
         groups.transactions.deliverReplies();

@@ -23,20 +23,20 @@ import org.jspecify.annotations.Nullable;
 /// the command's values in memory. A large command therefore waits in a queue while too many bytes are in flight.
 public final class ClientCommands implements ShardClients {
 
-    /// Receives the outcome of one command. Exactly one of [#answered], [#gaveUp] and [#overloaded] is called. The
+    /// Receives the outcome of one command. Exactly one of [#onReply], [#onNoReply] and [#onOverloaded] is called. The
     /// methods must neither block nor throw.
     public interface Receiver {
 
-        void answered(Reply reply, Served served);
+        void onReply(Reply reply, Served served);
 
         /// Reports that the command has ended without a reply, for example after a timeout.
         ///
         /// @param mayHaveRun whether the command may have taken effect or may still take effect
-        void gaveUp(boolean mayHaveRun);
+        void onNoReply(boolean mayHaveRun);
 
         /// Reports that the command was rejected because too many commands are in flight. It was not executed and
         /// never will be.
-        void overloaded();
+        void onOverloaded();
 
         /// Returns whether the client of a blocking command is still waiting. It is first called when the command has
         /// found nothing and starts to block, and then repeatedly until the command has its reply.
@@ -63,21 +63,21 @@ public final class ClientCommands implements ShardClients {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private record Arrived(
+    private record QueuedCommand(
             GroupId group, GroupRequest call, long weight, int timeoutMillis, long deadlineNanos, Receiver receiver) {}
 
-    private record Waiting(Receiver receiver, long weight) {}
+    private record StartedCommand(Receiver receiver, long weight) {}
 
     private final Executor loop;
     private final Limits limits;
-    private final ConcurrentLinkedQueue<Arrived> arrived = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<QueuedCommand> incoming = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isWakePending = new AtomicBoolean();
     private final AtomicInteger inFlight = new AtomicInteger();
 
     // The following fields are used only on the shard's thread.
-    private final ArrayDeque<Arrived> queue = new ArrayDeque<>();
+    private final ArrayDeque<QueuedCommand> queue = new ArrayDeque<>();
     private final LookupTable<Long, Integer> queuedByConnection = new LookupTable<>();
-    private final LookupTable<Long, Waiting> waiting = new LookupTable<>();
+    private final LookupTable<Long, StartedCommand> startedById = new LookupTable<>();
     private long bytes;
     private long lastId;
     private @Nullable Sender sender;
@@ -91,8 +91,8 @@ public final class ClientCommands implements ShardClients {
     }
 
     /// Starts accepting commands. Must be called on the shard's thread.
-    public void open(Sender opened) {
-        sender = opened;
+    public void open(Sender activeSender) {
+        sender = activeSender;
     }
 
     /// Queues a request for the leader or proposer of a group. May be called from any thread.
@@ -102,7 +102,7 @@ public final class ClientCommands implements ShardClients {
     public void submit(GroupId group, GroupRequest call, int timeoutMillis, Receiver receiver) {
         if (inFlight.incrementAndGet() > limits.commands()) {
             inFlight.decrementAndGet();
-            receiver.overloaded();
+            receiver.onOverloaded();
             return;
         }
         long weight = 0;
@@ -111,7 +111,7 @@ public final class ClientCommands implements ShardClients {
             // would wake them.
             weight += call.mayBlock() ? 0 : command.weight();
         }
-        arrived.add(new Arrived(
+        incoming.add(new QueuedCommand(
                 group, call, weight, timeoutMillis, System.nanoTime() + timeoutMillis * NANOS_PER_MILLI, receiver));
         wake();
     }
@@ -131,86 +131,86 @@ public final class ClientCommands implements ShardClients {
     private void drain() {
         // Clear the flag first, so that a command that arrives during this call wakes the thread again.
         isWakePending.set(false);
-        long nanos = System.nanoTime();
-        for (Arrived first = queue.peek(); first != null && fitsByteLimit(first); first = queue.peek()) {
+        long nowNanos = System.nanoTime();
+        for (QueuedCommand head = queue.peek(); head != null && fitsByteLimit(head); head = queue.peek()) {
             queue.remove();
-            countQueued(first, -1);
-            start(first, nanos);
+            adjustQueuedCount(head, -1);
+            start(head, nowNanos);
         }
-        for (Arrived pending = arrived.poll(); pending != null; pending = arrived.poll()) {
+        for (QueuedCommand command = incoming.poll(); command != null; command = incoming.poll()) {
             // A command must not overtake a queued command of the same connection.
-            if (queuedByConnection.contains(pending.call().connection()) || !fitsByteLimit(pending)) {
-                queue.add(pending);
-                countQueued(pending, 1);
+            if (queuedByConnection.contains(command.call().connection()) || !fitsByteLimit(command)) {
+                queue.add(command);
+                adjustQueuedCount(command, 1);
             } else {
-                start(pending, nanos);
+                start(command, nowNanos);
             }
         }
     }
 
-    private void countQueued(Arrived pending, int delta) {
-        long connection = pending.call().connection();
-        Integer before = queuedByConnection.remove(connection);
-        int count = (before == null ? 0 : before) + delta;
+    private void adjustQueuedCount(QueuedCommand command, int delta) {
+        long connection = command.call().connection();
+        Integer previousCount = queuedByConnection.remove(connection);
+        int count = (previousCount == null ? 0 : previousCount) + delta;
         if (count > 0) {
             queuedByConnection.put(connection, count);
         }
     }
 
-    private boolean fitsByteLimit(Arrived pending) {
-        boolean isSmall = pending.weight() < limits.bytes() / SMALL_DIVISOR;
-        return bytes == 0 || bytes + pending.weight() <= (isSmall ? 2 * limits.bytes() : limits.bytes());
+    private boolean fitsByteLimit(QueuedCommand command) {
+        boolean isSmall = command.weight() < limits.bytes() / SMALL_DIVISOR;
+        return bytes == 0 || bytes + command.weight() <= (isSmall ? 2 * limits.bytes() : limits.bytes());
     }
 
-    private void start(Arrived pending, long nanos) {
-        Sender opened = sender;
-        if (opened == null) {
+    private void start(QueuedCommand command, long nowNanos) {
+        Sender activeSender = sender;
+        if (activeSender == null) {
             inFlight.decrementAndGet();
             // The shard has not opened yet. The command has certainly not run.
-            pending.receiver().gaveUp(false);
-        } else if (nanos - pending.deadlineNanos() >= 0) {
+            command.receiver().onNoReply(false);
+        } else if (nowNanos - command.deadlineNanos() >= 0) {
             inFlight.decrementAndGet();
             // The command has waited in the queue for its whole timeout.
-            pending.receiver().overloaded();
+            command.receiver().onOverloaded();
         } else {
-            bytes += pending.weight();
-            waiting.put(++lastId, new Waiting(pending.receiver(), pending.weight()));
-            opened.call(pending.group(), pending.call().numbered(lastId), pending.timeoutMillis());
+            bytes += command.weight();
+            startedById.put(++lastId, new StartedCommand(command.receiver(), command.weight()));
+            activeSender.call(command.group(), command.call().withId(lastId), command.timeoutMillis());
         }
     }
 
     @Override
-    public void answered(long id, Reply reply, Served served) {
-        Receiver receiver = end(id);
+    public void onReply(long id, Reply reply, Served served) {
+        Receiver receiver = complete(id);
         if (receiver != null) {
-            receiver.answered(reply, served);
+            receiver.onReply(reply, served);
         }
     }
 
     @Override
-    public void gaveUp(long id, boolean mayHaveRun) {
-        Receiver receiver = end(id);
+    public void onNoReply(long id, boolean mayHaveRun) {
+        Receiver receiver = complete(id);
         if (receiver != null) {
-            receiver.gaveUp(mayHaveRun);
+            receiver.onNoReply(mayHaveRun);
         }
     }
 
     @Override
     public boolean isAwaited(long id) {
-        Waiting pending = waiting.get(id);
-        return pending != null && pending.receiver().isAwaited();
+        StartedCommand command = startedById.get(id);
+        return command != null && command.receiver().isAwaited();
     }
 
-    private @Nullable Receiver end(long id) {
-        Waiting ended = waiting.remove(id);
-        if (ended == null) {
+    private @Nullable Receiver complete(long id) {
+        StartedCommand started = startedById.remove(id);
+        if (started == null) {
             return null;
         }
         inFlight.decrementAndGet();
-        bytes -= ended.weight();
+        bytes -= started.weight();
         if (!queue.isEmpty()) {
             wake();
         }
-        return ended.receiver();
+        return started.receiver();
     }
 }

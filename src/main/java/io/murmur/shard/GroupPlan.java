@@ -32,8 +32,8 @@ public final class GroupPlan {
     private static final Namespace DROPPED = Namespace.raft("(dropped)", 1, true);
 
     private final Namespaces namespaces;
-    private final SortedMap<Integer, Namespace> byGroupRange = new TreeMap<>();
-    private final Partitions homes;
+    private final SortedMap<Integer, Namespace> namespacesByGroupRange = new TreeMap<>();
+    private final Partitions partitions;
     private final List<NodeId> nodes;
     private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
 
@@ -47,45 +47,45 @@ public final class GroupPlan {
     /// @param nodes all members of the cluster, including members without replicas
     public GroupPlan(Namespaces namespaces, PartitionMap map, List<NodeId> nodes) {
         this.namespaces = namespaces;
-        this.homes = map.partitions();
+        this.partitions = map.partitions();
         this.nodes = List.copyOf(nodes);
         // Redis Cluster clients are sent to the first replica in this order, so that replica should be the leader.
         List<List<NodeId>> contacts =
                 namespaces.all().stream().allMatch(Namespace::isLeaderless) ? List.of() : ContactOrder.of(map);
-        for (int place = 0; place < namespaces.all().size(); place++) {
-            for (int home : homesOf(place)) {
-                byGroupRange.put(
-                        namespaces.groupRangeAt(place), namespaces.all().get(place));
-                replicas.put(idOf(place, home), Replicas.of(map.replicaSets().get(home), contacts.get(home)));
+        for (int namespaceIndex = 0; namespaceIndex < namespaces.all().size(); namespaceIndex++) {
+            for (int home : homesOf(namespaceIndex)) {
+                namespacesByGroupRange.put(
+                        namespaces.groupRangeAt(namespaceIndex), namespaces.all().get(namespaceIndex));
+                replicas.put(idOf(namespaceIndex, home), Replicas.of(map.replicaSets().get(home), contacts.get(home)));
             }
         }
     }
 
     /// Returns the home partitions of the groups of a namespace.
-    private List<Integer> homesOf(int place) {
-        return switch (namespaces.all().get(place).kind()) {
+    private List<Integer> homesOf(int namespaceIndex) {
+        return switch (namespaces.all().get(namespaceIndex).kind()) {
             case NamespaceKind.Leaderless _ -> List.of();
-            case NamespaceKind.Raft(var together) -> together ? List.of(homeOfSingleGroup(place, homes)) : allHomes();
+            case NamespaceKind.Raft(var together) -> together ? List.of(homeOfSingleGroup(namespaceIndex, partitions)) : allHomes();
             case NamespaceKind.Paxos _ -> allHomes();
         };
     }
 
     private List<Integer> allHomes() {
-        return IntStream.range(0, homes.count()).boxed().toList();
+        return IntStream.range(0, partitions.count()).boxed().toList();
     }
 
     /// Returns the home partition of a namespace with a single group.
     ///
     /// Neighbouring partitions often have the same leader. So the home partitions are spread by the golden ratio,
     /// which leaves no large gap for any number of namespaces.
-    private static int homeOfSingleGroup(int place, Partitions homes) {
+    private static int homeOfSingleGroup(int namespaceIndex, Partitions partitions) {
         // Take the fractional part of the index divided by the golden ratio, as 32 bits, and scale it to the
         // partitions.
-        return (int) ((((place * 0x9E37_79B9L) & 0xFFFF_FFFFL) * homes.count()) >>> 32);
+        return (int) ((((namespaceIndex * 0x9E37_79B9L) & 0xFFFF_FFFFL) * partitions.count()) >>> 32);
     }
 
-    private GroupId idOf(int place, int home) {
-        return GroupId.of(namespaces.groupRangeAt(place), home, homes);
+    private GroupId idOf(int namespaceIndex, int home) {
+        return GroupId.of(namespaces.groupRangeAt(namespaceIndex), home, partitions);
     }
 
     /// Returns the namespaces that this plan covers.
@@ -94,8 +94,8 @@ public final class GroupPlan {
     }
 
     /// Returns the groups of the namespace at this index of [#namespaces], ordered by their home partitions.
-    public List<GroupId> groupsAt(int place) {
-        return homesOf(place).stream().map(home -> idOf(place, home)).toList();
+    public List<GroupId> groupsAt(int namespaceIndex) {
+        return homesOf(namespaceIndex).stream().map(home -> idOf(namespaceIndex, home)).toList();
     }
 
     /// Returns whether there are no groups.
@@ -105,21 +105,21 @@ public final class GroupPlan {
 
     /// Returns the group of a key, or null if the key's namespace is leaderless.
     public @Nullable GroupId groupOf(Key key) {
-        int place = namespaces.placeOf(key);
-        return namespaces.all().get(place).isLeaderless() ? null : idOf(place, homeOf(key, namespaces, homes));
+        int namespaceIndex = namespaces.indexOf(key);
+        return namespaces.all().get(namespaceIndex).isLeaderless() ? null : idOf(namespaceIndex, homeOf(key, namespaces, partitions));
     }
 
     /// Returns the partition whose nodes store a key. This works for every kind of namespace.
-    public static int homeOf(Key key, Namespaces namespaces, Partitions homes) {
-        int place = namespaces.placeOf(key);
-        return namespaces.all().get(place).together() ? homeOfSingleGroup(place, homes) : homes.of(key);
+    public static int homeOf(Key key, Namespaces namespaces, Partitions partitions) {
+        int namespaceIndex = namespaces.indexOf(key);
+        return namespaces.all().get(namespaceIndex).together() ? homeOfSingleGroup(namespaceIndex, partitions) : partitions.of(key);
     }
 
     /// Returns the home partitions of the namespaces with a single group. Such a partition stores keys of any slot.
     public SortedSet<Integer> homesOfTogether() {
-        SortedSet<Integer> found = new TreeSet<>();
-        replicas.keySet().stream().filter(this::isTogether).forEach(group -> found.add(homeOf(group)));
-        return found;
+        SortedSet<Integer> result = new TreeSet<>();
+        replicas.keySet().stream().filter(this::isTogether).forEach(group -> result.add(homeOf(group)));
+        return result;
     }
 
     /// Returns whether a group holds all keys of its namespace.
@@ -129,7 +129,7 @@ public final class GroupPlan {
 
     /// Returns the namespace that a group belongs to.
     public Namespace namespaceOf(GroupId group) {
-        return byGroupRange.getOrDefault(group.range(homes), DROPPED);
+        return namespacesByGroupRange.getOrDefault(group.range(partitions), DROPPED);
     }
 
     /// Returns the namespace of a key.
@@ -140,9 +140,9 @@ public final class GroupPlan {
     /// Returns the group that runs scripts and transactions without keys, or null if there is no `raft` namespace. It
     /// is the first group of the first `raft` namespace. That namespace is `default` if `default` uses `raft`.
     public @Nullable GroupId groupWithoutKeys() {
-        for (int place = 0; place < namespaces.all().size(); place++) {
-            if (namespaces.all().get(place).kind() instanceof NamespaceKind.Raft) {
-                return idOf(place, homesOf(place).getFirst());
+        for (int namespaceIndex = 0; namespaceIndex < namespaces.all().size(); namespaceIndex++) {
+            if (namespaces.all().get(namespaceIndex).kind() instanceof NamespaceKind.Raft) {
+                return idOf(namespaceIndex, homesOf(namespaceIndex).getFirst());
             }
         }
         return null;
@@ -150,21 +150,21 @@ public final class GroupPlan {
 
     /// Returns the partition whose nodes have the replicas of a group.
     public int homeOf(GroupId group) {
-        return group.home(homes);
+        return group.home(partitions);
     }
 
     /// Returns the groups whose home partition is `home`.
-    public List<GroupId> at(int home) {
+    public List<GroupId> groupsWithHome(int home) {
         return IntStream.range(0, namespaces.all().size())
-                .mapToObj(place -> idOf(place, home))
+                .mapToObj(namespaceIndex -> idOf(namespaceIndex, home))
                 .filter(replicas::containsKey)
                 .toList();
     }
 
     /// Returns whether a node is the preferred leader of a group, which leads the group whenever it can.
     public boolean isPreferredLeader(NodeId node, GroupId group) {
-        Replicas found = replicas.get(group);
-        return found != null && found.voters().indexOf(node) == 0;
+        Replicas result = replicas.get(group);
+        return result != null && result.voters().indexOf(node) == 0;
     }
 
     /// Returns the replicas of each group.
@@ -179,7 +179,7 @@ public final class GroupPlan {
     }
 
     /// Returns the name of the namespace whose keys are reserved, or an empty string if there is none.
-    public String reserved() {
+    public String reservedNamespace() {
         return namespaces.reserved();
     }
 
@@ -194,7 +194,7 @@ public final class GroupPlan {
     }
 
     /// Returns whether there are namespaces other than `default`.
-    public boolean hasNamed() {
+    public boolean hasNamedNamespaces() {
         return !namespaces.named().isEmpty();
     }
 

@@ -69,7 +69,7 @@ import org.jspecify.annotations.Nullable;
 /// The methods must be called on the shard's thread, unless their comments say otherwise.
 public final class Shard implements AutoCloseable {
 
-    private static final int EXPIRE_MILLIS = 1_000;
+    private static final int EXPIRY_INTERVAL_MILLIS = 1_000;
 
     public final Peers peers;
     public final DiskWatch disk;
@@ -81,12 +81,12 @@ public final class Shard implements AutoCloseable {
     private final ShardFiles files;
     private final GroupTable groups;
     private final BatchLoop batches;
-    private final CatchUp afterStart;
+    private final CatchUp startupCatchUp;
     private final CommitCounts commitCounts = new CommitCounts();
 
     /// The start number of this process. It grows with each restart, so that leaders can tell this process's
     /// commands from those of earlier ones. See [Caller].
-    private final long start;
+    private final long startNumber;
 
     /// Opens the files of the shard, and recovers all groups with everything that was synced. May be called from any
     /// thread.
@@ -102,8 +102,8 @@ public final class Shard implements AutoCloseable {
         this.files = new ShardFiles(shardDisk, settings, dependencies, thread, peers, batch, protocols, callbacks);
         // Leaders remember the commands of earlier processes, so the start number must grow. It is at least the wall
         // time, because a disk that was lost or rolled back has forgotten the earlier start numbers.
-        this.start = files.stored().nextStart(thread.now().wallMillis());
-        peers.links.begin(start);
+        this.startNumber = files.stored().nextStartNumber(thread.now().wallMillis());
+        peers.links.setStartNumber(startNumber);
         this.disk = new DiskWatch(
                 dependencies.loop(),
                 peers,
@@ -117,24 +117,24 @@ public final class Shard implements AutoCloseable {
                 dependencies.context(),
                 new Engine(settings.valueBytesMax(), dependencies.context().extension(), settings.safeguards()),
                 new Budget(settings.copyBytesPerSecond()),
-                new SplittableRandom(start ^ dependencies.self().bits() ^ thread.nanos()));
-        this.groups = new GroupTable(dependencies, shared, protocols, start, disk::isDamaged, commitCounts);
+                new SplittableRandom(startNumber ^ dependencies.self().bits() ^ thread.nanos()));
+        this.groups = new GroupTable(dependencies, shared, protocols, startNumber, disk::isDamaged, commitCounts);
         this.batches = new BatchLoop(dependencies.loop(), thread, peers, batch, files, groups);
-        this.afterStart = new CatchUp(peers, groups.hosted(), this::refreshStatistics);
+        this.startupCatchUp = new CatchUp(peers, groups.hosted(), this::refreshStatistics);
         groups.startStoredReplicas();
         thread.runLater(() -> startTimers(settings.checkpointMillis()));
     }
 
     private void startTimers(int checkpointMillis) {
-        thread.every(DiskWatch.TICK_MILLIS, () -> {
+        thread.runEvery(DiskWatch.TICK_MILLIS, () -> {
             disk.tick();
             peers.links.tick(thread.now());
-            afterStart.tick();
+            startupCatchUp.tick();
             peers.busy.tick();
         });
-        thread.every(checkpointMillis, files::checkpoint);
-        thread.every(EXPIRE_MILLIS, () -> groups.expire(EXPIRE_MILLIS));
-        thread.every(checkpointMillis, () -> {
+        thread.runEvery(checkpointMillis, files::checkpoint);
+        thread.runEvery(EXPIRY_INTERVAL_MILLIS, () -> groups.expire(EXPIRY_INTERVAL_MILLIS));
+        thread.runEvery(checkpointMillis, () -> {
             report();
             refreshStatistics();
         });
@@ -158,9 +158,9 @@ public final class Shard implements AutoCloseable {
     /// The request goes to the group's caller, which sends it to the leader or proposer. Only a request with keys
     /// in several groups goes to the transaction coordinator instead.
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
-        if (request.operation() instanceof CrossGroup across) {
-            if (across.groups().stream().allMatch(participant -> admits(participant, request))) {
-                thread.run(() -> groups.transactions.touch().submit(request, across, timeoutMillis));
+        if (request.operation() instanceof CrossGroup crossGroup) {
+            if (crossGroup.groups().stream().allMatch(participant -> admits(participant, request))) {
+                thread.run(() -> groups.transactions.touch().submit(request, crossGroup, timeoutMillis));
             }
         } else if (admits(group, request)) {
             thread.run(() -> groups.call(group, request, timeoutMillis));
@@ -171,12 +171,12 @@ public final class Shard implements AutoCloseable {
     /// client.
     private boolean admits(GroupId group, GroupRequest request) {
         // The group is missing if its namespace has changed its protocol since the command was read.
-        CalledGroup called = groups.called(group);
-        if (called != null && disk.refuses(request.operation(), called.voters())) {
-            dependencies.clients().answered(request.id(), ShardClients.DISK_FULL, new Served(dependencies.self(), 0));
+        CalledGroup calledGroup = groups.called(group);
+        if (calledGroup != null && disk.refuses(request.operation(), calledGroup.voters())) {
+            dependencies.clients().onReply(request.id(), ShardClients.DISK_FULL, new Served(dependencies.self(), 0));
             return false;
-        } else if (called == null || !peers.reachesMajority(called.voters())) {
-            dependencies.clients().gaveUp(request.id(), false);
+        } else if (calledGroup == null || !peers.reachesMajority(calledGroup.voters())) {
+            dependencies.clients().onNoReply(request.id(), false);
             return false;
         }
         return true;
@@ -188,8 +188,8 @@ public final class Shard implements AutoCloseable {
     }
 
     /// Ends the blocked transactions of the given coordinator, at an operator's request. See [Coordinator#resolve].
-    public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
-        thread.run(() -> groups.transactions.touch().resolve(coordinator, then));
+    public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> onResolved) {
+        thread.run(() -> groups.transactions.touch().resolve(coordinator, onResolved));
     }
 
     /// Handles a frame that the shard of another node has sent through `ShardLinks`.
@@ -203,10 +203,10 @@ public final class Shard implements AutoCloseable {
             });
             return;
         }
-        List<Arrivals.Addressed> messages = new ArrayList<>();
-        long nanos = batch.frameArrivedNanos();
+        List<Arrivals.AddressedMessage> messages = new ArrayList<>();
+        long arrivedNanos = batch.frameArrivedNanos();
         try {
-            if (Detours.isDetoured(frame)) {
+            if (Detours.isRelayed(frame)) {
                 peers.links.receive(from, frame, thread.currentTime(), this::receive);
                 return;
             }
@@ -214,8 +214,8 @@ public final class Shard implements AutoCloseable {
                     frame,
                     protocols,
                     // The size of the whole frame is attributed to its first message.
-                    (group, message) -> messages.add(new Arrivals.Addressed(
-                            from, group, message, messages.isEmpty() ? frame.length : 0, nanos)));
+                    (group, message) -> messages.add(new Arrivals.AddressedMessage(
+                            from, group, message, messages.isEmpty() ? frame.length : 0, arrivedNanos)));
         } catch (MalformedBytes damaged) {
             // Treat a damaged frame as lost.
             return;
@@ -227,21 +227,21 @@ public final class Shard implements AutoCloseable {
 
     /// Applies a new partition map.
     ///
-    /// @param changed the settings for replicas that are created from now on
+    /// @param newSettings the settings for replicas that are created from now on
     /// @param hasLostData whether the node may once have had replicas that its files do not mention. New replicas
     ///     then start as learners
-    public void follow(SortedMap<GroupId, Replicas> next, ShardSettings changed, boolean hasLostData) {
+    public void updatePartitionMap(SortedMap<GroupId, Replicas> replicasByGroup, ShardSettings newSettings, boolean hasLostData) {
         thread.run(() -> {
-            files.follow(changed);
-            groups.follow(next, hasLostData);
-            afterStart.checkVoters();
+            files.updateSettings(newSettings);
+            groups.updatePartitionMap(replicasByGroup, hasLostData);
+            startupCatchUp.checkVoters();
         });
     }
 
     /// Checks whether the moves of these groups may advance to their next stage. [#hasCaughtUp] returns the result
     /// shortly afterwards.
-    public void catchUp(List<GroupId> moving) {
-        thread.run(() -> moving.forEach(groups::catchUp));
+    public void catchUp(List<GroupId> movingGroups) {
+        thread.run(() -> movingGroups.forEach(groups::catchUp));
     }
 
     /// Returns whether this node's replica of a moving group has caught up in the given epoch. May be called from any
@@ -252,26 +252,26 @@ public final class Shard implements AutoCloseable {
 
     /// Makes the replicas ask for what they have missed while the node was down. See [CatchUp].
     public void catchUpAfterStart() {
-        afterStart.checkVoters();
+        startupCatchUp.checkVoters();
         if (files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG)) {
-            afterStart.begin();
+            startupCatchUp.begin();
         }
     }
 
     /// Returns the progress of the replicas in catching up since the node started. May be called from any thread.
-    public CatchUp afterStart() {
-        return afterStart;
+    public CatchUp startupCatchUp() {
+        return startupCatchUp;
     }
 
     /// Starts a recovery, in which an operator has declared the data of all nodes lost except that of the nodes in
     /// `survivors`.
     public void recover(Set<NodeId> survivors) {
-        thread.run(() -> groups.followRecovery(group -> group.recover(survivors)));
+        thread.run(() -> groups.notifyRecovery(group -> group.recover(survivors)));
     }
 
     /// Notifies the replicas that the recovery with the surviving nodes `survivors` has filled this node.
     public void recovered(Set<NodeId> survivors) {
-        thread.run(() -> groups.followRecovery(group -> group.recovered(survivors)));
+        thread.run(() -> groups.notifyRecovery(group -> group.recovered(survivors)));
     }
 
     /// Lets each replica serve that was restored from a backup and is the only replica of its group. This is safe
@@ -287,10 +287,10 @@ public final class Shard implements AutoCloseable {
     /// Starts checking the rows for corruption, and watching the free disk space.
     ///
     /// @param isWrite tests whether a command is a write, which is rejected while the disks are full
-    public void watchDisk(RowScrub scrub, Supplier<FreeSpace> room, Predicate<Request> isWrite) {
+    public void watchDisk(RowScrub scrub, Supplier<FreeSpace> freeSpace, Predicate<Request> isWrite) {
         thread.run(() -> {
-            files.watchFreeSpace(room);
-            disk.begin(scrub, isWrite);
+            files.watchFreeSpace(freeSpace);
+            disk.startScrub(scrub, isWrite);
         });
     }
 
@@ -335,8 +335,8 @@ public final class Shard implements AutoCloseable {
 
     private void stopReplicas() {
         files.stop();
-        batch.touched.clear();
-        batch.writing.clear();
+        batch.touched.drain();
+        batch.writing.drain();
         batch.dropRecord();
         groups.stopReplicas();
         peers.disks.announce(DiskStates.State.DAMAGED, thread.now());
@@ -346,12 +346,12 @@ public final class Shard implements AutoCloseable {
     /// fetched all rows.
     private void replaceFiles() {
         stopReplicas();
-        files.replace(start, () -> {
+        files.replace(startNumber, () -> {
             groups.startStoredReplicas();
-            groups.transactions.touch().continueWith(files.decisions());
+            groups.transactions.touch().replaceDecisions(files.decisions());
             // The partition map may have changed while the files were being replaced.
             peers.replicas().forEach((group, replicas) -> groups.updateReplica(group, replicas, true));
-            afterStart.checkVoters();
+            startupCatchUp.checkVoters();
             disk.onFilesReplaced();
         });
     }
@@ -372,12 +372,12 @@ public final class Shard implements AutoCloseable {
     private final class Callbacks implements ShardThread.Listener, ShardFiles.Owner {
 
         @Override
-        public void timeRead(Now now) {
-            peers.busy.noteTime(now);
+        public void onTimeRead(Now now) {
+            peers.busy.onTimeRead(now);
         }
 
         @Override
-        public void worked() {
+        public void onTaskDone() {
             batches.open();
         }
 
@@ -385,7 +385,7 @@ public final class Shard implements AutoCloseable {
         /// the replicas stop.
         @Override
         public void interrupted(String message, Exception cause) {
-            String damage = RowFiles.damageIn(cause);
+            String damage = RowFiles.describeDamage(cause);
             if (damage == null) {
                 thread.fail(message);
             } else if (disk.reportDamage(damage).isPossible()) {
@@ -403,8 +403,8 @@ public final class Shard implements AutoCloseable {
         }
 
         @Override
-        public void created(GroupId group, StoredRows.State blank) {
-            groups.startBlank(group, blank);
+        public void created(GroupId group, StoredRows.State blankState) {
+            groups.startBlank(group, blankState);
         }
 
         @Override

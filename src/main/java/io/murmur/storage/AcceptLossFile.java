@@ -19,7 +19,7 @@ public final class AcceptLossFile {
     private AcceptLossFile() {}
 
     /// Returns whether the data directory contains the file.
-    public static boolean isIn(Path directory) {
+    public static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(NAME));
     }
 
@@ -31,7 +31,7 @@ public final class AcceptLossFile {
     }
 
     /// Appends a hint about this file to a message that recommends the flag. Returns other messages unchanged.
-    public static String addTo(String message, Path directory) {
+    public static String appendHint(String message, Path directory) {
         return message.contains(FLAG)
                 ? message + (message.endsWith(".") ? "" : ".")
                         + " If a service manager starts the node, create the file " + directory.resolve(NAME)

@@ -40,20 +40,20 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     static final String IDENTITY = "identity";
     static final String DATABASE = "db";
     static final String LOCK = "lock";
-    static final String OLD_COPY = "put-back";
+    static final String OLD_COPY_MARKER = "put-back";
 
     /// The name of the file in which the node records its cluster.
-    private static final String BOOTSTRAP = "formation";
+    private static final String FORMATION_FILE = "formation";
 
     /// The number of threads that replay journals and load snapshots.
-    private static final int READERS = 2;
+    private static final int READER_THREADS = 2;
 
-    private final Path folder;
+    private final Path path;
     private final FileChannel lock;
     private final DurableFile identityFile;
     private final Database database;
     private final Committer committer;
-    private final DiskSpace space;
+    private final DiskSpace diskSpace;
     private final StorageCounters counters;
     private final ObjectTable objects;
     private final ThreadPoolExecutor readers;
@@ -64,10 +64,10 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     private volatile boolean rebuilding;
 
     DataDirectory(
-            DataDirectoryParts parts, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> fatal)
+            DataDirectoryParts parts, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> onFatalFailure)
             throws IOException {
         this.random = random;
-        this.folder = parts.folder();
+        this.path = parts.path();
         this.lock = parts.lock();
         this.identityFile = parts.identityFile();
         this.identity = parts.identity();
@@ -75,12 +75,12 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         this.openedChain = parts.chain();
         this.database = parts.database();
         this.counters = new StorageCounters();
-        this.space = new DiskSpace(folder, settings.reserveBytes());
-        CommitterRules rules = new CommitterRules(settings.queueMax(), space::hasRoomFor, Safeguards.ALL, fatal);
+        this.diskSpace = new DiskSpace(path, settings.reserveBytes());
+        CommitterRules rules = new CommitterRules(settings.queueMax(), diskSpace::hasSpaceFor, Safeguards.ALL, onFatalFailure);
         this.committer = new Committer(database, parts.chain(), counters, rules);
         this.readers = new ThreadPoolExecutor(
-                READERS,
-                READERS,
+                READER_THREADS,
+                READER_THREADS,
                 1,
                 TimeUnit.MINUTES,
                 new ArrayBlockingQueue<>(settings.queueMax()),
@@ -89,29 +89,29 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
                         .daemon(true)
                         .factory());
         this.objects = new ObjectTable(database);
-        this.reclaimer = new SpaceReclaimer(space);
+        this.reclaimer = new SpaceReclaimer(diskSpace);
         reclaimer.add(database::reclaim);
         committer.start();
     }
 
-    /// Opens the data directory in `folder`, or creates it if it is blank.
+    /// Opens the data directory in `path`, or creates it if it is blank.
     ///
     /// @param acceptLoss whether to open the directory even if data was lost. The node then gets a new incarnation
     /// @param random the source of the node id and the incarnation; must be unpredictable in production
-    /// @param fatal called when a write has failed. The node must then stop at once
+    /// @param onFatalFailure called when a write has failed. The node must then stop at once
     public static Opening open(
-            Path folder,
+            Path path,
             StorageSettings settings,
             boolean acceptLoss,
             RandomGenerator random,
-            Consumer<StorageFailure> fatal)
+            Consumer<StorageFailure> onFatalFailure)
             throws IOException {
-        return new DataDirectoryOpener(folder, settings, random, fatal).open(acceptLoss);
+        return new DataDirectoryOpener(path, settings, random, onFatalFailure).open(acceptLoss);
     }
 
-    /// Returns whether `folder` holds the data of a node.
-    public static boolean isIn(Path folder) {
-        return Files.exists(folder.resolve(IDENTITY)) || Files.exists(folder.resolve(DATABASE));
+    /// Returns whether `path` holds the data of a node.
+    public static boolean containsNodeData(Path path) {
+        return Files.exists(path.resolve(IDENTITY)) || Files.exists(path.resolve(DATABASE));
     }
 
     public synchronized Identity identity() {
@@ -143,39 +143,39 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
 
     /// Records durably that no data is missing any more.
     public void finishRebuilding() throws IOException {
-        Files.deleteIfExists(folder.resolve(DataDirectoryOpener.INCOMPLETE));
-        DurableFile.syncDirectory(folder);
+        Files.deleteIfExists(path.resolve(DataDirectoryOpener.INCOMPLETE_MARKER));
+        DurableFile.syncDirectory(path);
         rebuilding = false;
     }
 
     /// Persists why this data directory replaces that of a lost node. Runs before the identity changes.
     @FunctionalInterface
-    public interface Reason {
+    public interface ReplacementRecorder {
         /// Stores the record. It must be durable when this method returns.
-        void keep(long incarnation) throws IOException;
+        void persist(long incarnation) throws IOException;
     }
 
-    /// Gives this blank data directory the id of the node `lost`, whose own directory is permanently gone. The
+    /// Gives this blank data directory the id of the node `lostNode`, whose own directory is permanently gone. The
     /// directory gets a new incarnation, is marked as incomplete, and belongs to no cluster yet. The caller must
     /// close and reopen it.
     ///
     /// @return the new incarnation
-    public synchronized long takePlaceOf(NodeId lost, Reason reason) throws IOException {
-        Identity next =
-                new Identity(lost, random.nextLong(), Identity.UNCLEAN, identity.chainFloor(), identity.level());
-        reason.keep(next.incarnation());
+    public synchronized long takePlaceOf(NodeId lostNode, ReplacementRecorder recorder) throws IOException {
+        Identity newIdentity =
+                new Identity(lostNode, random.nextLong(), Identity.UNCLEAN, identity.chainFloor(), identity.level());
+        recorder.persist(newIdentity.incarnation());
         // The identity changes last, so that a crash cannot leave an empty directory that has the lost node's id but
         // is not marked as incomplete.
-        file(DataDirectoryOpener.INCOMPLETE).write(next.encode());
-        Files.deleteIfExists(folder.resolve(BOOTSTRAP));
-        DurableFile.syncDirectory(folder);
-        identityFile.write(next.encode());
-        identity = next;
-        return next.incarnation();
+        file(DataDirectoryOpener.INCOMPLETE_MARKER).write(newIdentity.encode());
+        Files.deleteIfExists(path.resolve(FORMATION_FILE));
+        DurableFile.syncDirectory(path);
+        identityFile.write(newIdentity.encode());
+        identity = newIdentity;
+        return newIdentity.incarnation();
     }
 
-    public Path folder() {
-        return folder;
+    public Path path() {
+        return path;
     }
 
     /// Returns the chain number (see [Committer]) of the last write before this data directory was opened.
@@ -193,12 +193,12 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     ///
     /// @param message a message that says which node knows which state
     public void markOldCopy(String message) throws IOException {
-        file(OLD_COPY).write(message.getBytes(StandardCharsets.UTF_8));
+        file(OLD_COPY_MARKER).write(message.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Returns the small, atomically replaced file with this name in the data directory.
     public DurableFile file(String name) {
-        return new DurableFile(folder.resolve(name));
+        return new DurableFile(path.resolve(name));
     }
 
     public ObjectTable objects() {
@@ -210,8 +210,8 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     }
 
     /// Returns whether writes should be accepted. False means that the disk is nearly full.
-    public boolean hasRoom() {
-        return space.hasRoom();
+    public boolean hasSpace() {
+        return diskSpace.hasSpace();
     }
 
     /// Returns the task that frees the space of deleted keys when the disk is nearly full.
@@ -220,13 +220,13 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     }
 
     /// Returns how the free disk space currently compares with the reserve.
-    public FreeSpace room() {
-        return space.room();
+    public FreeSpace freeSpace() {
+        return diskSpace.freeSpace();
     }
 
     /// Returns whether `bytes` can be written without using the last quarter of the reserve.
-    public boolean hasRoomFor(long bytes) {
-        return space.hasRoomFor(bytes);
+    public boolean hasSpaceFor(long bytes) {
+        return diskSpace.hasSpaceFor(bytes);
     }
 
     /// Records the chain number of the newest synced write in the identity file. A database that ends before this
@@ -236,7 +236,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     /// an extended lease is durable, and before a counter above the old limit is used. This prevents an older
     /// database, which does not know the lease, from issuing those counters again.
     public synchronized void raiseChainFloor() throws IOException {
-        Identity raised = identity.withFloor(committer.syncedChain());
+        Identity raised = identity.withChainFloor(committer.syncedChain());
         if (!raised.equals(identity)) {
             identityFile.write(raised.encode());
             identity = raised;
@@ -248,15 +248,15 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     }
 
     /// Runs `read` on a reader thread after all writes queued so far have completed.
-    CompletableFuture<Void> afterQueued(Read read) {
+    CompletableFuture<Void> readAfterQueuedWrites(Read read) {
         return committer
                 .submit(WriteRequest.barrier())
                 .thenRunAsync(
                         () -> {
                             try {
                                 read.run();
-                            } catch (StorageFailure failed) {
-                                throw new CompletionException(failed);
+                            } catch (StorageFailure failure) {
+                                throw new CompletionException(failure);
                             }
                         },
                         readers);
@@ -280,26 +280,26 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return new BytesWriter(8).i64(FORMAT).toByteArray();
     }
 
-    static long number(byte[] row) {
+    static long decodeLong(byte[] row) {
         return new BytesReader(row).i64();
     }
 
     /// Locks the data directory for this process. Returns the locked file, or null if the directory is already in
     /// use.
-    static @Nullable FileChannel lock(Path folder) throws IOException {
+    static @Nullable FileChannel lock(Path path) throws IOException {
         FileChannel channel =
-                FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        boolean held = false;
+                FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        boolean acquired = false;
         try {
-            held = channel.tryLock() != null;
+            acquired = channel.tryLock() != null;
         } catch (OverlappingFileLockException sameProcess) {
-            held = false;
+            acquired = false;
         } finally {
-            if (!held) {
+            if (!acquired) {
                 channel.close();
             }
         }
-        return held ? channel : null;
+        return acquired ? channel : null;
     }
 
     /// Writes and syncs all queued writes, records a clean stop, and releases the lock.
@@ -310,14 +310,14 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         }
         try {
             reclaimer.close();
-            space.close();
+            diskSpace.close();
             committer.close();
             readers.shutdown();
             boolean synced = syncAll();
             database.close();
             // After a failed write the identity stays marked as unclean.
             if (synced) {
-                identity = identity.stoppedAt(committer.chain());
+                identity = identity.markedStoppedAt(committer.chain());
                 identityFile.write(identity.encode());
             }
         } finally {

@@ -38,22 +38,22 @@ import org.jspecify.annotations.Nullable;
 final class DataDirectoryOpener {
 
     /// Name of the file that marks the data directory as incomplete after an accepted loss.
-    static final String INCOMPLETE = "bootstrapping";
+    static final String INCOMPLETE_MARKER = "bootstrapping";
 
     private static final String ACCEPT_LOSS_ADVICE =
             ". Start the node with --accept-loss to continue with the remaining data."
                     + " It then fetches the rest from the other nodes.";
 
-    private static final String RESTORE = ". To repair it, " + Remedy.RESTORE + ".";
+    private static final String RESTORE_ADVICE = ". To repair it, " + Remedy.RESTORE + ".";
 
-    private static final String REFILL = ". To repair it, " + Remedy.REFILL_OR_RESTORE + ".";
+    private static final String REFILL_ADVICE = ". To repair it, " + Remedy.REFILL_OR_RESTORE + ".";
 
     private static final long NO_FORMAT = 0;
 
     /// An open database with its format version and chain number.
     ///
     /// @param format the format version, or [#NO_FORMAT] if the database has none
-    private record Found(Database database, long format, long chain) {}
+    private record OpenedDatabase(Database database, long format, long chain) {}
 
     private final Path directory;
     private final Path databaseDirectory;
@@ -61,27 +61,27 @@ final class DataDirectoryOpener {
     private final Path newDatabaseDirectory;
     private final StorageSettings settings;
     private final RandomGenerator random;
-    private final Consumer<StorageFailure> fatal;
+    private final Consumer<StorageFailure> onFatalFailure;
     private final DurableFile identityFile;
     /// The marker file that exists while data may be missing after an accepted loss.
-    private final Path rebuilding;
+    private final Path incompleteMarker;
     /// The manifest, which exists only if the data directory was restored from a copy.
     private final Path manifest;
     /// The marker file that exists if other nodes know a later state of this data directory.
-    private final Path oldCopy;
+    private final Path oldCopyMarker;
 
     DataDirectoryOpener(
-            Path directory, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> fatal) {
+            Path directory, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> onFatalFailure) {
         this.directory = directory;
         this.databaseDirectory = directory.resolve(DataDirectory.DATABASE);
         this.newDatabaseDirectory = directory.resolve("db.new");
         this.settings = settings;
         this.random = random;
-        this.fatal = fatal;
+        this.onFatalFailure = onFatalFailure;
         this.identityFile = new DurableFile(directory.resolve(DataDirectory.IDENTITY));
-        this.rebuilding = directory.resolve(INCOMPLETE);
+        this.incompleteMarker = directory.resolve(INCOMPLETE_MARKER);
         this.manifest = directory.resolve(OfflineCopy.MANIFEST);
-        this.oldCopy = directory.resolve(DataDirectory.OLD_COPY);
+        this.oldCopyMarker = directory.resolve(DataDirectory.OLD_COPY_MARKER);
     }
 
     Opening open(boolean acceptLoss) throws IOException {
@@ -106,11 +106,11 @@ final class DataDirectoryOpener {
     }
 
     private Opening openLocked(FileChannel lock, boolean acceptLoss) throws IOException {
-        String lacking = OfflineCopy.describeMissingFiles(directory);
-        if (lacking != null) {
+        String missingFiles = OfflineCopy.describeMissingFiles(directory);
+        if (missingFiles != null) {
             return refuse(
                     Opening.Reason.INCOMPLETE_BACKUP,
-                    "the data directory " + directory + " is an incomplete copy: " + lacking + RESTORE);
+                    "the data directory " + directory + " is an incomplete copy: " + missingFiles + RESTORE_ADVICE);
         }
         Identity identity;
         try {
@@ -119,13 +119,13 @@ final class DataDirectoryOpener {
         } catch (UnknownFormatException unknown) {
             return refuse(Opening.Reason.UNKNOWN_FORMAT, unknown.getMessage() + ".");
         } catch (DurableFile.CorruptFile | MalformedBytes corrupt) {
-            return refuse(Opening.Reason.IDENTITY_LOST, corrupt.getMessage() + RESTORE);
+            return refuse(Opening.Reason.IDENTITY_LOST, corrupt.getMessage() + RESTORE_ADVICE);
         }
         if (identity == null) {
             return hasDatabase()
                     ? refuse(
                             Opening.Reason.IDENTITY_LOST,
-                            "the data directory " + directory + " has a database but no identity file" + RESTORE)
+                            "the data directory " + directory + " has a database but no identity file" + RESTORE_ADVICE)
                     : openBlank(lock);
         }
         // The first start died after it wrote the identity file. Finish its last step.
@@ -138,7 +138,7 @@ final class DataDirectoryOpener {
                     restoredCopyMessage(identity) + ACCEPT_LOSS_ADVICE
                             + " This does not undo any write. To undo writes, stop all nodes before you restore any.");
         }
-        if (Files.exists(oldCopy) && !acceptLoss) {
+        if (Files.exists(oldCopyMarker) && !acceptLoss) {
             return refuse(Opening.Reason.ROLLED_BACK, oldCopyMessage() + ACCEPT_LOSS_ADVICE);
         }
         if (!hasDatabase() && !acceptLoss) {
@@ -150,15 +150,15 @@ final class DataDirectoryOpener {
         if (Files.exists(manifest)) {
             replaceManifest(identity);
         }
-        return openUsed(lock, identity, acceptLoss);
+        return openExisting(lock, identity, acceptLoss);
     }
 
-    /// Replaces the manifest of a restored copy with the marker file [#oldCopy].
+    /// Replaces the manifest of a restored copy with the marker file [#oldCopyMarker].
     ///
     /// Opening the database changes its files, so they stop matching the manifest. If the process dies before the
     /// loss is persisted, the next start must still report an outdated directory, not an incomplete copy.
     private void replaceManifest(Identity identity) throws IOException {
-        new DurableFile(oldCopy).write(restoredCopyMessage(identity).getBytes(StandardCharsets.UTF_8));
+        new DurableFile(oldCopyMarker).write(restoredCopyMessage(identity).getBytes(StandardCharsets.UTF_8));
         Files.delete(manifest);
         DurableFile.syncDirectory(directory);
     }
@@ -180,16 +180,16 @@ final class DataDirectoryOpener {
         Identity identity = new Identity(
                 DataDirectory.createNodeId(random), random.nextLong(), Identity.UNCLEAN, 0, Feature.ownLevel());
         try (Database database = Database.open(newDatabaseDirectory, settings)) {
-            WriteOperations first = new WriteOperations(64);
-            first.put(Family.META, Keys.format(), DataDirectory.formatRow());
-            first.put(Family.META, Keys.chain(), Committer.chainRow(0, 0));
-            database.write(first.toBatch(), true);
+            WriteOperations initialRows = new WriteOperations(64);
+            initialRows.put(Family.META, Keys.format(), DataDirectory.formatRow());
+            initialRows.put(Family.META, Keys.chain(), Committer.chainRow(0, 0));
+            database.write(initialRows.toBatch(), true);
         }
         identityFile.write(identity.encode());
         moveIntoPlace();
         Database database = Database.open(databaseDirectory, settings);
         // A blank directory is reported as clean and fresh, without an accepted loss.
-        return opened(
+        return createOpened(
                 new DataDirectoryParts(directory, lock, identityFile, identity, database, 0, false), true, true, false);
     }
 
@@ -198,29 +198,29 @@ final class DataDirectoryOpener {
         DurableFile.syncDirectory(directory);
     }
 
-    private Opening openUsed(FileChannel lock, Identity identity, boolean acceptLoss) throws IOException {
+    private Opening openExisting(FileChannel lock, Identity identity, boolean acceptLoss) throws IOException {
         boolean hadDatabase = hasDatabase();
         String hole;
-        Found found;
+        OpenedDatabase openedDatabase;
         try {
-            hole = hadDatabase ? holeInLog(identity, acceptLoss) : null;
+            hole = hadDatabase ? describeHoleInLog(identity, acceptLoss) : null;
             if (hole != null && !acceptLoss) {
                 return refuse(Opening.Reason.HOLE_IN_LOG, hole + ACCEPT_LOSS_ADVICE);
             }
-            found = openDatabase();
+            openedDatabase = openDatabase();
         } catch (StorageFailure damaged) {
             if (damaged.isSystemError()) {
                 throw damaged;
             }
-            return refuse(Opening.Reason.DAMAGED, damaged.getMessage() + REFILL);
+            return refuse(Opening.Reason.DAMAGED, damaged.getMessage() + REFILL_ADVICE);
         }
-        Database database = found.database();
-        Opening.Refused unknown = checkFormat(found, acceptLoss);
+        Database database = openedDatabase.database();
+        Opening.Refused unknown = checkFormat(openedDatabase, acceptLoss);
         if (unknown != null) {
             database.close();
             return unknown;
         }
-        long chain = found.chain();
+        long chain = openedDatabase.chain();
         // The identity file has a lower bound for the chain number and, after a clean stop, its exact value.
         boolean rolledBack = chain < identity.chainFloor() || (identity.isClean() && chain != identity.cleanChain());
         if (rolledBack && !acceptLoss) {
@@ -229,41 +229,41 @@ final class DataDirectoryOpener {
         }
         // A node without its Raft log reports less progress than other nodes remember, so a missing log is also a
         // loss. This loss needs no flag, because the replicas fetch all data before they vote again.
-        boolean lost = rolledBack || hole != null || !hadDatabase || hasOldCopyMarker() || RowFiles.areGone(directory);
-        Identity now = lost ? acceptLoss(identity, chain) : identity.running();
-        identityFile.write(now.encode());
-        if (lost) {
+        boolean dataLost = rolledBack || hole != null || !hadDatabase || hasOldCopyMarker() || RowFiles.isLogMissing(directory);
+        Identity currentIdentity = dataLost ? acceptLoss(identity, chain) : identity.markedRunning();
+        identityFile.write(currentIdentity.encode());
+        if (dataLost) {
             deleteOldCopyMarker();
         }
-        boolean incomplete = Files.exists(rebuilding);
-        return opened(
-                new DataDirectoryParts(directory, lock, identityFile, now, database, chain, incomplete),
+        boolean incomplete = Files.exists(incompleteMarker);
+        return createOpened(
+                new DataDirectoryParts(directory, lock, identityFile, currentIdentity, database, chain, incomplete),
                 identity.isClean(),
                 false,
-                lost);
+                dataLost);
     }
 
     /// Marks the data directory as incomplete, and returns an identity with a new incarnation. The caller persists
     /// the identity.
     private Identity acceptLoss(Identity identity, long chain) throws IOException {
         Identity renewed = new Identity(identity.node(), random.nextLong(), Identity.UNCLEAN, chain, identity.level());
-        new DurableFile(rebuilding).write(renewed.encode());
+        new DurableFile(incompleteMarker).write(renewed.encode());
         return renewed;
     }
 
     private boolean hasOldCopyMarker() {
-        return Files.exists(oldCopy);
+        return Files.exists(oldCopyMarker);
     }
 
     private void deleteOldCopyMarker() throws IOException {
-        if (Files.deleteIfExists(oldCopy)) {
+        if (Files.deleteIfExists(oldCopyMarker)) {
             DurableFile.syncDirectory(directory);
         }
     }
 
     private String oldCopyMessage() throws IOException {
         try {
-            byte[] message = new DurableFile(oldCopy).read();
+            byte[] message = new DurableFile(oldCopyMarker).read();
             return message == null ? "" : new String(message, StandardCharsets.UTF_8);
         } catch (DurableFile.CorruptFile corrupt) {
             return "other nodes know a later state of the data directory " + directory;
@@ -271,37 +271,37 @@ final class DataDirectoryOpener {
     }
 
     /// Returns an error message if recovery would drop synced writes, and null otherwise.
-    private @Nullable String holeInLog(Identity identity, boolean acceptLoss) throws IOException {
-        LogAudit.Hole hole = LogAudit.holeIn(databaseDirectory, settings);
+    private @Nullable String describeHoleInLog(Identity identity, boolean acceptLoss) throws IOException {
+        LogAudit.Hole hole = LogAudit.findHole(databaseDirectory, settings);
         if (hole == null) {
             return null;
         }
         if (acceptLoss) {
             // If the process dies before the new incarnation is durable, the next start must detect the loss again.
-            identityFile.write(identity.withFloor(hole.syncedChain()).encode());
+            identityFile.write(identity.withChainFloor(hole.syncedChain()).encode());
         }
         return holeMessage(hole);
     }
 
     static String holeMessage(LogAudit.Hole hole) {
         return "the log says that write " + hole.syncedChain() + " was on the disk, but can be read only up to write "
-                + hole.recovered() + ": synced data is damaged or missing";
+                + hole.recoveredChain() + ": synced data is damaged or missing";
     }
 
     static String rolledBackMessage(Identity identity, long chain) {
-        long known = Math.max(identity.chainFloor(), identity.cleanChain());
+        long reachedChain = Math.max(identity.chainFloor(), identity.cleanChain());
         return "the database ends at write " + chain + ", but node " + identity.node() + " has already reached write "
-                + known + ": it was lost or rolled back";
+                + reachedChain + ": it was lost or rolled back";
     }
 
     /// Opens the database, and reads its format version and chain number.
     ///
     /// @throws StorageFailure if any of them cannot be read
-    private Found openDatabase() throws IOException {
+    private OpenedDatabase openDatabase() throws IOException {
         Database database = Database.open(databaseDirectory, settings);
         try {
             byte[] format = database.get(Family.META, Keys.format());
-            return new Found(database, format == null ? NO_FORMAT : DataDirectory.number(format), chainOf(database));
+            return new OpenedDatabase(database, format == null ? NO_FORMAT : DataDirectory.decodeLong(format), readChain(database));
         } catch (StorageFailure damaged) {
             database.close();
             throw damaged;
@@ -310,29 +310,29 @@ final class DataDirectoryOpener {
 
     /// Returns a refusal if the format of the database is unknown, and null otherwise. If the format row is missing
     /// and the loss is accepted, writes that row.
-    private Opening.@Nullable Refused checkFormat(Found found, boolean acceptLoss) throws IOException {
-        if (found.format() == NO_FORMAT && acceptLoss) {
+    private Opening.@Nullable Refused checkFormat(OpenedDatabase openedDatabase, boolean acceptLoss) throws IOException {
+        if (openedDatabase.format() == NO_FORMAT && acceptLoss) {
             WriteOperations format = new WriteOperations(32);
             format.put(Family.META, Keys.format(), DataDirectory.formatRow());
-            found.database().write(format.toBatch(), true);
+            openedDatabase.database().write(format.toBatch(), true);
             return null;
         }
-        return found.format() == DataDirectory.FORMAT
+        return openedDatabase.format() == DataDirectory.FORMAT
                 ? null
                 : refuse(
                         Opening.Reason.UNKNOWN_FORMAT,
-                        new UnknownFormatException("database", found.format(), DataDirectory.FORMAT).getMessage()
+                        new UnknownFormatException("database", openedDatabase.format(), DataDirectory.FORMAT).getMessage()
                                 + ".");
     }
 
-    private static long chainOf(Database database) throws IOException {
+    private static long readChain(Database database) throws IOException {
         byte[] row = database.get(Family.META, Keys.chain());
         return row == null ? 0 : new BytesReader(row).i64();
     }
 
-    private Opening opened(DataDirectoryParts parts, boolean clean, boolean fresh, boolean lossAccepted)
+    private Opening createOpened(DataDirectoryParts parts, boolean clean, boolean fresh, boolean lossAccepted)
             throws IOException {
-        return new Opening.Opened(new DataDirectory(parts, settings, random, fatal), clean, fresh, lossAccepted);
+        return new Opening.Opened(new DataDirectory(parts, settings, random, onFatalFailure), clean, fresh, lossAccepted);
     }
 
     private static Opening.Refused refuse(Opening.Reason reason, String message) {

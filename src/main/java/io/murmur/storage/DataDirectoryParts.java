@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /// @param chain chain number of the last write in the database
 /// @param rebuilding whether data may be missing after an accepted loss
 record DataDirectoryParts(
-        Path folder,
+        Path path,
         FileChannel lock,
         DurableFile identityFile,
         Identity identity,

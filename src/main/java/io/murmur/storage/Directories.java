@@ -16,33 +16,33 @@ public final class Directories {
 
     /// Returns the direct children of `directory`. Leaves out `lost+found`, which exists at mount points and which only
     /// root may read.
-    public static List<Path> entriesOf(Path directory) throws IOException {
+    public static List<Path> listEntries(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(entry -> !entry.endsWith(LOST_AND_FOUND)).toList();
         }
     }
 
     /// Returns all regular files below `directory`, sorted by name.
-    static List<Path> filesIn(Path directory) throws IOException {
-        List<Path> found = new ArrayList<>();
-        for (Path entry : entriesOf(directory)) {
+    static List<Path> listFilesRecursively(Path directory) throws IOException {
+        List<Path> regularFiles = new ArrayList<>();
+        for (Path entry : listEntries(directory)) {
             try (Stream<Path> files = Files.walk(entry)) {
-                files.filter(Files::isRegularFile).forEach(found::add);
+                files.filter(Files::isRegularFile).forEach(regularFiles::add);
             }
         }
-        return found.stream().sorted().toList();
+        return regularFiles.stream().sorted().toList();
     }
 
     /// Deletes `directory` with its content, if it exists.
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            empty(directory);
+            deleteContents(directory);
             Files.delete(directory);
         }
     }
 
     /// Deletes the content of `directory`.
-    static void empty(Path directory) throws IOException {
+    static void deleteContents(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             // The walk lists `directory` itself first, and parents before their children. Skip it, and delete the
             // children first.

@@ -23,31 +23,31 @@ import org.slf4j.LoggerFactory;
 final class DiskSpace implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
-    private static final long PERIOD_MILLIS = 500;
+    private static final long CHECK_PERIOD_MILLIS = 500;
     private static final long MIB = 1 << 20;
 
     private final Path directory;
-    private final FileStore store;
+    private final FileStore fileStore;
     private final long reserveBytes;
-    private final ProblemLogLimiter shortage = new ProblemLogLimiter();
-    private final ScheduledExecutorService watcher;
+    private final ProblemLogLimiter shortageLogLimiter = new ProblemLogLimiter();
+    private final ScheduledExecutorService scheduler;
     private volatile boolean isAboveReserve = true;
 
     DiskSpace(Path directory, long reserveBytes) throws IOException {
         this.directory = directory;
-        this.store = Files.getFileStore(directory);
+        this.fileStore = Files.getFileStore(directory);
         this.reserveBytes = reserveBytes;
-        this.watcher = Executors.newSingleThreadScheduledExecutor(
+        this.scheduler = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("murmur-disk-space").daemon(true).factory());
         checkFreeSpace();
-        var _ = watcher.scheduleWithFixedDelay(
-                this::checkFreeSpace, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(
+                this::checkFreeSpace, CHECK_PERIOD_MILLIS, CHECK_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void checkFreeSpace() {
         long usable = usableBytes();
         isAboveReserve = usable > reserveBytes;
-        switch (shortage.note(!isAboveReserve, System.nanoTime())) {
+        switch (shortageLogLimiter.update(!isAboveReserve, System.nanoTime())) {
             case NONE -> {}
             case BEGAN, LASTS ->
                 LOG.warn(
@@ -65,14 +65,14 @@ final class DiskSpace implements AutoCloseable {
     /// Returns the free bytes, or -1 if the file system cannot be queried. The disk then counts as full.
     private long usableBytes() {
         try {
-            return store.getUsableSpace();
+            return fileStore.getUsableSpace();
         } catch (IOException unreadable) {
             return -1;
         }
     }
 
     /// Queries the file system, and returns how the free space compares with the reserve.
-    FreeSpace room() {
+    FreeSpace freeSpace() {
         long usable = usableBytes();
         return usable > reserveBytes
                 ? FreeSpace.ENOUGH
@@ -80,17 +80,17 @@ final class DiskSpace implements AutoCloseable {
     }
 
     /// Returns whether more than the reserve was free at the last periodic check.
-    boolean hasRoom() {
+    boolean hasSpace() {
         return isAboveReserve;
     }
 
     /// Returns whether `bytes` can be written without using the last quarter of the reserve.
-    boolean hasRoomFor(long bytes) {
+    boolean hasSpaceFor(long bytes) {
         return usableBytes() - bytes > reserveBytes / 4;
     }
 
     @Override
     public void close() {
-        watcher.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

@@ -52,17 +52,17 @@ public final class DurableFile {
 
     /// Replaces the content. It is durable when this method returns.
     public void write(byte[] content) throws IOException {
-        Path fresh = path.resolveSibling(path.getFileName() + TEMPORARY_SUFFIX);
+        Path temporaryFile = path.resolveSibling(path.getFileName() + TEMPORARY_SUFFIX);
         ByteBuffer buffer = ByteBuffer.allocate(content.length + CHECKSUM_BYTES);
         buffer.put(content).putInt(checksum(content, content.length)).flip();
         try (FileChannel channel = FileChannel.open(
-                fresh, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+                temporaryFile, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             while (buffer.hasRemaining()) {
                 channel.write(buffer);
             }
             channel.force(true);
         }
-        Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporaryFile, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         syncDirectory(path.toAbsolutePath().getParent());
     }
 

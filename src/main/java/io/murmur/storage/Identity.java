@@ -36,21 +36,21 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
         return cleanChain != UNCLEAN;
     }
 
-    Identity running() {
+    Identity markedRunning() {
         return new Identity(node, incarnation, UNCLEAN, chainFloor, level);
     }
 
-    Identity stoppedAt(long chain) {
+    Identity markedStoppedAt(long chain) {
         return new Identity(node, incarnation, chain, Math.max(chain, chainFloor), level);
     }
 
     /// Returns a copy whose chain floor is at least `chain`.
-    Identity withFloor(long chain) {
+    Identity withChainFloor(long chain) {
         return new Identity(node, incarnation, cleanChain, Math.max(chain, chainFloor), level);
     }
 
-    Identity withLevel(int raised) {
-        return new Identity(node, incarnation, cleanChain, chainFloor, raised);
+    Identity withLevel(int newLevel) {
+        return new Identity(node, incarnation, cleanChain, chainFloor, newLevel);
     }
 
     byte[] encode() {

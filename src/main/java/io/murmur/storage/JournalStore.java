@@ -41,10 +41,10 @@ public final class JournalStore {
         private final String persistenceId;
         private final WriteOperations operations = new WriteOperations(1024);
         /// The positions in `operations` at which the committer fills in chain numbers.
-        private final ChainOffsets places = new ChainOffsets();
+        private final ChainOffsets chainOffsets = new ChainOffsets();
         private final RowWriter rows = new RowWriter(operations);
         private final List<StorableEvent> events = new ArrayList<>(1);
-        private boolean synced;
+        private boolean requiresSync;
 
         private Append(String persistenceId) {
             this.persistenceId = persistenceId;
@@ -55,17 +55,17 @@ public final class JournalStore {
             add(sequence, event.recordTag(), event.record());
             event.writeRows(rows);
             events.add(event);
-            synced |= event.synced();
+            requiresSync |= event.requiresSync();
         }
 
         /// Adds an event that Pekko serialized.
         public void add(long sequence, byte[] serialized) {
             add(sequence, SERIALIZED, serialized);
-            synced = true;
+            requiresSync = true;
         }
 
         private void add(long sequence, int kind, byte[] content) {
-            JournalRows.put(operations, places, new JournalRows.Event(persistenceId, sequence, kind, content));
+            JournalRows.put(operations, chainOffsets, new JournalRows.Event(persistenceId, sequence, kind, content));
         }
 
         /// Submits the write to the committer. Returns a completed future if there are no events.
@@ -74,12 +74,12 @@ public final class JournalStore {
                 return CompletableFuture.completedFuture(null);
             }
             return dataDirectory.submit(
-                    WriteRequest.of(operations, places, synced).whenBegun(this::writeBegins));
+                    WriteRequest.of(operations, chainOffsets, requiresSync).withOnWriteBegins(this::notifyWriteBegins));
         }
 
-        private void writeBegins(long nanos) {
+        private void notifyWriteBegins(long nanos) {
             for (StorableEvent event : events) {
-                event.writeBegins(nanos);
+                event.onWriteBegins(nanos);
             }
         }
     }
@@ -117,22 +117,22 @@ public final class JournalStore {
 
     /// Passes the events of `range` to `replay` in order, on another thread.
     public CompletableFuture<Void> replay(String persistenceId, Range range, Consumer<Recovered> replay) {
-        return dataDirectory.afterQueued(() -> replayNow(persistenceId, range, replay));
+        return dataDirectory.readAfterQueuedWrites(() -> replayBlocking(persistenceId, range, replay));
     }
 
-    private void replayNow(String persistenceId, Range range, Consumer<Recovered> replay) throws StorageFailure {
+    private void replayBlocking(String persistenceId, Range range, Consumer<Recovered> replay) throws StorageFailure {
         // The bound is exclusive, so cap it to avoid an overflow.
-        byte[] end = Keys.afterEvent(persistenceId, Math.min(range.to(), Long.MAX_VALUE - 1));
+        byte[] endKey = Keys.afterEvent(persistenceId, Math.min(range.to(), Long.MAX_VALUE - 1));
         long count = 0;
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
             rows.seek(Keys.event(persistenceId, Math.max(range.from(), 0)));
-            while (rows.isValid() && count < range.max() && Arrays.compareUnsigned(rows.key(), end) < 0) {
+            while (rows.isValid() && count < range.max() && Arrays.compareUnsigned(rows.key(), endKey) < 0) {
                 long sequence = Keys.sequenceOf(rows.key());
                 replay.accept(new Recovered(sequence, JournalRows.read(persistenceId, sequence, rows.value())));
                 count++;
                 rows.next();
             }
-            rows.check();
+            rows.checkStatus();
         }
     }
 
@@ -140,20 +140,20 @@ public final class JournalStore {
     public CompletableFuture<Long> highestSequence(String persistenceId) {
         long[] highest = new long[1];
         return dataDirectory
-                .afterQueued(() -> highest[0] = highestNow(persistenceId))
+                .readAfterQueuedWrites(() -> highest[0] = readHighestSequence(persistenceId))
                 .thenApply(_ -> highest[0]);
     }
 
-    private long highestNow(String persistenceId) throws StorageFailure {
-        byte[] row = dataDirectory.database().get(Family.JOURNAL, Keys.highest(persistenceId));
-        long deleted = row == null ? 0 : new BytesReader(row).i64();
-        byte[] first = Keys.event(persistenceId, 0);
+    private long readHighestSequence(String persistenceId) throws StorageFailure {
+        byte[] row = dataDirectory.database().get(Family.JOURNAL, Keys.highestSequence(persistenceId));
+        long highestAtDeletion = row == null ? 0 : new BytesReader(row).i64();
+        byte[] firstKey = Keys.event(persistenceId, 0);
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
             rows.seekForPrev(Keys.event(persistenceId, Long.MAX_VALUE));
             // If this journal has no events, the cursor is on a row that belongs to something else.
-            boolean found = rows.isValid() && Arrays.compareUnsigned(rows.key(), first) >= 0;
-            rows.check();
-            return found ? Math.max(deleted, Keys.sequenceOf(rows.key())) : deleted;
+            boolean hasEvent = rows.isValid() && Arrays.compareUnsigned(rows.key(), firstKey) >= 0;
+            rows.checkStatus();
+            return hasEvent ? Math.max(highestAtDeletion, Keys.sequenceOf(rows.key())) : highestAtDeletion;
         }
     }
 
@@ -168,7 +168,7 @@ public final class JournalStore {
                     Family.JOURNAL,
                     Keys.event(persistenceId, 0),
                     Keys.afterEvent(persistenceId, Math.min(toSequence, highest)));
-            operations.put(Family.JOURNAL, Keys.highest(persistenceId), JournalRows.highest(highest));
+            operations.put(Family.JOURNAL, Keys.highestSequence(persistenceId), JournalRows.encodeHighestSequence(highest));
             return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
         });
     }

@@ -23,7 +23,7 @@ public final class LayoutFile {
     private static final String NAME = "layout";
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'L', 'A'};
     private static final int FORMAT = 1;
-    private static final String RESTORE = ". Restore it from a copy; or move it away, too, and " + Remedy.REFILL + ".";
+    private static final String RESTORE_ADVICE = ". Restore it from a copy; or move it away, too, and " + Remedy.REFILL + ".";
 
     private LayoutFile() {}
 
@@ -33,7 +33,7 @@ public final class LayoutFile {
         /// The data directory is usable, and its number of lanes is persisted.
         ///
         /// @param warning a message if a different number is configured, and null otherwise
-        record Agreed(int lanes, @Nullable String warning) implements Verdict {}
+        record Accepted(int lanes, @Nullable String warning) implements Verdict {}
 
         /// The data directory must not be used in its current state.
         ///
@@ -41,54 +41,54 @@ public final class LayoutFile {
         record Refused(String message) implements Verdict {}
     }
 
-    /// Returns the stored number of lanes. Stores `configured` first if the data directory is new. Must be called at
-    /// each start, before the first persistent actor starts.
+    /// Returns the stored number of lanes. Stores `configuredLanes` first if the data directory is new. Must be called
+    /// at each start, before the first persistent actor starts.
     ///
-    /// @param configured the value of `murmur.storage.lanes`, from 1 to [#LANES_MAX]
-    public static Verdict lanes(DataDirectory dataDirectory, int configured) throws IOException {
-        if (configured < 1 || configured > LANES_MAX) {
-            return new Verdict.Refused("murmur.storage.lanes is " + configured + "; it must be from 1 to " + LANES_MAX
+    /// @param configuredLanes the value of `murmur.storage.lanes`, from 1 to [#LANES_MAX]
+    public static Verdict lanes(DataDirectory dataDirectory, int configuredLanes) throws IOException {
+        if (configuredLanes < 1 || configuredLanes > LANES_MAX) {
+            return new Verdict.Refused("murmur.storage.lanes is " + configuredLanes + "; it must be from 1 to " + LANES_MAX
                     + ". Set it to the number of the node's cores, or slightly higher.");
         }
         DurableFile file = dataDirectory.file(NAME);
         try {
             byte[] stored = file.read();
             return stored == null
-                    ? initialize(dataDirectory, file, configured)
-                    : compare(dataDirectory, decode(stored), configured);
+                    ? initialize(dataDirectory, file, configuredLanes)
+                    : compareWithConfigured(dataDirectory, decode(stored), configuredLanes);
         } catch (UnknownFormatException unknown) {
             return new Verdict.Refused(unknown.getMessage() + ".");
         } catch (DurableFile.CorruptFile | MalformedBytes corrupt) {
-            return new Verdict.Refused(corrupt.getMessage() + RESTORE);
+            return new Verdict.Refused(corrupt.getMessage() + RESTORE_ADVICE);
         }
     }
 
-    private static Verdict initialize(DataDirectory dataDirectory, DurableFile file, int configured)
+    private static Verdict initialize(DataDirectory dataDirectory, DurableFile file, int configuredLanes)
             throws IOException {
         if (hasJournals(dataDirectory)) {
-            return new Verdict.Refused("the data directory " + dataDirectory.folder() + " has journals, but its file "
-                    + NAME + ", which records the number of lanes, is missing" + RESTORE);
+            return new Verdict.Refused("the data directory " + dataDirectory.path() + " has journals, but its file "
+                    + NAME + ", which records the number of lanes, is missing" + RESTORE_ADVICE);
         }
-        file.write(new BytesWriter(16).raw(MAGIC).u16(FORMAT).u16(configured).toByteArray());
-        return new Verdict.Agreed(configured, null);
+        file.write(new BytesWriter(16).raw(MAGIC).u16(FORMAT).u16(configuredLanes).toByteArray());
+        return new Verdict.Accepted(configuredLanes, null);
     }
 
     private static boolean hasJournals(DataDirectory dataDirectory) throws IOException {
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
             rows.seekToFirst();
             boolean found = rows.isValid();
-            rows.check();
+            rows.checkStatus();
             return found;
         }
     }
 
-    private static Verdict compare(DataDirectory dataDirectory, int lanes, int configured) {
-        return new Verdict.Agreed(
+    private static Verdict compareWithConfigured(DataDirectory dataDirectory, int lanes, int configuredLanes) {
+        return new Verdict.Accepted(
                 lanes,
-                lanes == configured
+                lanes == configuredLanes
                         ? null
-                        : "murmur.storage.lanes is " + configured + ", but the data directory "
-                                + dataDirectory.folder() + " was made with " + lanes
+                        : "murmur.storage.lanes is " + configuredLanes + ", but the data directory "
+                                + dataDirectory.path() + " was made with " + lanes
                                 + ", which stays in force. To change it while the other nodes hold all data, stop this"
                                 + " node, delete its file " + NAME + ", " + Remedy.REFILL);
     }

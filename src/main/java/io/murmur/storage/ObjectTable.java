@@ -5,7 +5,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Database;
-import io.murmur.storage.rocks.Database.Reading;
+import io.murmur.storage.rocks.Database.ReadMode;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.Rows;
@@ -21,21 +21,21 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectTable {
 
     private final Database database;
-    private final Reading reading;
+    private final ReadMode readMode;
 
     ObjectTable(Database database) {
-        this(database, Reading.OFTEN);
+        this(database, ReadMode.OFTEN);
     }
 
-    private ObjectTable(Database database, Reading reading) {
+    private ObjectTable(Database database, ReadMode readMode) {
         this.database = database;
-        this.reading = reading;
+        this.readMode = readMode;
     }
 
     /// Returns a view of this table for scans and checks. Its reads bypass the object cache and do not evict cached
     /// blocks.
     public ObjectTable uncached() {
-        return new ObjectTable(database, Reading.ONCE);
+        return new ObjectTable(database, ReadMode.ONCE);
     }
 
     /// Returns the encoded object of a key, or null if there is none.
@@ -44,10 +44,10 @@ public final class ObjectTable {
     ///     then wrongly mean that the key was never written
     public byte @Nullable [] object(int partition, Key key) throws StorageFailure {
         byte[] rowKey = Keys.object(partition, key);
-        byte[] object = database.get(Family.OBJECTS, rowKey, reading);
+        byte[] object = database.get(Family.OBJECTS, rowKey, readMode);
         // Both rows may have been written between the two reads, so read the object again.
-        if (object == null && database.get(Family.INDEX, rowKey, reading) != null) {
-            object = database.get(Family.OBJECTS, rowKey, reading);
+        if (object == null && database.get(Family.INDEX, rowKey, readMode) != null) {
+            object = database.get(Family.OBJECTS, rowKey, readMode);
             if (object == null) {
                 throw new StorageFailure("the index has the key, but its object is missing");
             }
@@ -62,25 +62,25 @@ public final class ObjectTable {
 
     /// Returns the index row of a key, or null if there is none.
     public byte @Nullable [] indexRow(int partition, Key key) throws StorageFailure {
-        return database.get(Family.INDEX, Keys.object(partition, key), reading);
+        return database.get(Family.INDEX, Keys.object(partition, key), readMode);
     }
 
     /// Passes the keys of `partition` and their index rows to `visitor` until it returns false. The keys are sorted
     /// by unsigned hash, starting at `fromHash`.
     public void scan(int partition, long fromHash, RowVisitor visitor) throws StorageFailure {
-        try (Rows rows = database.rows(Family.INDEX, reading)) {
-            boolean more = true;
-            for (rows.seek(Keys.objectsFrom(partition, fromHash)); more && rows.isValid(); rows.next()) {
-                byte[] row = rows.key();
-                more = partitionOf(row) == partition && visitor.visit(Keys.keyOf(row), rows.value());
+        try (Rows rows = database.rows(Family.INDEX, readMode)) {
+            boolean shouldContinue = true;
+            for (rows.seek(Keys.objectsFrom(partition, fromHash)); shouldContinue && rows.isValid(); rows.next()) {
+                byte[] rowKey = rows.key();
+                shouldContinue = partitionOf(rowKey) == partition && visitor.visit(Keys.keyOf(rowKey), rows.value());
             }
-            rows.check();
+            rows.checkStatus();
         }
     }
 
     /// Returns an estimate of the stored size of all objects.
-    public long bytes() {
-        return database.bytes(Family.OBJECTS);
+    public long estimatedBytes() {
+        return database.estimatedBytes(Family.OBJECTS);
     }
 
     /// Receives the keys of a scan.
@@ -95,39 +95,39 @@ public final class ObjectTable {
     }
 
     /// Returns the keys that hold live events of the writer `actor`, by counter. Covers the counters `from` to `to`,
-    /// both inclusive, and returns at most `max` entries.
-    public NavigableMap<Long, Key> dots(int partition, ActorId actor, long from, long to, int max)
+    /// both inclusive, and returns at most `entriesMax` entries.
+    public NavigableMap<Long, Key> dots(int partition, ActorId actor, long from, long to, int entriesMax)
             throws StorageFailure {
-        NavigableMap<Long, Key> live = new TreeMap<>();
-        byte[] last = Keys.dot(partition, new Dot(actor, to));
+        NavigableMap<Long, Key> liveDots = new TreeMap<>();
+        byte[] lastRowKey = Keys.dot(partition, new Dot(actor, to));
         // Appending a zero byte gives the smallest key after the last one, which serves as the exclusive upper bound.
-        try (Rows rows = database.rows(Family.DOTS, Arrays.copyOf(last, last.length + 1))) {
+        try (Rows rows = database.rows(Family.DOTS, Arrays.copyOf(lastRowKey, lastRowKey.length + 1))) {
             rows.seek(Keys.dot(partition, new Dot(actor, from)));
-            for (; live.size() < max && rows.isValid(); rows.next()) {
-                live.put(Keys.counterOf(rows.key()), Key.ofOwned(rows.value()));
+            for (; liveDots.size() < entriesMax && rows.isValid(); rows.next()) {
+                liveDots.put(Keys.counterOf(rows.key()), Key.ofOwned(rows.value()));
             }
-            rows.check();
+            rows.checkStatus();
         }
-        return live;
+        return liveDots;
     }
 
     /// Returns the dots (event ids) that the dot index lists for one key. Reads the dots of the whole partition.
     public List<Dot> dotsOf(int partition, Key key) throws StorageFailure {
-        List<Dot> live = new ArrayList<>();
-        try (Rows rows = database.rows(Family.DOTS, reading)) {
+        List<Dot> liveDots = new ArrayList<>();
+        try (Rows rows = database.rows(Family.DOTS, readMode)) {
             rows.seek(Keys.dotsFrom(partition));
             for (; rows.isValid() && partitionOf(rows.key()) == partition; rows.next()) {
                 if (Key.ofOwned(rows.value()).equals(key)) {
-                    live.add(Keys.dotOf(rows.key()));
+                    liveDots.add(Keys.dotOf(rows.key()));
                 }
             }
-            rows.check();
+            rows.checkStatus();
         }
-        return live;
+        return liveDots;
     }
 
     /// Returns the partition of a row key, which is stored in its first two bytes (big-endian).
-    private static int partitionOf(byte[] row) {
-        return (row[0] & 0xFF) << 8 | (row[1] & 0xFF);
+    private static int partitionOf(byte[] rowKey) {
+        return (rowKey[0] & 0xFF) << 8 | (rowKey[1] & 0xFF);
     }
 }

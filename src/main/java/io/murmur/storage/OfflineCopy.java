@@ -103,12 +103,12 @@ public final class OfflineCopy {
         if (Files.exists(to) && (!Files.isDirectory(to) || !(isEmpty(to) || isInterruptedCopy(to)))) {
             return to + " is not empty. Name a directory that does not exist yet, or an empty one.";
         }
-        return newerReleaseOf(from);
+        return checkNotFromNewerRelease(from);
     }
 
     /// Returns an error message if a newer release wrote the directory, and null otherwise. Without this check, the
     /// directory would be reported as damaged.
-    private static @Nullable String newerReleaseOf(Path directory) throws IOException {
+    private static @Nullable String checkNotFromNewerRelease(Path directory) throws IOException {
         try {
             byte[] stored = new DurableFile(directory.resolve(DataDirectory.IDENTITY)).read();
             if (stored != null) {
@@ -156,14 +156,14 @@ public final class OfflineCopy {
             }
             // A manifest of an unknown format cannot be checked here.
             return Manifest.formatOf(stored) == Manifest.FORMAT
-                    ? sizeDifferenceOf(directory, Manifest.decode(stored).files())
+                    ? describeSizeMismatch(directory, Manifest.decode(stored).files())
                     : null;
         } catch (DurableFile.CorruptFile | MalformedBytes corrupt) {
             return corrupt.getMessage();
         }
     }
 
-    private static @Nullable String sizeDifferenceOf(Path directory, List<Manifest.Entry> files) throws IOException {
+    private static @Nullable String describeSizeMismatch(Path directory, List<Manifest.Entry> files) throws IOException {
         for (Manifest.Entry file : files) {
             Path path = directory.resolve(file.name());
             if (!Files.isRegularFile(path)) {
@@ -178,29 +178,29 @@ public final class OfflineCopy {
     private static Outcome copyLocked(Path from, Path to) throws IOException {
         boolean isNew = !Files.exists(to);
         if (!isNew) {
-            Directories.empty(to);
+            Directories.deleteContents(to);
         }
-        List<Path> sources = filesOf(from);
+        List<Path> sources = filesToCopy(from);
         CopySpace space = CopySpace.of(to, sources);
         space.check();
         try {
             Outcome outcome = copyFiles(from, to, sources);
             if (outcome instanceof Outcome.Refused) {
-                remove(to, isNew);
+                deleteFailedCopy(to, isNew);
             }
             return outcome;
-        } catch (IOException failed) {
-            remove(to, isNew);
-            throw space.explain(failed);
+        } catch (IOException failure) {
+            deleteFailedCopy(to, isNew);
+            throw space.explainFailure(failure);
         }
     }
 
     /// Deletes a failed copy. Keeps a directory that existed before, because it may be a mount point.
-    private static void remove(Path to, boolean isNew) throws IOException {
+    private static void deleteFailedCopy(Path to, boolean isNew) throws IOException {
         if (isNew) {
             Directories.delete(to);
         } else {
-            Directories.empty(to);
+            Directories.deleteContents(to);
         }
     }
 
@@ -211,18 +211,18 @@ public final class OfflineCopy {
             // The copy contains users and passwords, so it gets the permissions of the data directory.
             Files.createDirectory(to, PosixFilePermissions.asFileAttribute(Files.getPosixFilePermissions(from)));
         }
-        new DurableFile(to.resolve(MANIFEST)).write(Manifest.incomplete());
+        new DurableFile(to.resolve(MANIFEST)).write(Manifest.encodeIncomplete());
         List<Manifest.Entry> files = new ArrayList<>();
         for (Path file : sources) {
             Path copy = to.resolve(from.relativize(file).toString());
             Files.createDirectories(copy.getParent());
-            files.add(copyFile(file, copy, nameOf(from, file)));
+            files.add(copyFile(file, copy, relativeName(from, file)));
         }
-        syncFolders(to);
+        syncDirectories(to);
         return switch (checkCopy(to, files)) {
-            case Outcome.Intact whole -> {
-                writeManifest(to, whole.summary(), files);
-                yield whole;
+            case Outcome.Intact intact -> {
+                writeManifest(to, intact.summary(), files);
+                yield intact;
             }
             case Outcome.Refused(String reason) ->
                 new Outcome.Refused("the data directory " + from + " cannot be copied: " + reason + ". To repair it, "
@@ -239,24 +239,24 @@ public final class OfflineCopy {
 
     /// Returns the files that belong in a copy. Leaves out lock files, temporary files, RocksDB's text logs, damaged
     /// rows that were set aside, the manifest and the [AcceptLossFile].
-    private static List<Path> filesOf(Path directory) throws IOException {
-        return Directories.filesIn(directory).stream()
-                .filter(file -> belongs(nameOf(directory, file)))
+    private static List<Path> filesToCopy(Path directory) throws IOException {
+        return Directories.listFilesRecursively(directory).stream()
+                .filter(file -> belongsInCopy(relativeName(directory, file)))
                 .toList();
     }
 
-    private static boolean belongs(String name) {
+    private static boolean belongsInCopy(String name) {
         return !name.equals(DataDirectory.LOCK)
                 && !name.equals(AcceptLossFile.NAME)
                 && !name.equals(MANIFEST)
                 && !name.equals("db/LOCK")
                 && !name.startsWith("db/LOG")
                 && !name.startsWith("db.new/")
-                && !name.startsWith(RowFiles.PARTITIONS + RowFiles.DAMAGED + "/")
+                && !name.startsWith(RowFiles.PARTITIONS + RowFiles.DAMAGED_SUFFIX + "/")
                 && !name.endsWith(".new");
     }
 
-    private static String nameOf(Path directory, Path file) {
+    private static String relativeName(Path directory, Path file) {
         return directory.relativize(file).toString().replace('\\', '/');
     }
 
@@ -280,8 +280,8 @@ public final class OfflineCopy {
     private static int read(FileChannel in, ByteBuffer buffer, Path from) throws IOException {
         try {
             return in.read(buffer);
-        } catch (IOException failed) {
-            throw new FileSystemException(from.toString(), null, failed.getMessage());
+        } catch (IOException failure) {
+            throw new FileSystemException(from.toString(), null, failure.getMessage());
         }
     }
 
@@ -290,18 +290,18 @@ public final class OfflineCopy {
             while (buffer.hasRemaining()) {
                 out.write(buffer);
             }
-        } catch (IOException failed) {
-            throw new FileSystemException(to.toString(), null, failed.getMessage());
+        } catch (IOException failure) {
+            throw new FileSystemException(to.toString(), null, failure.getMessage());
         }
     }
 
-    private static void syncFolders(Path directory) throws IOException {
-        List<Path> folders;
-        try (Stream<Path> found = Files.walk(directory)) {
-            folders = found.filter(Files::isDirectory).toList();
+    private static void syncDirectories(Path directory) throws IOException {
+        List<Path> directories;
+        try (Stream<Path> paths = Files.walk(directory)) {
+            directories = paths.filter(Files::isDirectory).toList();
         }
-        for (Path each : folders) {
-            DurableFile.syncDirectory(each);
+        for (Path subdirectory : directories) {
+            DurableFile.syncDirectory(subdirectory);
         }
     }
 
@@ -321,7 +321,7 @@ public final class OfflineCopy {
                 String unknown = new UnknownFormatException("copy", format, Manifest.FORMAT).getMessage();
                 return new Outcome.Refused(unknown + ".");
             }
-            String newer = newerReleaseOf(directory);
+            String newer = checkNotFromNewerRelease(directory);
             if (newer != null) {
                 return new Outcome.Refused(newer);
             }
@@ -340,14 +340,14 @@ public final class OfflineCopy {
     /// Checks that `directory` holds exactly `files`, and that their contents are intact. A refusal has only the
     /// reason, without advice.
     private static Outcome checkCopy(Path directory, List<Manifest.Entry> files) throws IOException {
-        String difference = differenceOf(directory, files);
-        if (difference != null) {
-            return new Outcome.Refused(difference);
+        String mismatch = describeMismatch(directory, files);
+        if (mismatch != null) {
+            return new Outcome.Refused(mismatch);
         }
         try {
             return checkContent(directory, files);
-        } catch (StorageFailure | UnknownFormatException | DurableFile.CorruptFile | MalformedBytes failed) {
-            return new Outcome.Refused(String.valueOf(failed.getMessage()));
+        } catch (StorageFailure | UnknownFormatException | DurableFile.CorruptFile | MalformedBytes failure) {
+            return new Outcome.Refused(String.valueOf(failure.getMessage()));
         }
     }
 
@@ -357,26 +357,26 @@ public final class OfflineCopy {
             return new Outcome.Refused("the identity file is missing");
         }
         Identity identity = Identity.decode(stored);
-        Path databaseFolder = directory.resolve(DataDirectory.DATABASE);
-        LogAudit.Hole hole = LogAudit.holeIn(databaseFolder, StorageSettings.DEFAULT);
+        Path databaseDirectory = directory.resolve(DataDirectory.DATABASE);
+        LogAudit.Hole hole = LogAudit.findHole(databaseDirectory, StorageSettings.DEFAULT);
         if (hole != null) {
             return new Outcome.Refused(DataDirectoryOpener.holeMessage(hole));
         }
-        try (Database database = Database.openReadOnly(databaseFolder, StorageSettings.DEFAULT)) {
-            DatabaseCheck.Content content = DatabaseCheck.of(database, SnapshotStore::isIntact);
+        try (Database database = Database.openReadOnly(databaseDirectory, StorageSettings.DEFAULT)) {
+            DatabaseCheck.Content content = DatabaseCheck.verify(database, SnapshotStore::isIntact);
             RowFiles.verify(directory);
             return content.chain() < identity.chainFloor()
                     ? new Outcome.Refused(DataDirectoryOpener.rolledBackMessage(identity, content.chain()))
-                    : whole(identity, content, files);
+                    : intact(identity, content, files);
         }
     }
 
-    private static Outcome whole(Identity identity, DatabaseCheck.Content content, List<Manifest.Entry> files) {
+    private static Outcome intact(Identity identity, DatabaseCheck.Content content, List<Manifest.Entry> files) {
         long bytes = files.stream().mapToLong(Manifest.Entry::bytes).sum();
         return new Outcome.Intact(new Summary(identity.node(), identity.incarnation(), content, files.size(), bytes));
     }
 
-    private static @Nullable String differenceOf(Path directory, List<Manifest.Entry> files) throws IOException {
+    private static @Nullable String describeMismatch(Path directory, List<Manifest.Entry> files) throws IOException {
         for (Manifest.Entry file : files) {
             Path path = directory.resolve(file.name());
             if (!Files.isRegularFile(path)) {
@@ -386,10 +386,10 @@ public final class OfflineCopy {
                 return "the bytes of " + file.name() + " are not those that were copied";
             }
         }
-        var listed = files.stream().map(Manifest.Entry::name).collect(Collectors.toSet());
-        return filesOf(directory).stream()
-                .map(file -> nameOf(directory, file))
-                .filter(name -> !listed.contains(name))
+        var listedNames = files.stream().map(Manifest.Entry::name).collect(Collectors.toSet());
+        return filesToCopy(directory).stream()
+                .map(file -> relativeName(directory, file))
+                .filter(name -> !listedNames.contains(name))
                 .findFirst()
                 .map(name -> "the file " + name + " does not belong to it")
                 .orElse(null);

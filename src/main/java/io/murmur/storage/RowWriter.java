@@ -17,16 +17,16 @@ public final class RowWriter {
 
     /// Writes the object of a key and its index row.
     public void putObject(int partition, Key key, byte[] object, byte[] indexRow) {
-        byte[] row = Keys.object(partition, key);
-        operations.put(Family.OBJECTS, row, object);
-        operations.put(Family.INDEX, row, indexRow);
+        byte[] rowKey = Keys.object(partition, key);
+        operations.put(Family.OBJECTS, rowKey, object);
+        operations.put(Family.INDEX, rowKey, indexRow);
     }
 
     /// Deletes the object of a key and its index row.
     public void deleteObject(int partition, Key key) {
-        byte[] row = Keys.object(partition, key);
-        operations.delete(Family.OBJECTS, row);
-        operations.delete(Family.INDEX, row);
+        byte[] rowKey = Keys.object(partition, key);
+        operations.delete(Family.OBJECTS, rowKey);
+        operations.delete(Family.INDEX, rowKey);
     }
 
     /// Records which key holds the event `dot`.

@@ -32,20 +32,20 @@ public final class SnapshotStore {
     }
 
     /// The sequence number of the last event that a snapshot includes, and the wall-clock time at which it was taken.
-    public record Taken(long sequence, long millis) {}
+    public record Metadata(long sequence, long millis) {}
 
     /// The serialized content of a snapshot, with its sequence number and time.
-    public static final class Stored {
-        private final Taken taken;
+    public static final class StoredSnapshot {
+        private final Metadata metadata;
         private final byte[] content;
 
-        public Stored(Taken taken, byte[] content) {
-            this.taken = taken;
+        public StoredSnapshot(Metadata metadata, byte[] content) {
+            this.metadata = metadata;
             this.content = content;
         }
 
-        public Taken taken() {
-            return taken;
+        public Metadata metadata() {
+            return metadata;
         }
 
         public byte[] content() {
@@ -55,26 +55,26 @@ public final class SnapshotStore {
 
     /// A selection of snapshots. All bounds are inclusive.
     public record Bounds(long fromSequence, long toSequence, long fromMillis, long toMillis) {
-        boolean include(Taken taken) {
-            return taken.sequence() >= fromSequence
-                    && taken.sequence() <= toSequence
-                    && taken.millis() >= fromMillis
-                    && taken.millis() <= toMillis;
+        boolean contains(Metadata metadata) {
+            return metadata.sequence() >= fromSequence
+                    && metadata.sequence() <= toSequence
+                    && metadata.millis() >= fromMillis
+                    && metadata.millis() <= toMillis;
         }
     }
 
     /// Stores a snapshot durably. Its row consists of the time (8 bytes), the CRC32C of the content (4 bytes), and
     /// the content.
-    public CompletableFuture<Void> save(String persistenceId, Stored snapshot) {
+    public CompletableFuture<Void> save(String persistenceId, StoredSnapshot snapshot) {
         byte[] content = snapshot.content();
         byte[] row = new BytesWriter(HEADER_BYTES + content.length)
-                .i64(snapshot.taken().millis())
+                .i64(snapshot.metadata().millis())
                 .i32(checksum(content))
                 .raw(content)
                 .toByteArray();
         WriteOperations operations = new WriteOperations(row.length + 64);
         operations.put(
-                Family.SNAPSHOTS, Keys.snapshot(persistenceId, snapshot.taken().sequence()), row);
+                Family.SNAPSHOTS, Keys.snapshot(persistenceId, snapshot.metadata().sequence()), row);
         return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
     }
 
@@ -83,11 +83,11 @@ public final class SnapshotStore {
     /// A damaged snapshot is skipped if the journal still holds every event after the older snapshot that is used
     /// instead. Otherwise the future fails with a [StorageFailure], because a replay with a gap would produce a
     /// wrong state.
-    public CompletableFuture<Optional<Stored>> newest(String persistenceId, Bounds bounds) {
-        List<Stored> found = new ArrayList<>(1);
+    public CompletableFuture<Optional<StoredSnapshot>> newest(String persistenceId, Bounds bounds) {
+        List<StoredSnapshot> found = new ArrayList<>(1);
         return dataDirectory
-                .afterQueued(() -> {
-                    Stored newest = newestNow(persistenceId, bounds);
+                .readAfterQueuedWrites(() -> {
+                    StoredSnapshot newest = readNewest(persistenceId, bounds);
                     if (newest != null) {
                         found.add(newest);
                     }
@@ -95,47 +95,47 @@ public final class SnapshotStore {
                 .thenApply(_ -> found.stream().findFirst());
     }
 
-    private @Nullable Stored newestNow(String persistenceId, Bounds bounds) throws StorageFailure {
-        byte[] first = Keys.snapshot(persistenceId, 0);
-        long damaged = NONE;
+    private @Nullable StoredSnapshot readNewest(String persistenceId, Bounds bounds) throws StorageFailure {
+        byte[] firstKey = Keys.snapshot(persistenceId, 0);
+        long damagedSequence = NONE;
         try (Rows rows = dataDirectory.database().rows(Family.SNAPSHOTS)) {
             rows.seekForPrev(Keys.snapshot(persistenceId, bounds.toSequence()));
-            for (; rows.isValid() && Arrays.compareUnsigned(rows.key(), first) >= 0; rows.prev()) {
+            for (; rows.isValid() && Arrays.compareUnsigned(rows.key(), firstKey) >= 0; rows.prev()) {
                 long sequence = Keys.sequenceOf(rows.key());
                 if (sequence < bounds.fromSequence()) {
                     break;
                 }
-                Stored stored = read(sequence, rows.value());
+                StoredSnapshot stored = decode(sequence, rows.value());
                 if (stored == null) {
-                    damaged = Math.max(damaged, sequence);
-                } else if (bounds.include(stored.taken())) {
-                    requireEvents(persistenceId, sequence, damaged);
+                    damagedSequence = Math.max(damagedSequence, sequence);
+                } else if (bounds.contains(stored.metadata())) {
+                    requireEvents(persistenceId, sequence, damagedSequence);
                     return stored;
                 }
             }
-            rows.check();
+            rows.checkStatus();
         }
         // There is no usable snapshot, so the actor has to replay its journal from the first event.
-        requireEvents(persistenceId, 0, damaged);
+        requireEvents(persistenceId, 0, damagedSequence);
         return null;
     }
 
-    /// Checks that the journal still has the events after sequence number `behind`. The check is needed only if a
+    /// Checks that the journal still has the events after sequence number `upTo`. The check is needed only if a
     /// damaged snapshot was skipped.
     ///
-    /// @param damaged the sequence number of the newest skipped snapshot, or [#NONE]
-    private void requireEvents(String persistenceId, long behind, long damaged) throws StorageFailure {
-        if (damaged == NONE) {
+    /// @param damagedSequence the sequence number of the newest skipped snapshot, or [#NONE]
+    private void requireEvents(String persistenceId, long upTo, long damagedSequence) throws StorageFailure {
+        if (damagedSequence == NONE) {
             return;
         }
-        byte[] next = Keys.event(persistenceId, behind + 1);
+        byte[] nextEventKey = Keys.event(persistenceId, upTo + 1);
         try (Rows rows = dataDirectory.database().rows(Family.JOURNAL)) {
-            rows.seek(next);
-            boolean exists = rows.isValid() && Arrays.equals(rows.key(), next);
-            rows.check();
+            rows.seek(nextEventKey);
+            boolean exists = rows.isValid() && Arrays.equals(rows.key(), nextEventKey);
+            rows.checkStatus();
             if (!exists) {
-                throw new StorageFailure("snapshot " + damaged + " of " + persistenceId
-                        + " is damaged, and the journal no longer holds the events after " + behind
+                throw new StorageFailure("snapshot " + damagedSequence + " of " + persistenceId
+                        + " is damaged, and the journal no longer holds the events after " + upTo
                         + ": " + Remedy.REFILL_OR_RESTORE);
             }
         }
@@ -143,19 +143,19 @@ public final class SnapshotStore {
 
     /// Returns whether the checksum of a snapshot row is correct.
     static boolean isIntact(byte[] row) {
-        return read(0, row) != null;
+        return decode(0, row) != null;
     }
 
     /// Decodes a snapshot row. Returns null if the row is damaged.
-    private static @Nullable Stored read(long sequence, byte[] row) {
+    private static @Nullable StoredSnapshot decode(long sequence, byte[] row) {
         if (row.length < HEADER_BYTES) {
             return null;
         }
         BytesReader in = new BytesReader(row);
         long millis = in.i64();
-        int expected = in.i32();
+        int expectedChecksum = in.i32();
         byte[] content = in.raw(in.remaining());
-        return checksum(content) == expected ? new Stored(new Taken(sequence, millis), content) : null;
+        return checksum(content) == expectedChecksum ? new StoredSnapshot(new Metadata(sequence, millis), content) : null;
     }
 
     private static int checksum(byte[] content) {
@@ -168,25 +168,25 @@ public final class SnapshotStore {
     public CompletableFuture<Void> delete(String persistenceId, Bounds bounds) {
         WriteOperations operations = new WriteOperations(256);
         return dataDirectory
-                .afterQueued(() -> deleteNow(persistenceId, bounds, operations))
+                .readAfterQueuedWrites(() -> collectDeletions(persistenceId, bounds, operations))
                 .thenCompose(_ -> dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true)));
     }
 
     /// Adds a deletion to `operations` for each snapshot within the bounds.
-    private void deleteNow(String persistenceId, Bounds bounds, WriteOperations operations) throws StorageFailure {
-        byte[] behind = Keys.snapshot(persistenceId, Long.MAX_VALUE);
+    private void collectDeletions(String persistenceId, Bounds bounds, WriteOperations operations) throws StorageFailure {
+        byte[] upTo = Keys.snapshot(persistenceId, Long.MAX_VALUE);
         try (Rows rows = dataDirectory.database().rows(Family.SNAPSHOTS)) {
             rows.seek(Keys.snapshot(persistenceId, Math.max(0, bounds.fromSequence())));
-            for (; rows.isValid() && Arrays.compareUnsigned(rows.key(), behind) <= 0; rows.next()) {
+            for (; rows.isValid() && Arrays.compareUnsigned(rows.key(), upTo) <= 0; rows.next()) {
                 long sequence = Keys.sequenceOf(rows.key());
                 byte[] row = rows.value();
                 // A row that is too short to contain a time is selected by its sequence number alone.
                 long millis = row.length < Long.BYTES ? bounds.fromMillis() : new BytesReader(row).i64();
-                if (bounds.include(new Taken(sequence, millis))) {
+                if (bounds.contains(new Metadata(sequence, millis))) {
                     operations.delete(Family.SNAPSHOTS, rows.key());
                 }
             }
-            rows.check();
+            rows.checkStatus();
         }
     }
 }

@@ -23,7 +23,7 @@ public final class SpaceReclaimer implements AutoCloseable {
 
     /// After a shortage, only one in this number of rounds does work. Each round flushes, which is costly while
     /// clients write.
-    private static final int EVERY_AFTER_SHORTAGE = 10;
+    private static final int ROUND_INTERVAL_AFTER_SHORTAGE = 10;
 
     /// A database whose space can be reclaimed.
     @FunctionalInterface
@@ -31,24 +31,24 @@ public final class SpaceReclaimer implements AutoCloseable {
 
         /// Does a bounded amount of work. Blocks.
         ///
-        /// @param fits tests whether the disk has space for a given number of bytes
+        /// @param hasSpaceFor tests whether the disk has space for a given number of bytes
         /// @return false if there was nothing to do, or not enough space to do it
-        boolean reclaim(LongPredicate fits) throws IOException;
+        boolean reclaim(LongPredicate hasSpaceFor) throws IOException;
     }
 
-    private final DiskSpace space;
+    private final DiskSpace diskSpace;
     private final List<Store> stores = new CopyOnWriteArrayList<>();
     /// The stores that are reclaimed even without a shortage, if they have many deletions.
-    private final List<Store> eager = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final List<Store> eagerStores = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-reclaim").daemon(true).factory());
 
     /// The number of rounds until the work after a shortage ends, or -1 if it has ended.
-    private int roundsLeft = -1;
+    private int remainingRounds = -1;
 
-    SpaceReclaimer(DiskSpace space) {
-        this.space = space;
-        var _ = thread.scheduleWithFixedDelay(this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    SpaceReclaimer(DiskSpace diskSpace) {
+        this.diskSpace = diskSpace;
+        var _ = scheduler.scheduleWithFixedDelay(this::runRound, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /// Adds a database whose space is reclaimed during a shortage.
@@ -59,26 +59,26 @@ public final class SpaceReclaimer implements AutoCloseable {
     /// Adds a database whose space is reclaimed during a shortage, and also whenever `hasManyDeletions` is true.
     public void add(Store store, BooleanSupplier hasManyDeletions) {
         add(store);
-        eager.add(fits -> hasManyDeletions.getAsBoolean() && store.reclaim(fits));
+        eagerStores.add(hasSpaceFor -> hasManyDeletions.getAsBoolean() && store.reclaim(hasSpaceFor));
     }
 
-    private void run() {
-        roundsLeft = space.hasRoom() ? Math.max(-1, roundsLeft - 1) : ROUNDS_AFTER_SHORTAGE;
+    private void runRound() {
+        remainingRounds = diskSpace.hasSpace() ? Math.max(-1, remainingRounds - 1) : ROUNDS_AFTER_SHORTAGE;
         // During a shortage the counter stays at its start value, which is a multiple of the interval. So every round
         // then covers all stores.
-        List<Store> due = roundsLeft % EVERY_AFTER_SHORTAGE == 0 ? stores : eager;
+        List<Store> dueStores = remainingRounds % ROUND_INTERVAL_AFTER_SHORTAGE == 0 ? stores : eagerStores;
         boolean hasMore = true;
-        while (hasMore && !thread.isShutdown()) {
+        while (hasMore && !scheduler.isShutdown()) {
             // Counting gives every store a step. `anyMatch` would stop at the first store that has work.
-            hasMore = due.stream().filter(this::step).count() > 0;
+            hasMore = dueStores.stream().filter(this::reclaimOnce).count() > 0;
         }
     }
 
-    private boolean step(Store store) {
+    private boolean reclaimOnce(Store store) {
         try {
-            return store.reclaim(space::hasRoomFor);
+            return store.reclaim(diskSpace::hasSpaceFor);
         } catch (IOException failed) {
-            if (!thread.isShutdown()) {
+            if (!scheduler.isShutdown()) {
                 LOG.warn("The space of deleted keys could not be freed: {}", failed.getMessage());
             }
             return false;
@@ -88,6 +88,6 @@ public final class SpaceReclaimer implements AutoCloseable {
     /// Stops scheduling work, without waiting. Closing a database waits for its running step.
     @Override
     public void close() {
-        thread.shutdown();
+        scheduler.shutdown();
     }
 }

@@ -17,47 +17,48 @@ public final class StateFile<T> {
     private static final Logger LOG = LoggerFactory.getLogger(StateFile.class);
 
     private final DurableFile file;
-    private final Form<T> form;
-    private final ProblemLogLimiter trouble = new ProblemLogLimiter();
+    private final Codec<T> codec;
+    private final ProblemLogLimiter failureLogLimiter = new ProblemLogLimiter();
     private final AtomicReference<@Nullable T> pending = new AtomicReference<>();
 
     /// The encoding of the state.
     ///
-    /// @param none the state to use if the file is missing or unreadable
-    /// @param loss the consequence of an unreadable file. It completes the log message "... cannot be read, so ..."
-    public record Form<T>(T none, Function<T, byte[]> encode, Function<byte[], T> decode, String loss) {}
+    /// @param defaultState the state to use if the file is missing or unreadable
+    /// @param lossDescription the consequence of an unreadable file. It completes the log message "... cannot be read,
+    ///     so ..."
+    public record Codec<T>(T defaultState, Function<T, byte[]> encode, Function<byte[], T> decode, String lossDescription) {}
 
-    public StateFile(DurableFile file, Form<T> form) {
+    public StateFile(DurableFile file, Codec<T> codec) {
         this.file = file;
-        this.form = form;
+        this.codec = codec;
     }
 
     /// Returns the last stored state, or the default state if the file is missing or unreadable.
     public synchronized T read() {
         try {
             byte[] stored = file.read();
-            return stored == null ? form.none() : form.decode().apply(stored);
+            return stored == null ? codec.defaultState() : codec.decode().apply(stored);
         } catch (IOException | MalformedBytes unreadable) {
-            LOG.warn("{} cannot be read, so {}: {}", file.path(), form.loss(), unreadable.getMessage());
-            return form.none();
+            LOG.warn("{} cannot be read, so {}: {}", file.path(), codec.lossDescription(), unreadable.getMessage());
+            return codec.defaultState();
         }
     }
 
     /// Stores `value` asynchronously. If several calls follow each other quickly, only the last value is written.
-    public void keep(T value) {
-        keep(value, () -> {});
+    public void storeAsync(T value) {
+        storeAsync(value, () -> {});
     }
 
-    /// Stores `value` asynchronously, and runs `then` after the write has succeeded or its failure has been logged.
-    public void keep(T value, Runnable then) {
+    /// Stores `value` asynchronously, and runs `onDone` after the write has succeeded or its failure has been logged.
+    public void storeAsync(T value, Runnable onDone) {
         pending.set(value);
         Thread.ofVirtual().name("murmur-keeps-" + file.path().getFileName()).start(() -> {
-            write();
-            then.run();
+            writePending();
+            onDone.run();
         });
     }
 
-    private synchronized void write() {
+    private synchronized void writePending() {
         T value = pending.getAndSet(null);
         // Another thread has already written the newest value.
         if (value == null) {
@@ -65,12 +66,12 @@ public final class StateFile<T> {
         }
         String failure = null;
         try {
-            file.write(form.encode().apply(value));
+            file.write(codec.encode().apply(value));
         } catch (IOException failed) {
             failure = FileErrors.describe(failed);
         }
         // Limit the log messages: some files are written every few seconds, and a disk can stay full for a long time.
-        switch (trouble.note(failure != null, System.nanoTime())) {
+        switch (failureLogLimiter.update(failure != null, System.nanoTime())) {
             case NONE -> {}
             case BEGAN, LASTS -> LOG.warn("{} cannot be written, and is tried again: {}", file.path(), failure);
             case ENDED -> LOG.info("{} can be written again", file.path());

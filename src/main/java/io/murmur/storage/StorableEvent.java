@@ -16,8 +16,8 @@ public interface StorableEvent {
     /// Must neither block nor throw.
     ///
     /// @param nanos monotonic time
-    default void writeBegins(long nanos) {}
+    default void onWriteBegins(long nanos) {}
 
     /// Returns whether the event must be synced before it is reported as durable.
-    boolean synced();
+    boolean requiresSync();
 }

@@ -7,13 +7,13 @@ import com.typesafe.config.ConfigFactory;
 final class ThisRelease {
 
     /// The commit that the program was built from, as `murmur --version` prints it.
-    static final String NAME = name();
+    static final String NAME = readName();
 
     private ThisRelease() {}
 
-    private static String name() {
-        String commit = "git.commit.id.abbrev";
-        Config build = ConfigFactory.parseResources(ThisRelease.class, "/git.properties");
-        return build.hasPath(commit) ? build.getString(commit) : "unknown";
+    private static String readName() {
+        String commitKey = "git.commit.id.abbrev";
+        Config buildProperties = ConfigFactory.parseResources(ThisRelease.class, "/git.properties");
+        return buildProperties.hasPath(commitKey) ? buildProperties.getString(commitKey) : "unknown";
     }
 }

@@ -11,8 +11,8 @@ public final class UnknownFormatException extends IOException {
         super(message);
     }
 
-    UnknownFormatException(String what, long found, long supported) {
-        super("the " + what + " has format " + found + ", this version knows format " + supported
+    UnknownFormatException(String subject, long foundFormat, long supportedFormat) {
+        super("the " + subject + " has format " + foundFormat + ", this version knows format " + supportedFormat
                 + ": start the version of Murmur that wrote it");
     }
 }

@@ -36,47 +36,47 @@ public final class CertificateAuthority {
 
     // DER tags.
     private static final int INTEGER = 0x02;
-    private static final int BYTES = 0x04;
+    private static final int OCTET_STRING = 0x04;
     private static final int KEY_ID = 0x80;
     private static final int DNS_NAME = 0x82;
     private static final int IP_ADDRESS = 0x87;
     private static final int EXTENSIONS = 0xA3;
     // Fixed parts of certificates, already encoded in DER.
-    private static final byte[] VERSION_3 = Der.constant("a003020102");
-    private static final byte[] ECDSA_WITH_SHA256 = Der.constant("300a06082a8648ce3d040302");
-    private static final byte[] IS_AUTHORITY = Der.constant("300f0603551d130101ff040530030101ff");
-    private static final byte[] USED_FOR_CERTIFICATES = Der.constant("300e0603551d0f0101ff040403020106");
-    private static final byte[] USED_FOR_CONNECTIONS = Der.constant("300e0603551d0f0101ff040403020780");
-    private static final byte[] ALTERNATIVE_NAMES = Der.constant("0603551d11");
-    private static final byte[] OWN_KEY_ID = Der.constant("0603551d0e");
-    private static final byte[] AUTHORITY_KEY_ID = Der.constant("0603551d23");
+    private static final byte[] VERSION_3 = Der.fromHex("a003020102");
+    private static final byte[] ECDSA_WITH_SHA256 = Der.fromHex("300a06082a8648ce3d040302");
+    private static final byte[] IS_AUTHORITY = Der.fromHex("300f0603551d130101ff040530030101ff");
+    private static final byte[] USED_FOR_CERTIFICATES = Der.fromHex("300e0603551d0f0101ff040403020106");
+    private static final byte[] USED_FOR_CONNECTIONS = Der.fromHex("300e0603551d0f0101ff040403020780");
+    private static final byte[] ALTERNATIVE_NAMES = Der.fromHex("0603551d11");
+    private static final byte[] SUBJECT_KEY_ID = Der.fromHex("0603551d0e");
+    private static final byte[] AUTHORITY_KEY_ID = Der.fromHex("0603551d23");
 
-    private final OwnKey own;
+    private final OwnKey authorityKey;
 
     /// Uses the key and the certificate of an existing authority.
-    public CertificateAuthority(OwnKey own) {
-        this.own = own;
+    public CertificateAuthority(OwnKey authorityKey) {
+        this.authorityKey = authorityKey;
     }
 
     /// Creates a new authority with a self-signed certificate.
     public static CertificateAuthority create(String name) {
-        KeyPair keys = newKeys();
+        KeyPair keys = generateKeyPair();
         return new CertificateAuthority(
-                ownKey(subject(name), keys.getPublic(), id(keys.getPublic()), keys.getPrivate()));
+                selfSign(subject(name), keys.getPublic(), keyId(keys.getPublic()), keys.getPrivate()));
     }
 
     /// Returns this authority with a new certificate that is valid from now on. The name and the key are unchanged,
     /// so every issued certificate verifies against both the old and the new authority certificate.
     public CertificateAuthority renewed() {
-        X509Certificate before = own.certificate();
+        X509Certificate previous = authorityKey.certificate();
         return new CertificateAuthority(
-                ownKey(before.getSubjectX500Principal().getEncoded(), before.getPublicKey(), idIn(before), own.key()));
+                selfSign(previous.getSubjectX500Principal().getEncoded(), previous.getPublicKey(), storedKeyId(previous), authorityKey.key()));
     }
 
-    private static OwnKey ownKey(byte[] subject, PublicKey publicKey, byte[] id, PrivateKey key) {
-        byte[] extensions = Der.sequence(IS_AUTHORITY, USED_FOR_CERTIFICATES, extension(OWN_KEY_ID, Der.of(BYTES, id)));
+    private static OwnKey selfSign(byte[] subject, PublicKey publicKey, byte[] keyId, PrivateKey key) {
+        byte[] extensions = Der.sequence(IS_AUTHORITY, USED_FOR_CERTIFICATES, extension(SUBJECT_KEY_ID, Der.of(OCTET_STRING, keyId)));
         byte[] content = content(subject, validity(AUTHORITY_LIFETIME), subject, publicKey, extensions);
-        return new OwnKey(key, List.of(signed(content, key)));
+        return new OwnKey(key, List.of(sign(content, key)));
     }
 
     /// Creates a key and issues a certificate for it.
@@ -85,57 +85,57 @@ public final class CertificateAuthority {
     /// @param hosts the DNS names and IP addresses of a server; empty for a client
     /// @param lifetime how long the certificate is valid from now on. A negative value gives an expired certificate
     public OwnKey issue(String name, List<String> hosts, Duration lifetime) {
-        KeyPair keys = newKeys();
+        KeyPair keys = generateKeyPair();
         byte[] names =
                 Der.sequence(hosts.stream().map(CertificateAuthority::host).toArray(byte[][]::new));
         byte[] alternativeNames = hosts.isEmpty() ? new byte[0] : extension(ALTERNATIVE_NAMES, names);
-        X509Certificate certificate = signed(subject(name), keys.getPublic(), alternativeNames, lifetime);
+        X509Certificate certificate = sign(subject(name), keys.getPublic(), alternativeNames, lifetime);
         return new OwnKey(keys.getPrivate(), List.of(certificate));
     }
 
     /// Returns whether this authority has signed the certificate.
     public boolean hasSigned(X509Certificate certificate) {
         try {
-            certificate.verify(own.certificate().getPublicKey());
+            certificate.verify(authorityKey.certificate().getPublicKey());
             return true;
-        } catch (GeneralSecurityException another) {
+        } catch (GeneralSecurityException wrongSignature) {
             return false;
         }
     }
 
-    /// Issues a certificate with the same name, hosts and public key as `earlier`. The private key does not have to
+    /// Issues a certificate with the same name, hosts and public key as `previous`. The private key does not have to
     /// be replaced.
     ///
     /// @param lifetime how long the new certificate is valid from now on
-    public X509Certificate renew(X509Certificate earlier, Duration lifetime) {
+    public X509Certificate renew(X509Certificate previous, Duration lifetime) {
         // The object identifier of the subject alternative names.
-        byte[] names = earlier.getExtensionValue("2.5.29.17");
-        return signed(
-                earlier.getSubjectX500Principal().getEncoded(),
-                earlier.getPublicKey(),
+        byte[] names = previous.getExtensionValue("2.5.29.17");
+        return sign(
+                previous.getSubjectX500Principal().getEncoded(),
+                previous.getPublicKey(),
                 names == null ? new byte[0] : Der.sequence(ALTERNATIVE_NAMES, names),
                 lifetime);
     }
 
-    private X509Certificate signed(byte[] subject, PublicKey key, byte[] alternativeNames, Duration lifetime) {
-        byte[] authorityId = Der.sequence(Der.of(KEY_ID, idIn(own.certificate())));
+    private X509Certificate sign(byte[] subject, PublicKey key, byte[] alternativeNames, Duration lifetime) {
+        byte[] authorityId = Der.sequence(Der.of(KEY_ID, storedKeyId(authorityKey.certificate())));
         byte[] extensions =
                 Der.sequence(USED_FOR_CONNECTIONS, extension(AUTHORITY_KEY_ID, authorityId), alternativeNames);
-        X509Certificate authority = own.certificate();
+        X509Certificate authority = authorityKey.certificate();
         byte[] issuer = authority.getSubjectX500Principal().getEncoded();
         // A certificate is not accepted after its authority has expired, so limit the validity to that time.
         Instant end = Instant.now().plus(lifetime);
-        Instant last = authority.getNotAfter().toInstant();
-        byte[] validity = validity(end.isBefore(last) ? end : last);
-        return signed(content(issuer, validity, subject, key, extensions), own.key());
+        Instant authorityEnd = authority.getNotAfter().toInstant();
+        byte[] validity = validity(end.isBefore(authorityEnd) ? end : authorityEnd);
+        return sign(content(issuer, validity, subject, key, extensions), authorityKey.key());
     }
 
     /// Returns the key and the certificate of the authority.
-    public OwnKey own() {
-        return own;
+    public OwnKey authorityKey() {
+        return authorityKey;
     }
 
-    private static KeyPair newKeys() {
+    private static KeyPair generateKeyPair() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -157,8 +157,8 @@ public final class CertificateAuthority {
         return Der.sequence(Der.time(Instant.now().minus(BACKDATING)), Der.time(end));
     }
 
-    private static byte[] extension(byte[] kind, byte[] value) {
-        return Der.sequence(kind, Der.of(BYTES, value));
+    private static byte[] extension(byte[] objectId, byte[] value) {
+        return Der.sequence(objectId, Der.of(OCTET_STRING, value));
     }
 
     private static byte[] host(String host) {
@@ -171,13 +171,13 @@ public final class CertificateAuthority {
 
     /// Returns the key identifier in an authority's certificate. The stored value is preferred, because other
     /// programs compute it differently.
-    private static byte[] idIn(X509Certificate authority) {
+    private static byte[] storedKeyId(X509Certificate authority) {
         // The object identifier of the subject key identifier. Its value is wrapped in two octet strings.
         byte[] extension = authority.getExtensionValue("2.5.29.14");
         try {
             return extension == null
-                    ? id(authority.getPublicKey())
-                    : DerElement.read(DerElement.read(extension).getFirst().content())
+                    ? keyId(authority.getPublicKey())
+                    : DerElement.parseAll(DerElement.parseAll(extension).getFirst().content())
                             .getFirst()
                             .content();
         } catch (IOException impossible) {
@@ -186,7 +186,7 @@ public final class CertificateAuthority {
     }
 
     /// Computes a key identifier, by which a certificate refers to the key that signed it.
-    private static byte[] id(PublicKey key) {
+    private static byte[] keyId(PublicKey key) {
         try {
             return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), ID_BYTES);
         } catch (GeneralSecurityException missing) {
@@ -211,7 +211,7 @@ public final class CertificateAuthority {
                 Der.of(EXTENSIONS, extensions));
     }
 
-    private static X509Certificate signed(byte[] content, PrivateKey key) {
+    private static X509Certificate sign(byte[] content, PrivateKey key) {
         try {
             Signature signature = Signature.getInstance("SHA256withECDSA");
             signature.initSign(key);

@@ -32,12 +32,12 @@ public final class Certificates {
     private final OwnCertificate.Check check;
     private volatile LoadedFiles loaded;
     /// The reasons why the current contents of the files were rejected. Empty if they are in use.
-    private volatile List<Flaw> refused = List.of();
+    private volatile List<Flaw> rejectedFlaws = List.of();
 
     private Certificates(TlsFiles files, OwnCertificate.Check check) throws IOException {
         this.files = files;
         this.check = check;
-        this.loaded = LoadedFiles.of(LoadedFiles.Texts.read(files));
+        this.loaded = LoadedFiles.parse(LoadedFiles.RawContents.read(files));
     }
 
     /// Reads the files of a client process.
@@ -55,7 +55,7 @@ public final class Certificates {
     /// Reads the files of a node. Also loads a certificate that peers would reject; see [#flaws].
     ///
     /// @throws IOException if the files cannot be used at all, with a message for the operator
-    public static Certificates ofNode(TlsFiles files, OwnCertificate.Check check) throws IOException {
+    public static Certificates readForNode(TlsFiles files, OwnCertificate.Check check) throws IOException {
         return new Certificates(files, check);
     }
 
@@ -63,7 +63,7 @@ public final class Certificates {
     /// clients.
     ///
     /// @throws IOException if the files cannot be used, with a message for the operator
-    public static @Nullable Certificates forClientOf(TlsSettings node) throws IOException {
+    public static @Nullable Certificates readForLocalClient(TlsSettings node) throws IOException {
         if (node.clients() == TlsMode.OFF) {
             return null;
         }
@@ -85,7 +85,7 @@ public final class Certificates {
     public SSLContext context(UnaryOperator<X509ExtendedTrustManager> checks) {
         LoadedFiles now = loaded;
         try {
-            return LoadedFiles.contextOf(now.keys(), checks.apply(now.trust()));
+            return LoadedFiles.createContext(now.keys(), checks.apply(now.trust()));
         } catch (GeneralSecurityException unusable) {
             throw new IllegalStateException("these certificates were already used to create a TLS context", unusable);
         }
@@ -112,105 +112,105 @@ public final class Certificates {
     }
 
     private List<Flaw> flawsOf(LoadedFiles current, Instant now) {
-        return current.own() == null
+        return current.ownKey() == null
                 ? List.of()
-                : new OwnCertificate(files, current.own(), current.trust()).flaws(check, now);
+                : new OwnCertificate(files, current.ownKey(), current.trust()).flaws(check, now);
     }
 
     /// Rereads the files. Uses changed files unless they introduce a new problem.
     public void refresh(Instant now) {
         try {
-            LoadedFiles.Texts texts = LoadedFiles.Texts.read(files);
-            if (texts.equals(loaded.texts())) {
-                refused = List.of();
+            LoadedFiles.RawContents texts = LoadedFiles.RawContents.read(files);
+            if (texts.equals(loaded.rawContents())) {
+                rejectedFlaws = List.of();
                 return;
             }
-            LoadedFiles changed = LoadedFiles.of(texts);
-            refused = newFlawsIn(changed, now);
-            if (refused.isEmpty()) {
-                use(changed);
+            LoadedFiles changed = LoadedFiles.parse(texts);
+            rejectedFlaws = newFlawsIn(changed, now);
+            if (rejectedFlaws.isEmpty()) {
+                activate(changed);
             }
-        } catch (IOException wrong) {
-            refused = List.of(new Flaw(Flaw.Reason.FILES, Flaw.Effect.REFUSED, String.valueOf(wrong.getMessage())));
+        } catch (IOException failure) {
+            rejectedFlaws = List.of(new Flaw(Flaw.Reason.FILES, Flaw.Effect.REFUSED, String.valueOf(failure.getMessage())));
         }
     }
 
     /// Returns the problems that the changed files have and the files in use do not have.
     private List<Flaw> newFlawsIn(LoadedFiles changed, Instant now) {
-        List<Flaw> before = flaws(now);
-        List<Flaw> after = flawsOf(changed, now);
-        Set<Flaw.Reason> known = reasonsOf(before);
-        Set<Flaw.Reason> found = reasonsOf(after);
-        if (known.contains(Flaw.Reason.EXPIRED)
-                && !found.contains(Flaw.Reason.EXPIRED)
-                && !found.contains(Flaw.Reason.EARLY)) {
+        List<Flaw> previous = flaws(now);
+        List<Flaw> newFlaws = flawsOf(changed, now);
+        Set<Flaw.Reason> oldReasons = reasonsOf(previous);
+        Set<Flaw.Reason> newReasons = reasonsOf(newFlaws);
+        if (oldReasons.contains(Flaw.Reason.EXPIRED)
+                && !newReasons.contains(Flaw.Reason.EXPIRED)
+                && !newReasons.contains(Flaw.Reason.EARLY)) {
             return List.of();
         }
         // A dropped intermediate certificate is a new problem, even if the old chain was untrusted too.
-        if (lacksIntermediate(changed.own(), loaded.own())) {
-            known.remove(Flaw.Reason.AUTHORITY);
+        if (lacksIntermediate(changed.ownKey(), loaded.ownKey())) {
+            oldReasons.remove(Flaw.Reason.AUTHORITY);
         }
-        return after.stream().filter(flaw -> !known.contains(flaw.reason())).toList();
+        return newFlaws.stream().filter(flaw -> !oldReasons.contains(flaw.reason())).toList();
     }
 
     /// Returns whether the new chain lacks an intermediate certificate that the old chain had. This check also
     /// works if the authority that clients trust is unknown to this node.
-    private static boolean lacksIntermediate(@Nullable OwnKey changed, @Nullable OwnKey before) {
-        if (changed == null || before == null) {
+    private static boolean lacksIntermediate(@Nullable OwnKey changed, @Nullable OwnKey previous) {
+        if (changed == null || previous == null) {
             return false;
         }
         var issuer = changed.chain().getLast().getIssuerX500Principal();
-        return before.chain().stream()
+        return previous.chain().stream()
                 .skip(1)
-                .anyMatch(each -> each.getSubjectX500Principal().equals(issuer)
-                        && !each.getIssuerX500Principal().equals(issuer));
+                .anyMatch(certificate -> certificate.getSubjectX500Principal().equals(issuer)
+                        && !certificate.getIssuerX500Principal().equals(issuer));
     }
 
-    private void use(LoadedFiles changed) {
+    private void activate(LoadedFiles changed) {
         loaded = changed;
-        OwnKey own = changed.own();
+        OwnKey ownKey = changed.ownKey();
         LOG.info(
                 "New connections use the new certificates. The certificate of this process expires at {}",
-                own == null ? "no time: there is none" : expiryOf(own.chain().stream()));
+                ownKey == null ? "no time: there is none" : earliestExpiry(ownKey.chain().stream()));
     }
 
     /// Returns the status of the certificates.
     ///
     /// @param warningPeriod how long before expiry a certificate causes a warning
     public CertificateState state(Instant now, Duration warningPeriod) {
-        List<Flaw> all = new ArrayList<>(refused);
-        flaws(now).stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED).forEach(all::add);
+        List<Flaw> allFlaws = new ArrayList<>(rejectedFlaws);
+        flaws(now).stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED).forEach(allFlaws::add);
         List<String> errors = new ArrayList<>();
-        if (!refused.isEmpty()) {
+        if (!rejectedFlaws.isEmpty()) {
             errors.add("new certificates are not used, the previous ones stay in use: "
-                    + String.join("; ", refused.stream().map(Flaw::message).toList()));
+                    + String.join("; ", rejectedFlaws.stream().map(Flaw::message).toList()));
         }
         // The flaws of the rejected files come first in the list, and were reported together above.
-        all.stream().skip(refused.size()).map(Flaw::message).forEach(errors::add);
+        allFlaws.stream().skip(rejectedFlaws.size()).map(Flaw::message).forEach(errors::add);
         return new CertificateState(
-                secondsLeft(now), !refused.isEmpty(), reasonsOf(all), errors, expiring(now, now.plus(warningPeriod)));
+                secondsLeft(now), !rejectedFlaws.isEmpty(), reasonsOf(allFlaws), errors, expiryWarnings(now, now.plus(warningPeriod)));
     }
 
-    private List<String> expiring(Instant now, Instant until) {
+    private List<String> expiryWarnings(Instant now, Instant until) {
         List<String> messages = new ArrayList<>();
-        OwnKey own = loaded.own();
-        if (own != null) {
-            own.chain().stream()
-                    .filter(each -> each.getNotAfter().toInstant().isAfter(now))
-                    .filter(each -> each.getNotAfter().toInstant().isBefore(until))
-                    .map(each -> files.certificate() + ": the certificate of " + nameAndEnd(each, now)
+        OwnKey ownKey = loaded.ownKey();
+        if (ownKey != null) {
+            ownKey.chain().stream()
+                    .filter(certificate -> certificate.getNotAfter().toInstant().isAfter(now))
+                    .filter(certificate -> certificate.getNotAfter().toInstant().isBefore(until))
+                    .map(certificate -> files.certificate() + ": the certificate of " + describeExpiry(certificate, now)
                             + "; replace the file before it expires; no restart is needed")
                     .forEach(messages::add);
         }
         loaded.authorities().stream()
-                .filter(each -> each.getNotAfter().toInstant().isBefore(until))
-                .map(each -> files.authorities() + ": the authority " + nameAndEnd(each, now)
+                .filter(certificate -> certificate.getNotAfter().toInstant().isBefore(until))
+                .map(certificate -> files.authorities() + ": the authority " + describeExpiry(certificate, now)
                         + "; after that, clients reject the certificates that it signed")
                 .forEach(messages::add);
         return messages;
     }
 
-    private static String nameAndEnd(X509Certificate certificate, Instant now) {
+    private static String describeExpiry(X509Certificate certificate, Instant now) {
         Instant end = certificate.getNotAfter().toInstant();
         return certificate.getSubjectX500Principal().getName()
                 + (end.isBefore(now) ? " expired at " : " expires at ")
@@ -219,22 +219,22 @@ public final class Certificates {
 
     private double secondsLeft(Instant now) {
         LoadedFiles current = loaded;
-        OwnKey own = current.own();
-        if (own == null) {
+        OwnKey ownKey = current.ownKey();
+        if (ownKey == null) {
             return Double.NaN;
         }
-        Instant end = expiryOf(own.chain().stream());
-        var issuer = own.chain().getLast().getIssuerX500Principal();
+        Instant end = earliestExpiry(ownKey.chain().stream());
+        var issuer = ownKey.chain().getLast().getIssuerX500Principal();
         // If an authority was renewed under the same name, its latest expiry counts.
-        Instant last = current.authorities().stream()
+        Instant authorityEnd = current.authorities().stream()
                 .filter(authority -> authority.getSubjectX500Principal().equals(issuer))
                 .map(authority -> authority.getNotAfter().toInstant())
                 .max(Instant::compareTo)
                 .orElse(end);
-        return Duration.between(now, end.isBefore(last) ? end : last).toSeconds();
+        return Duration.between(now, end.isBefore(authorityEnd) ? end : authorityEnd).toSeconds();
     }
 
-    private static Instant expiryOf(Stream<X509Certificate> certificates) {
+    private static Instant earliestExpiry(Stream<X509Certificate> certificates) {
         return certificates
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Instant::compareTo)

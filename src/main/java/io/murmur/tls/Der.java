@@ -12,34 +12,34 @@ import java.util.HexFormat;
 final class Der {
 
     private static final int SEQUENCE = 0x30;
-    private static final int BITS = 0x03;
-    private static final int TIME = 0x17;
-    private static final int BYTE = 0xFF;
-    private static final int SHORT_MAX = 0x7F;
+    private static final int BIT_STRING = 0x03;
+    private static final int UTC_TIME = 0x17;
+    private static final int BYTE_MAX = 0xFF;
+    private static final int SHORT_LENGTH_MAX = 0x7F;
     private static final int ONE_BYTE_OF_LENGTH = 0x81;
     private static final int TWO_BYTES_OF_LENGTH = 0x82;
     private static final int LENGTH_MAX = 0xFFFF;
-    private static final DateTimeFormatter TIME_FORM =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
     private Der() {}
 
     /// Encodes an element whose content is the concatenation of `parts`.
     static byte[] of(int tag, byte[]... parts) {
-        byte[] content = join(parts);
+        byte[] content = concat(parts);
         if (content.length > LENGTH_MAX) {
             throw new IllegalArgumentException("an element of " + content.length + " bytes is too long");
         }
         ByteArrayOutputStream element = new ByteArrayOutputStream();
         element.write(tag);
         // A length up to 127 takes one byte. A larger one is preceded by a byte that says how many bytes it takes.
-        if (content.length > BYTE) {
+        if (content.length > BYTE_MAX) {
             element.write(TWO_BYTES_OF_LENGTH);
             element.write(content.length >> Byte.SIZE);
-        } else if (content.length > SHORT_MAX) {
+        } else if (content.length > SHORT_LENGTH_MAX) {
             element.write(ONE_BYTE_OF_LENGTH);
         }
-        element.write(content.length & BYTE);
+        element.write(content.length & BYTE_MAX);
         element.writeBytes(content);
         return element.toByteArray();
     }
@@ -51,20 +51,20 @@ final class Der {
     /// Encodes whole bytes as a `BIT STRING`.
     static byte[] bits(byte[] bytes) {
         // The leading zero byte is the number of unused bits.
-        return of(BITS, new byte[1], bytes);
+        return of(BIT_STRING, new byte[1], bytes);
     }
 
     /// Encodes a `UTCTime`. The time must be before 2050.
     static byte[] time(Instant time) {
-        return of(TIME, TIME_FORM.format(time).getBytes(StandardCharsets.US_ASCII));
+        return of(UTC_TIME, TIME_FORMAT.format(time).getBytes(StandardCharsets.US_ASCII));
     }
 
     /// Returns a fixed, already encoded element that is given in hexadecimal.
-    static byte[] constant(String hex) {
+    static byte[] fromHex(String hex) {
         return HexFormat.of().parseHex(hex);
     }
 
-    private static byte[] join(byte[]... parts) {
+    private static byte[] concat(byte[]... parts) {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (byte[] part : parts) {
             joined.writeBytes(part);

@@ -12,31 +12,31 @@ import java.util.List;
 final class DerElement {
 
     static final int INTEGER = 0x02;
-    static final int BYTES = 0x04;
+    static final int OCTET_STRING = 0x04;
     static final int SEQUENCE = 0x30;
 
-    private static final int BYTE = 0xFF;
+    private static final int BYTE_MASK = 0xFF;
     private static final int LONG_LENGTH = 0x80;
     private static final int BYTES_OF_LENGTH_MAX = 3;
 
-    private final byte[] whole;
-    private final int start;
+    private final byte[] encoded;
+    private final int contentOffset;
 
-    private DerElement(byte[] whole, int start) {
-        this.whole = whole;
-        this.start = start;
+    private DerElement(byte[] encoded, int contentOffset) {
+        this.encoded = encoded;
+        this.contentOffset = contentOffset;
     }
 
     /// Parses the consecutive elements in `bytes`.
     ///
     /// @throws IOException if the bytes are not valid DER
-    static List<DerElement> read(byte[] bytes) throws IOException {
+    static List<DerElement> parseAll(byte[] bytes) throws IOException {
         List<DerElement> elements = new ArrayList<>();
-        int at = 0;
-        while (at < bytes.length) {
-            int content = at + 2;
+        int offset = 0;
+        while (offset < bytes.length) {
+            int content = offset + 2;
             // A missing length byte is treated as 0xFF, which the next check rejects.
-            int length = at + 1 < bytes.length ? bytes[at + 1] & BYTE : BYTE;
+            int length = offset + 1 < bytes.length ? bytes[offset + 1] & BYTE_MASK : BYTE_MASK;
             // In the long form, the low bits say how many of the following bytes hold the length.
             if (length >= LONG_LENGTH) {
                 int lengthBytes = length - LONG_LENGTH;
@@ -44,41 +44,41 @@ final class DerElement {
                 if (lengthBytes == 0 || lengthBytes > BYTES_OF_LENGTH_MAX || content > bytes.length) {
                     throw new IOException("an element has an invalid length");
                 }
-                length = new BigInteger(1, bytes, at + 2, lengthBytes).intValueExact();
+                length = new BigInteger(1, bytes, offset + 2, lengthBytes).intValueExact();
             }
             if (length > bytes.length - content) {
                 throw new IOException("an element is longer than the remaining data");
             }
-            elements.add(new DerElement(Arrays.copyOfRange(bytes, at, content + length), content - at));
-            at = content + length;
+            elements.add(new DerElement(Arrays.copyOfRange(bytes, offset, content + length), content - offset));
+            offset = content + length;
         }
         return elements;
     }
 
     int tag() {
-        return whole[0] & BYTE;
+        return encoded[0] & BYTE_MASK;
     }
 
     /// Returns the complete encoding: tag, length and content.
-    byte[] whole() {
-        return whole.clone();
+    byte[] encoded() {
+        return encoded.clone();
     }
 
     byte[] content() {
-        return Arrays.copyOfRange(whole, start, whole.length);
+        return Arrays.copyOfRange(encoded, contentOffset, encoded.length);
     }
 
     /// Parses the content as a list of nested elements.
-    List<DerElement> parts() throws IOException {
-        return read(content());
+    List<DerElement> children() throws IOException {
+        return parseAll(content());
     }
 
     /// Parses the content as an integer.
-    int number() throws IOException {
+    int intValue() throws IOException {
         try {
             return new BigInteger(content()).intValueExact();
-        } catch (ArithmeticException | NumberFormatException large) {
-            throw new IOException("a number is invalid", large);
+        } catch (ArithmeticException | NumberFormatException invalid) {
+            throw new IOException("a number is invalid", invalid);
         }
     }
 

@@ -60,9 +60,9 @@ final class EncryptedKey {
             this.keyBytes = keyBytes;
         }
 
-        byte[] decrypt(byte[] key, byte[] vector, byte[] encrypted) throws GeneralSecurityException {
+        byte[] decrypt(byte[] key, byte[] iv, byte[] encrypted) throws GeneralSecurityException {
             Cipher cipher = Cipher.getInstance(algorithm + "/CBC/PKCS5Padding");
-            cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, algorithm), new IvParameterSpec(vector));
+            cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key, algorithm), new IvParameterSpec(iv));
             return cipher.doFinal(encrypted);
         }
     }
@@ -73,29 +73,29 @@ final class EncryptedKey {
     ///
     /// @throws GeneralSecurityException if the password is wrong or the encryption scheme is unknown
     static byte[] decrypt(byte[] encrypted, String password) throws GeneralSecurityException, IOException {
-        List<DerElement> parts = DerElement.read(encrypted).getFirst().parts();
-        List<DerElement> algorithm = parts.getFirst().parts();
+        List<DerElement> parts = DerElement.parseAll(encrypted).getFirst().children();
+        List<DerElement> algorithm = parts.getFirst().children();
         return algorithm.getFirst().hex().equals(PBES2)
-                ? decrypt(algorithm.getLast().parts(), parts.getLast().content(), password)
-                : decryptOld(encrypted, password);
+                ? decrypt(algorithm.getLast().children(), parts.getLast().content(), password)
+                : decryptLegacy(encrypted, password);
     }
 
     /// Decrypts PBES2 (RFC 8018). It is implemented here because the Java runtime supports it only with AES, and
     /// OpenSSL also writes it with Triple DES.
     private static byte[] decrypt(List<DerElement> scheme, byte[] encrypted, String password)
             throws GeneralSecurityException, IOException {
-        List<DerElement> derivation = scheme.getFirst().parts();
-        List<DerElement> encryption = scheme.getLast().parts();
+        List<DerElement> derivation = scheme.getFirst().children();
+        List<DerElement> encryption = scheme.getLast().children();
         CipherKind cipher = CIPHERS.get(encryption.getFirst().hex());
         if (!derivation.getFirst().hex().equals(PBKDF2) || cipher == null) {
             throw new UnknownEncryption();
         }
         // The parameters of PBKDF2 are the salt, the iteration count, an optional key length, and an optional hash
         // function.
-        List<DerElement> parameters = derivation.getLast().parts();
-        DerElement last = parameters.getLast();
+        List<DerElement> parameters = derivation.getLast().children();
+        DerElement lastParameter = parameters.getLast();
         String hash = HASHES.get(
-                last.tag() == DerElement.SEQUENCE ? last.parts().getFirst().hex() : HMAC_SHA1);
+                lastParameter.tag() == DerElement.SEQUENCE ? lastParameter.children().getFirst().hex() : HMAC_SHA1);
         if (hash == null) {
             throw new UnknownEncryption();
         }
@@ -103,13 +103,13 @@ final class EncryptedKey {
                 .generateSecret(new PBEKeySpec(
                         password.toCharArray(),
                         parameters.getFirst().content(),
-                        parameters.get(1).number(),
+                        parameters.get(1).intValue(),
                         cipher.keyBytes * Byte.SIZE));
         return cipher.decrypt(key.getEncoded(), encryption.getLast().content(), encrypted);
     }
 
     /// Decrypts the schemes that preceded PBES2, using the Java runtime.
-    private static byte[] decryptOld(byte[] encrypted, String password) throws GeneralSecurityException, IOException {
+    private static byte[] decryptLegacy(byte[] encrypted, String password) throws GeneralSecurityException, IOException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
         SecretKey key =
                 SecretKeyFactory.getInstance(info.getAlgName()).generateSecret(new PBEKeySpec(password.toCharArray()));
@@ -133,8 +133,8 @@ final class EncryptedKey {
             default -> throw new UnknownEncryption();
         };
         try {
-            byte[] vector = HexFormat.of().parseHex(parts[parts.length - 1].strip());
-            return cipher.decrypt(traditionalKey(password, vector, cipher.keyBytes), vector, encrypted);
+            byte[] iv = HexFormat.of().parseHex(parts[parts.length - 1].strip());
+            return cipher.decrypt(deriveTraditionalKey(password, iv, cipher.keyBytes), iv, encrypted);
         } catch (IllegalArgumentException damaged) {
             throw new GeneralSecurityException("its header DEK-Info is damaged", damaged);
         }
@@ -142,18 +142,18 @@ final class EncryptedKey {
 
     /// Derives the key like OpenSSL's `EVP_BytesToKey`: each MD5 digest covers the previous digest, the password
     /// and the salt.
-    private static byte[] traditionalKey(String password, byte[] vector, int length) throws GeneralSecurityException {
+    private static byte[] deriveTraditionalKey(String password, byte[] iv, int length) throws GeneralSecurityException {
         MessageDigest hash = MessageDigest.getInstance("MD5");
         byte[] key = new byte[0];
-        byte[] before = new byte[0];
+        byte[] previousDigest = new byte[0];
         while (key.length < length) {
-            hash.update(before);
+            hash.update(previousDigest);
             hash.update(password.getBytes(StandardCharsets.UTF_8));
-            hash.update(vector, 0, SALT_BYTES);
-            before = hash.digest();
+            hash.update(iv, 0, SALT_BYTES);
+            previousDigest = hash.digest();
             int filled = key.length;
-            key = Arrays.copyOf(key, filled + before.length);
-            System.arraycopy(before, 0, key, filled, before.length);
+            key = Arrays.copyOf(key, filled + previousDigest.length);
+            System.arraycopy(previousDigest, 0, key, filled, previousDigest.length);
         }
         return Arrays.copyOf(key, length);
     }

@@ -21,16 +21,16 @@ public final class HandshakeFailure {
         return switch (failure) {
             // Do not use the exception's message. It contains the received bytes, which may include a password.
             case NotSslRecordException _ -> NO_TLS;
-            case SSLException reason
-            when String.valueOf(reason.getMessage()).endsWith("plaintext connection?") -> NO_TLS;
+            case SSLException exception
+            when String.valueOf(exception.getMessage()).endsWith("plaintext connection?") -> NO_TLS;
             case SslHandshakeTimeoutException _ -> "it did not finish the TLS handshake in time";
             // Java cannot parse the alert that OpenSSL sends after rejecting a certificate.
-            case SSLException reason
-            when "Unexpected exception".equals(reason.getMessage()) ->
+            case SSLException exception
+            when "Unexpected exception".equals(exception.getMessage()) ->
                 "it aborted the TLS handshake; does it trust the authority that signed the"
                         + " certificate of this node?";
-            case SSLException reason ->
-                CLASS_NAMES.matcher(String.valueOf(reason.getMessage())).replaceAll("");
+            case SSLException exception ->
+                CLASS_NAMES.matcher(String.valueOf(exception.getMessage())).replaceAll("");
             default -> null;
         };
     }

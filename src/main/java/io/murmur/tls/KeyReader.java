@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 /// Parses certificates and private keys in the common formats. Every error message names the file.
 final class KeyReader {
 
-    private static final String KEY = "PRIVATE KEY";
-    private static final byte[] VERSION_0 = Der.constant("020100");
+    private static final String KEY_LABEL = "PRIVATE KEY";
+    private static final byte[] VERSION_0 = Der.fromHex("020100");
     /// The version number at the start of a PKCS#12 file. Private keys have version 0 or 1.
-    private static final int PKCS12 = 3;
+    private static final int PKCS12_VERSION = 3;
 
-    private static final String KEY_PASSWORD = "murmur.tls.key-password";
+    private static final String KEY_PASSWORD_SETTING = "murmur.tls.key-password";
 
     private KeyReader() {}
 
@@ -67,11 +67,11 @@ final class KeyReader {
     /// Reads a private key, and finds its certificate and chain in `certificates`, which may be in any order.
     ///
     /// @param password the password of the key, if it is encrypted
-    static OwnKey ownKey(PemFile file, @Nullable String password, List<X509Certificate> certificates)
+    static OwnKey readOwnKey(PemFile file, @Nullable String password, List<X509Certificate> certificates)
             throws IOException {
-        byte[] encoded = decrypted(file, password);
+        byte[] encoded = decrypt(file, password);
         for (X509Certificate certificate : certificates) {
-            PrivateKey key = keyOf(certificate.getPublicKey(), encoded);
+            PrivateKey key = parseMatchingKey(certificate.getPublicKey(), encoded);
             if (key != null) {
                 return new OwnKey(key, chain(certificate, certificates));
             }
@@ -82,12 +82,12 @@ final class KeyReader {
 
     /// Returns the first key in a file, decrypted. Its format is PKCS#8 (RFC 5958), PKCS#1 (RFC 8017) or SEC 1 (RFC
     /// 5915).
-    private static byte[] decrypted(PemFile file, @Nullable String password) throws IOException {
+    private static byte[] decrypt(PemFile file, @Nullable String password) throws IOException {
         byte[] der = file.der();
         if (der != null) {
-            return isEncrypted(file, der) ? decrypted(file, null, der, password) : der;
+            return isEncrypted(file, der) ? decrypt(file, null, der, password) : der;
         }
-        List<PemFile.Block> keys = file.blocks(KEY);
+        List<PemFile.Block> keys = file.blocks(KEY_LABEL);
         if (keys.isEmpty()) {
             throw new IOException(file + " has no private key in it: no text from -----BEGIN PRIVATE KEY----- to"
                     + " -----END PRIVATE KEY-----");
@@ -95,21 +95,21 @@ final class KeyReader {
         PemFile.Block key = keys.getFirst();
         String dekInfo = key.header("DEK-Info");
         byte[] content = key.content();
-        return dekInfo != null || isEncrypted(file, content) ? decrypted(file, dekInfo, content, password) : content;
+        return dekInfo != null || isEncrypted(file, content) ? decrypt(file, dekInfo, content, password) : content;
     }
 
     /// Returns whether `der` is an `EncryptedPrivateKeyInfo`. That format begins with the encryption scheme, and
     /// all others begin with a version number.
     private static boolean isEncrypted(PemFile file, byte[] der) throws IOException {
         DerElement first;
-        boolean isStore;
+        boolean isKeyStore;
         try {
-            first = DerElement.read(der).getFirst().parts().getFirst();
-            isStore = first.tag() == DerElement.INTEGER && first.number() == PKCS12;
+            first = DerElement.parseAll(der).getFirst().children().getFirst();
+            isKeyStore = first.tag() == DerElement.INTEGER && first.intValue() == PKCS12_VERSION;
         } catch (IOException | NoSuchElementException damaged) {
             throw new IOException(file + " has a damaged private key", damaged);
         }
-        if (isStore) {
+        if (isKeyStore) {
             throw new IOException(
                     file + " is a PKCS#12 store; extract the key with: openssl pkcs12 -nocerts -nodes -in " + file
                             + " -out NEW, and the certificates with -nokeys instead of -nocerts");
@@ -117,10 +117,10 @@ final class KeyReader {
         return first.tag() == DerElement.SEQUENCE;
     }
 
-    private static byte[] decrypted(PemFile file, @Nullable String dekInfo, byte[] encrypted, @Nullable String password)
+    private static byte[] decrypt(PemFile file, @Nullable String dekInfo, byte[] encrypted, @Nullable String password)
             throws IOException {
         if (password == null) {
-            throw new IOException(file + " has an encrypted key: set " + KEY_PASSWORD + ", or " + KEY_PASSWORD
+            throw new IOException(file + " has an encrypted key: set " + KEY_PASSWORD_SETTING + ", or " + KEY_PASSWORD_SETTING
                     + "-file to a file with its password; or decrypt it with: openssl pkey -in " + file
                     + " -out NEW");
         }
@@ -129,27 +129,27 @@ final class KeyReader {
                     ? EncryptedKey.decrypt(encrypted, password)
                     : EncryptedKey.decryptTraditional(dekInfo, encrypted, password);
             // Decrypting with a wrong password may succeed and return garbage, so check that the result is DER.
-            var _ = DerElement.read(key).getFirst().parts();
+            var _ = DerElement.parseAll(key).getFirst().children();
             return key;
         } catch (EncryptedKey.UnknownEncryption unknown) {
             throw new IOException(
                     file + " has a key that is encrypted in an unusual way; convert it with: openssl pkcs8 -topk8 -in "
                             + file + " -out NEW",
                     unknown);
-        } catch (GeneralSecurityException | IOException | NoSuchElementException wrong) {
+        } catch (GeneralSecurityException | IOException | NoSuchElementException failure) {
             throw new IOException(
-                    file + " cannot be decrypted: " + KEY_PASSWORD + " is not its password, or the file is damaged",
-                    wrong);
+                    file + " cannot be decrypted: " + KEY_PASSWORD_SETTING + " is not its password, or the file is damaged",
+                    failure);
         }
     }
 
     /// Parses `encoded` as the private key that matches a public key. Returns null if it is not that key.
-    private static @Nullable PrivateKey keyOf(PublicKey publicKey, byte[] encoded) {
+    private static @Nullable PrivateKey parseMatchingKey(PublicKey publicKey, byte[] encoded) {
         try {
             PrivateKey key = KeyFactory.getInstance(publicKey.getAlgorithm())
                     .generatePrivate(new PKCS8EncodedKeySpec(asPkcs8(publicKey, encoded)));
-            return fits(key, publicKey) ? key : null;
-        } catch (GeneralSecurityException | IOException another) {
+            return isKeyPair(key, publicKey) ? key : null;
+        } catch (GeneralSecurityException | IOException mismatch) {
             return null;
         }
     }
@@ -157,22 +157,22 @@ final class KeyReader {
     /// Converts a key to PKCS#8 if needed. PKCS#8 wraps a key of an older format with its algorithm and curve,
     /// which are taken from the public key.
     private static byte[] asPkcs8(PublicKey publicKey, byte[] encoded) throws IOException {
-        List<DerElement> parts = DerElement.read(encoded).getFirst().parts();
+        List<DerElement> parts = DerElement.parseAll(encoded).getFirst().children();
         // In PKCS#8, the second element is a sequence that names the algorithm.
         if (parts.size() > 1 && parts.get(1).tag() == DerElement.SEQUENCE) {
             return encoded;
         }
-        byte[] algorithm = DerElement.read(publicKey.getEncoded())
+        byte[] algorithm = DerElement.parseAll(publicKey.getEncoded())
                 .getFirst()
-                .parts()
+                .children()
                 .getFirst()
-                .whole();
-        return Der.sequence(VERSION_0, algorithm, Der.of(DerElement.BYTES, encoded));
+                .encoded();
+        return Der.sequence(VERSION_0, algorithm, Der.of(DerElement.OCTET_STRING, encoded));
     }
 
     /// Returns whether two keys form a pair. Compares the modulus for RSA, and otherwise signs and verifies an
     /// empty message.
-    private static boolean fits(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
+    private static boolean isKeyPair(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
         if (key instanceof RSAKey own && publicKey instanceof RSAKey other) {
             return own.getModulus().equals(other.getModulus());
         }
@@ -188,13 +188,13 @@ final class KeyReader {
     /// has them.
     private static List<X509Certificate> chain(X509Certificate own, List<X509Certificate> all) {
         List<X509Certificate> chain = new ArrayList<>();
-        List<X509Certificate> others = new ArrayList<>(all);
+        List<X509Certificate> remaining = new ArrayList<>(all);
         X509Certificate next = own;
         while (next != null) {
             chain.add(next);
-            others.remove(next);
+            remaining.remove(next);
             var issuer = next.getIssuerX500Principal();
-            next = others.stream()
+            next = remaining.stream()
                     .filter(other -> other.getSubjectX500Principal().equals(issuer))
                     .findFirst()
                     .orElse(null);

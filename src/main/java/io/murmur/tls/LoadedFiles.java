@@ -15,36 +15,36 @@ import org.jspecify.annotations.Nullable;
 
 /// The parsed contents of the [TlsFiles] at the time they were read.
 ///
-/// @param texts the raw contents, kept to detect changes
-/// @param own the certificate and key of this process, or null if it has none
+/// @param rawContents the raw contents, kept to detect changes
+/// @param ownKey the certificate and key of this process, or null if it has none
 /// @param authorities the trusted authorities; empty if those of the Java runtime are used
 /// @param keys supplies this process's certificate and key
 /// @param trust checks the certificates of peers
 /// @param context the context made from `keys` and `trust`
 record LoadedFiles(
-        Texts texts,
-        @Nullable OwnKey own,
+        RawContents rawContents,
+        @Nullable OwnKey ownKey,
         List<X509Certificate> authorities,
         KeyManagerFactory keys,
         X509ExtendedTrustManager trust,
         SSLContext context) {
 
     /// The raw contents of the files, and the key's password.
-    record Texts(
+    record RawContents(
             @Nullable PemFile certificate,
             @Nullable PemFile key,
             @Nullable PemFile authorities,
             @Nullable String password) {
 
-        static Texts read(TlsFiles files) throws IOException {
-            return new Texts(
-                    text(files.certificate()),
-                    text(files.key()),
-                    text(files.authorities()),
+        static RawContents read(TlsFiles files) throws IOException {
+            return new RawContents(
+                    readIfPresent(files.certificate()),
+                    readIfPresent(files.key()),
+                    readIfPresent(files.authorities()),
                     files.password().read());
         }
 
-        private static @Nullable PemFile text(@Nullable Path path) throws IOException {
+        private static @Nullable PemFile readIfPresent(@Nullable Path path) throws IOException {
             return path == null ? null : PemFile.read(path);
         }
 
@@ -59,32 +59,32 @@ record LoadedFiles(
     /// will accept the certificate.
     ///
     /// @throws IOException if the files cannot be used, with a message for the operator
-    static LoadedFiles of(Texts texts) throws IOException {
-        OwnKey own = texts.certificate() == null || texts.key() == null
+    static LoadedFiles parse(RawContents rawContents) throws IOException {
+        OwnKey ownKey = rawContents.certificate() == null || rawContents.key() == null
                 ? null
-                : KeyReader.ownKey(texts.key(), texts.password(), KeyReader.certificates(texts.certificate()));
+                : KeyReader.readOwnKey(rawContents.key(), rawContents.password(), KeyReader.certificates(rawContents.certificate()));
         List<X509Certificate> authorities =
-                texts.authorities() == null ? List.of() : KeyReader.certificates(texts.authorities());
+                rawContents.authorities() == null ? List.of() : KeyReader.certificates(rawContents.authorities());
         try {
-            KeyManagerFactory keys = keysOf(own);
-            X509ExtendedTrustManager trust = trustIn(authorities);
-            return new LoadedFiles(texts, own, authorities, keys, trust, contextOf(keys, trust));
+            KeyManagerFactory keys = createKeyManagers(ownKey);
+            X509ExtendedTrustManager trust = createTrustManager(authorities);
+            return new LoadedFiles(rawContents, ownKey, authorities, keys, trust, createContext(keys, trust));
         } catch (GeneralSecurityException unusable) {
             throw new IOException("the certificates cannot be used: " + unusable.getMessage(), unusable);
         }
     }
 
-    private static KeyManagerFactory keysOf(@Nullable OwnKey own) throws GeneralSecurityException, IOException {
+    private static KeyManagerFactory createKeyManagers(@Nullable OwnKey ownKey) throws GeneralSecurityException, IOException {
         KeyStore keys = emptyStore();
-        if (own != null) {
-            keys.setKeyEntry("own", own.key(), new char[0], own.chain().toArray(X509Certificate[]::new));
+        if (ownKey != null) {
+            keys.setKeyEntry("own", ownKey.key(), new char[0], ownKey.chain().toArray(X509Certificate[]::new));
         }
         KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         managers.init(keys, new char[0]);
         return managers;
     }
 
-    private static X509ExtendedTrustManager trustIn(List<X509Certificate> authorities)
+    private static X509ExtendedTrustManager createTrustManager(List<X509Certificate> authorities)
             throws GeneralSecurityException, IOException {
         // A null store makes the factory use the authorities of the Java runtime.
         KeyStore trusted = null;
@@ -100,7 +100,7 @@ record LoadedFiles(
     }
 
     /// Creates a context from the given key managers and trust manager.
-    static SSLContext contextOf(KeyManagerFactory keys, TrustManager trusted) throws GeneralSecurityException {
+    static SSLContext createContext(KeyManagerFactory keys, TrustManager trusted) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), new TrustManager[] {trusted}, null);
         return context;

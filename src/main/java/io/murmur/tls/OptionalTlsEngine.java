@@ -38,50 +38,50 @@ public final class OptionalTlsEngine extends SSLEngine {
         CLOSED
     }
 
-    private final SSLEngine tls;
-    private final Consumer<SSLException> failed;
+    private final SSLEngine delegate;
+    private final Consumer<SSLException> onFailure;
     private State state;
     private boolean inboundClosed;
     private boolean hasFailed;
 
-    private OptionalTlsEngine(SSLEngine tls, State state, Consumer<SSLException> failed) {
-        super(tls.getPeerHost(), tls.getPeerPort());
-        this.tls = tls;
+    private OptionalTlsEngine(SSLEngine delegate, State state, Consumer<SSLException> onFailure) {
+        super(delegate.getPeerHost(), delegate.getPeerPort());
+        this.delegate = delegate;
         this.state = state;
-        this.failed = failed;
+        this.onFailure = onFailure;
     }
 
     /// Returns an engine for an incoming connection that may be encrypted or plain.
     ///
-    /// @param tls a new engine in server mode
-    public static OptionalTlsEngine server(SSLEngine tls) {
-        return new OptionalTlsEngine(tls, State.UNDECIDED, _ -> {});
+    /// @param delegate a new engine in server mode
+    public static OptionalTlsEngine server(SSLEngine delegate) {
+        return new OptionalTlsEngine(delegate, State.UNDECIDED, _ -> {});
     }
 
     /// Returns an engine that passes all bytes through unchanged.
     ///
-    /// @param tls a new engine, of which only the settings are used
-    public static OptionalTlsEngine plain(SSLEngine tls) {
-        return new OptionalTlsEngine(tls, State.GREETING, _ -> {});
+    /// @param delegate a new engine, of which only the settings are used
+    public static OptionalTlsEngine plain(SSLEngine delegate) {
+        return new OptionalTlsEngine(delegate, State.GREETING, _ -> {});
     }
 
     /// Returns an engine that requires TLS and reports why a connection failed. Some libraries do not report this
     /// themselves.
     ///
-    /// @param tls a new engine
-    /// @param failed called at most once, on the connection's thread
-    public static OptionalTlsEngine encrypted(SSLEngine tls, Consumer<SSLException> failed) {
-        return new OptionalTlsEngine(tls, State.ENCRYPTED, failed);
+    /// @param delegate a new engine
+    /// @param onFailure called at most once, on the connection's thread
+    public static OptionalTlsEngine encrypted(SSLEngine delegate, Consumer<SSLException> onFailure) {
+        return new OptionalTlsEngine(delegate, State.ENCRYPTED, onFailure);
     }
 
     @Override
     public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer[] targets, int offset, int length) throws SSLException {
         if (state == State.UNDECIDED) {
-            decide(source);
+            detectProtocol(source);
         }
         return switch (state) {
             case UNDECIDED -> result(Status.BUFFER_UNDERFLOW, 0, 0);
-            case ENCRYPTED -> reportingFailure(() -> tls.unwrap(source, targets, offset, length));
+            case ENCRYPTED -> reportingFailure(() -> delegate.unwrap(source, targets, offset, length));
             case GREETING -> finishEmptyHandshake();
             case OPEN, CLOSING -> passThrough(source, targets, offset, length);
             case CLOSED -> result(Status.CLOSED, 0, 0);
@@ -89,17 +89,17 @@ public final class OptionalTlsEngine extends SSLEngine {
     }
 
     /// A call of the wrapped engine.
-    private interface Step {
-        SSLEngineResult take() throws SSLException;
+    private interface EngineCall {
+        SSLEngineResult call() throws SSLException;
     }
 
-    private SSLEngineResult reportingFailure(Step step) throws SSLException {
+    private SSLEngineResult reportingFailure(EngineCall engineCall) throws SSLException {
         try {
-            return step.take();
+            return engineCall.call();
         } catch (SSLException cause) {
             if (!hasFailed) {
                 hasFailed = true;
-                failed.accept(cause);
+                onFailure.accept(cause);
             }
             throw cause;
         }
@@ -107,12 +107,12 @@ public final class OptionalTlsEngine extends SSLEngine {
 
     /// Chooses between TLS and a plain connection. TLS begins with the bytes 0x16 0x03. The state stays undecided
     /// while too few bytes have arrived.
-    private void decide(ByteBuffer source) {
-        int first = source.position();
-        if (source.hasRemaining() && source.get(first) != HANDSHAKE_RECORD) {
+    private void detectProtocol(ByteBuffer source) {
+        int start = source.position();
+        if (source.hasRemaining() && source.get(start) != HANDSHAKE_RECORD) {
             state = State.GREETING;
         } else if (source.remaining() > 1) {
-            state = source.get(first + 1) == MAJOR_VERSION ? State.ENCRYPTED : State.GREETING;
+            state = source.get(start + 1) == MAJOR_VERSION ? State.ENCRYPTED : State.GREETING;
         }
     }
 
@@ -123,26 +123,26 @@ public final class OptionalTlsEngine extends SSLEngine {
         if (!source.hasRemaining()) {
             return result(Status.BUFFER_UNDERFLOW, 0, 0);
         }
-        int moved = 0;
+        int copiedBytes = 0;
         for (int i = offset; i < offset + length; i++) {
-            moved += move(source, targets[i]);
+            copiedBytes += copyBytes(source, targets[i]);
         }
         // The source has bytes, so if none was copied, the targets are full.
-        return result(moved == 0 ? Status.BUFFER_OVERFLOW : Status.OK, moved, moved);
+        return result(copiedBytes == 0 ? Status.BUFFER_OVERFLOW : Status.OK, copiedBytes, copiedBytes);
     }
 
     @Override
     public SSLEngineResult wrap(ByteBuffer[] sources, int offset, int length, ByteBuffer target) throws SSLException {
         return switch (state) {
             case UNDECIDED -> result(Status.OK, 0, 0);
-            case ENCRYPTED -> reportingFailure(() -> tls.wrap(sources, offset, length, target));
+            case ENCRYPTED -> reportingFailure(() -> delegate.wrap(sources, offset, length, target));
             case GREETING -> finishEmptyHandshake();
             case OPEN -> {
-                int moved = 0;
+                int copiedBytes = 0;
                 for (int i = offset; i < offset + length; i++) {
-                    moved += move(sources[i], target);
+                    copiedBytes += copyBytes(sources[i], target);
                 }
-                yield result(Status.OK, moved, moved);
+                yield result(Status.OK, copiedBytes, copiedBytes);
             }
             case CLOSING, CLOSED -> {
                 state = State.CLOSED;
@@ -156,7 +156,7 @@ public final class OptionalTlsEngine extends SSLEngine {
         return new SSLEngineResult(Status.OK, HandshakeStatus.FINISHED, 0, 0);
     }
 
-    private static int move(ByteBuffer source, ByteBuffer target) {
+    private static int copyBytes(ByteBuffer source, ByteBuffer target) {
         int count = Math.min(source.remaining(), target.remaining());
         target.put(target.position(), source, source.position(), count);
         target.position(target.position() + count);
@@ -172,7 +172,7 @@ public final class OptionalTlsEngine extends SSLEngine {
     public HandshakeStatus getHandshakeStatus() {
         return switch (state) {
             case UNDECIDED -> HandshakeStatus.NEED_UNWRAP;
-            case ENCRYPTED -> tls.getHandshakeStatus();
+            case ENCRYPTED -> delegate.getHandshakeStatus();
             case GREETING, CLOSING -> HandshakeStatus.NEED_WRAP;
             case OPEN, CLOSED -> HandshakeStatus.NOT_HANDSHAKING;
         };
@@ -181,33 +181,33 @@ public final class OptionalTlsEngine extends SSLEngine {
     @Override
     public void beginHandshake() throws SSLException {
         if (state == State.ENCRYPTED) {
-            tls.beginHandshake();
+            delegate.beginHandshake();
         }
     }
 
     @Override
     public @Nullable Runnable getDelegatedTask() {
-        return state == State.ENCRYPTED ? tls.getDelegatedTask() : null;
+        return state == State.ENCRYPTED ? delegate.getDelegatedTask() : null;
     }
 
     @Override
     public void closeInbound() throws SSLException {
         inboundClosed = true;
         if (state == State.ENCRYPTED) {
-            tls.closeInbound();
+            delegate.closeInbound();
         }
     }
 
     /// A plain connection has no close message. So its inbound side also counts as done once this side has closed.
     @Override
     public boolean isInboundDone() {
-        return state == State.ENCRYPTED ? tls.isInboundDone() : inboundClosed || state == State.CLOSED;
+        return state == State.ENCRYPTED ? delegate.isInboundDone() : inboundClosed || state == State.CLOSED;
     }
 
     @Override
     public void closeOutbound() {
         if (state == State.ENCRYPTED) {
-            tls.closeOutbound();
+            delegate.closeOutbound();
         } else if (state != State.CLOSED) {
             state = State.CLOSING;
         }
@@ -215,7 +215,7 @@ public final class OptionalTlsEngine extends SSLEngine {
 
     @Override
     public boolean isOutboundDone() {
-        return state == State.ENCRYPTED ? tls.isOutboundDone() : state == State.CLOSED;
+        return state == State.ENCRYPTED ? delegate.isOutboundDone() : state == State.CLOSED;
     }
 
     /// Returns whether this connection is known to be encrypted.
@@ -225,101 +225,101 @@ public final class OptionalTlsEngine extends SSLEngine {
 
     @Override
     public SSLSession getSession() {
-        return tls.getSession();
+        return delegate.getSession();
     }
 
     @Override
     public @Nullable SSLSession getHandshakeSession() {
-        return tls.getHandshakeSession();
+        return delegate.getHandshakeSession();
     }
 
     @Override
     public SSLParameters getSSLParameters() {
-        return tls.getSSLParameters();
+        return delegate.getSSLParameters();
     }
 
     @Override
     public void setSSLParameters(SSLParameters parameters) {
-        tls.setSSLParameters(parameters);
+        delegate.setSSLParameters(parameters);
     }
 
     @Override
     public @Nullable String getApplicationProtocol() {
-        return tls.getApplicationProtocol();
+        return delegate.getApplicationProtocol();
     }
 
     @Override
     public @Nullable String getHandshakeApplicationProtocol() {
-        return tls.getHandshakeApplicationProtocol();
+        return delegate.getHandshakeApplicationProtocol();
     }
 
     @Override
     public String[] getSupportedCipherSuites() {
-        return tls.getSupportedCipherSuites();
+        return delegate.getSupportedCipherSuites();
     }
 
     @Override
     public String[] getEnabledCipherSuites() {
-        return tls.getEnabledCipherSuites();
+        return delegate.getEnabledCipherSuites();
     }
 
     @Override
     public void setEnabledCipherSuites(String[] suites) {
-        tls.setEnabledCipherSuites(suites);
+        delegate.setEnabledCipherSuites(suites);
     }
 
     @Override
     public String[] getSupportedProtocols() {
-        return tls.getSupportedProtocols();
+        return delegate.getSupportedProtocols();
     }
 
     @Override
     public String[] getEnabledProtocols() {
-        return tls.getEnabledProtocols();
+        return delegate.getEnabledProtocols();
     }
 
     @Override
     public void setEnabledProtocols(String[] protocols) {
-        tls.setEnabledProtocols(protocols);
+        delegate.setEnabledProtocols(protocols);
     }
 
     @Override
     public void setUseClientMode(boolean mode) {
-        tls.setUseClientMode(mode);
+        delegate.setUseClientMode(mode);
     }
 
     @Override
     public boolean getUseClientMode() {
-        return tls.getUseClientMode();
+        return delegate.getUseClientMode();
     }
 
     @Override
     public void setNeedClientAuth(boolean need) {
-        tls.setNeedClientAuth(need);
+        delegate.setNeedClientAuth(need);
     }
 
     @Override
     public boolean getNeedClientAuth() {
-        return tls.getNeedClientAuth();
+        return delegate.getNeedClientAuth();
     }
 
     @Override
     public void setWantClientAuth(boolean want) {
-        tls.setWantClientAuth(want);
+        delegate.setWantClientAuth(want);
     }
 
     @Override
     public boolean getWantClientAuth() {
-        return tls.getWantClientAuth();
+        return delegate.getWantClientAuth();
     }
 
     @Override
     public void setEnableSessionCreation(boolean flag) {
-        tls.setEnableSessionCreation(flag);
+        delegate.setEnableSessionCreation(flag);
     }
 
     @Override
     public boolean getEnableSessionCreation() {
-        return tls.getEnableSessionCreation();
+        return delegate.getEnableSessionCreation();
     }
 }

@@ -24,19 +24,19 @@ public record OwnCertificate(TlsFiles files, OwnKey key, X509ExtendedTrustManage
     /// Returns all problems that this certificate has at the time `now`.
     List<Flaw> flaws(Check check, Instant now) {
         List<Flaw> flaws = new ArrayList<>();
-        for (X509Certificate each : key.chain()) {
-            String start = files.certificate() + ": the certificate of "
-                    + each.getSubjectX500Principal().getName();
-            if (now.isAfter(each.getNotAfter().toInstant())) {
+        for (X509Certificate chainCertificate : key.chain()) {
+            String messagePrefix = files.certificate() + ": the certificate of "
+                    + chainCertificate.getSubjectX500Principal().getName();
+            if (now.isAfter(chainCertificate.getNotAfter().toInstant())) {
                 flaws.add(new Flaw(
                         Flaw.Reason.EXPIRED,
                         Flaw.Effect.REFUSED,
-                        start + " expired at " + each.getNotAfter().toInstant() + "; replace the file with a new one"));
-            } else if (now.isBefore(each.getNotBefore().toInstant())) {
+                        messagePrefix + " expired at " + chainCertificate.getNotAfter().toInstant() + "; replace the file with a new one"));
+            } else if (now.isBefore(chainCertificate.getNotBefore().toInstant())) {
                 flaws.add(new Flaw(
                         Flaw.Reason.EARLY,
                         Flaw.Effect.REFUSED,
-                        start + " is not valid before " + each.getNotBefore().toInstant()
+                        messagePrefix + " is not valid before " + chainCertificate.getNotBefore().toInstant()
                                 + "; is the clock of this machine right?"));
             }
         }

@@ -13,7 +13,7 @@ import java.util.List;
 /// @param chain the key's certificate, followed by the intermediate certificates up to its authority
 public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
 
-    private static final int LINE = 64;
+    private static final int PEM_LINE_LENGTH = 64;
 
     public OwnKey {
         chain = List.copyOf(chain);
@@ -23,7 +23,7 @@ public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
     ///
     /// @throws IOException if the files cannot be used, with a message for the operator
     public static OwnKey read(Path certificate, Path key) throws IOException {
-        return KeyReader.ownKey(PemFile.read(key), null, KeyReader.certificates(PemFile.read(certificate)));
+        return KeyReader.readOwnKey(PemFile.read(key), null, KeyReader.certificates(PemFile.read(certificate)));
     }
 
     /// Reads only the first certificate of a file.
@@ -38,27 +38,27 @@ public record OwnKey(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /// Returns the key's certificate in PEM format.
-    public String certificateText() {
-        return textOf(certificate());
+    public String certificatePem() {
+        return toPem(certificate());
     }
 
     /// Returns a certificate in PEM format.
-    public static String textOf(X509Certificate certificate) {
+    public static String toPem(X509Certificate certificate) {
         try {
-            return text("CERTIFICATE", certificate.getEncoded());
+            return encodePem("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException unreadable) {
             throw new IllegalStateException("a certificate that was read can be written", unreadable);
         }
     }
 
     /// Returns the private key in PEM format.
-    public String keyText() {
-        return text("PRIVATE KEY", key.getEncoded());
+    public String keyPem() {
+        return encodePem("PRIVATE KEY", key.getEncoded());
     }
 
-    private static String text(String label, byte[] bytes) {
+    private static String encodePem(String label, byte[] bytes) {
         return "-----BEGIN " + label + "-----\n"
-                + Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(bytes)
+                + Base64.getMimeEncoder(PEM_LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes)
                 + "\n-----END " + label + "-----\n";
     }
 

@@ -30,12 +30,12 @@ record PemFile(Path path, String text) {
     private static final Pattern HEADER = Pattern.compile("(?m)^[ \\t]*([A-Za-z0-9-]+):(.*)$");
 
     /// A PEM block: its label, and the text between its `BEGIN` and `END` lines.
-    record Block(PemFile file, String label, String inside) {
+    record Block(PemFile file, String label, String body) {
 
         /// Returns the value of a header, or null if the block lacks it.
         @Nullable
         String header(String name) {
-            return HEADER.matcher(inside)
+            return HEADER.matcher(body)
                     .results()
                     .filter(header -> header.group(1).equals(name))
                     .map(header -> header.group(2).strip())
@@ -46,7 +46,7 @@ record PemFile(Path path, String text) {
         byte[] content() throws IOException {
             try {
                 return Base64.getMimeDecoder()
-                        .decode(HEADER.matcher(inside).replaceAll("").strip());
+                        .decode(HEADER.matcher(body).replaceAll("").strip());
             } catch (IllegalArgumentException damaged) {
                 throw new IOException(file.path + " is damaged: " + damaged.getMessage(), damaged);
             }
@@ -87,17 +87,17 @@ record PemFile(Path path, String text) {
                 .collect(Collectors.toList());
     }
 
-    private Block block(MatchResult found) {
-        return new Block(this, found.group(1), found.group(2));
+    private Block block(MatchResult match) {
+        return new Block(this, match.group(1), match.group(2));
     }
 
     /// Returns the content if the whole file is one DER sequence, and null otherwise.
     byte @Nullable [] der() {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         try {
-            List<DerElement> elements = DerElement.read(bytes);
+            List<DerElement> elements = DerElement.parseAll(bytes);
             return elements.size() == 1 && elements.getFirst().tag() == DerElement.SEQUENCE ? bytes : null;
-        } catch (IOException another) {
+        } catch (IOException notDer) {
             return null;
         }
     }

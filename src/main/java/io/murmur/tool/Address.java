@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 public record Address(String host, int port) {
 
     /// The advice that ends the error message when no node was found.
-    public static final String ADVICE =
+    public static final String NOT_FOUND_ADVICE =
             "give the HTTP server of a node with --address HOST:PORT; its port is murmur.ports.http, 7380 by default";
 
     /// The description of the default addresses, for the help text of options.
-    public static final String DEFAULTS =
+    public static final String DEFAULTS_HELP =
             " Default: the node of --config, else murmur dev at 127.0.0.1:7101 to 7103, else a node of this machine at"
                     + " port 7380.";
 
@@ -33,7 +33,7 @@ public record Address(String host, int port) {
 
     /// Returns the addresses at which a node on this machine may listen with the default port: loopback, and every
     /// other IPv4 address of the machine.
-    public static List<Address> ofLocalNode() {
+    public static List<Address> localNodeCandidates() {
         List<Address> addresses = new ArrayList<>();
         addresses.add(new Address("127.0.0.1", DEFAULT_HTTP_PORT));
         try {

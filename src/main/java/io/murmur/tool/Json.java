@@ -20,7 +20,7 @@ public final class Json {
     private Json() {}
 
     /// Returns a record as a JSON document that ends with a line break.
-    public static String of(Record document) {
+    public static String format(Record document) {
         try {
             return MAPPER.writeValueAsString(document) + "\n";
         } catch (JsonProcessingException impossible) {

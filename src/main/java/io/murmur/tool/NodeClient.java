@@ -46,7 +46,7 @@ public final class NodeClient implements AutoCloseable {
     ///
     /// @param timeout the timeout for each later request
     /// @throws CommandFailed if no node responds. The message gives the result of each attempt.
-    public static NodeClient find(NodeHttp http, List<Address> addresses, Duration timeout)
+    public static NodeClient connectToFirst(NodeHttp http, List<Address> addresses, Duration timeout)
             throws CommandFailed, InterruptedException {
         HttpClient client = http.client(CONNECT_TIMEOUT);
         List<String> failures = new ArrayList<>();
@@ -65,12 +65,12 @@ public final class NodeClient implements AutoCloseable {
             } catch (ConnectException | HttpTimeoutException unreachable) {
                 failures.add("no node responds at " + address);
             } catch (IOException failed) {
-                failures.add(address + " does not answer: " + http.reason(failed));
+                failures.add(address + " does not answer: " + http.explainFailure(failed));
             }
         }
         client.close();
         // Some reasons already end with this advice. Print it only once.
-        String advice = "; " + Address.ADVICE;
+        String advice = "; " + Address.NOT_FOUND_ADVICE;
         throw new CommandFailed(ExitCode.FAILURE, String.join(", ", failures).replace(advice, "") + advice);
     }
 
@@ -102,7 +102,7 @@ public final class NodeClient implements AutoCloseable {
     ///
     /// @throws CommandFailed if the node does not respond, or responds with an error
     public byte[] get(String path) throws CommandFailed, InterruptedException {
-        return answer(http.request(address, path));
+        return fetchBody(http.request(address, path));
     }
 
     /// A parser for the body of a response.
@@ -112,15 +112,15 @@ public final class NodeClient implements AutoCloseable {
         /// Parses the body of a response.
         ///
         /// @throws IOException if the body is malformed
-        T read(byte[] answer) throws IOException;
+        T read(byte[] fetchBody) throws IOException;
     }
 
-    /// Sends a GET request, and parses the response with `reader`.
+    /// Sends a GET request, and parses the response with `parser`.
     ///
     /// @throws CommandFailed if the node does not respond, or the response is an error or malformed
-    public <T> T get(String path, ResponseParser<T> reader) throws CommandFailed, InterruptedException {
+    public <T> T get(String path, ResponseParser<T> parser) throws CommandFailed, InterruptedException {
         try {
-            return reader.read(get(path));
+            return parser.read(get(path));
         } catch (IOException malformed) {
             throw noResponseError(malformed);
         }
@@ -130,21 +130,21 @@ public final class NodeClient implements AutoCloseable {
     ///
     /// @throws CommandFailed if the node does not respond, or responds with an error
     public byte[] post(String path) throws CommandFailed, InterruptedException {
-        return answer(http.request(address, path).POST(BodyPublishers.noBody()));
+        return fetchBody(http.request(address, path).POST(BodyPublishers.noBody()));
     }
 
-    /// Sends a POST request without a body, and parses the response with `reader`.
+    /// Sends a POST request without a body, and parses the response with `parser`.
     ///
     /// @throws CommandFailed if the node does not respond, or the response is an error or malformed
-    public <T> T post(String path, ResponseParser<T> reader) throws CommandFailed, InterruptedException {
+    public <T> T post(String path, ResponseParser<T> parser) throws CommandFailed, InterruptedException {
         try {
-            return reader.read(post(path));
+            return parser.read(post(path));
         } catch (IOException malformed) {
             throw noResponseError(malformed);
         }
     }
 
-    private byte[] answer(HttpRequest.Builder request) throws CommandFailed, InterruptedException {
+    private byte[] fetchBody(HttpRequest.Builder request) throws CommandFailed, InterruptedException {
         try {
             HttpResponse<byte[]> response = send(client, request.timeout(timeout));
             if (response.statusCode() == OK) {
@@ -165,7 +165,7 @@ public final class NodeClient implements AutoCloseable {
         // Add no advice if the node's message already says what to do.
         String advice = body.contains("--user") || body.contains("only from the machine")
                 ? ""
-                : " " + http.advice(response.statusCode());
+                : " " + http.adviceFor(response.statusCode());
         if (response.statusCode() == NOT_FOUND) {
             advice = " It may run an earlier version that lacks this command: upgrade all nodes first.";
         }
@@ -177,7 +177,7 @@ public final class NodeClient implements AutoCloseable {
     private CommandFailed noResponseError(IOException failed) {
         return new CommandFailed(
                 ExitCode.FAILURE,
-                address + " gave no answer: " + http.reason(failed)
+                address + " gave no answer: " + http.explainFailure(failed)
                         + "; try again, another node (--address) or more time (--timeout)");
     }
 

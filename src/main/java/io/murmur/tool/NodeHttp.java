@@ -23,7 +23,7 @@ public final class NodeHttp {
     static final int FORBIDDEN = 403;
 
     /// A phrase in the JDK's error message when the server responds without TLS.
-    private static final String NO_TLS = "SSL message";
+    private static final String NO_TLS_PHRASE = "SSL message";
 
     private final @Nullable Certificates certificates;
     private final @Nullable String authorization;
@@ -44,7 +44,7 @@ public final class NodeHttp {
         return new NodeHttp(certificates, null, null);
     }
 
-    public static NodeHttp of(@Nullable Certificates certificates, String user, String password) {
+    public static NodeHttp withLogin(@Nullable Certificates certificates, String user, String password) {
         return new NodeHttp(certificates, user, password);
     }
 
@@ -71,19 +71,19 @@ public final class NodeHttp {
     }
 
     /// Explains why a request failed after the connection was established, and what the user can do.
-    public String reason(Throwable failure) {
-        if (certificates == null && causeOf(failure, EOFException.class) != null) {
+    public String explainFailure(Throwable failure) {
+        if (certificates == null && findCause(failure, EOFException.class) != null) {
             return "it ends plain connections; if it speaks TLS, add --authorities FILE";
         }
-        if (causeOf(failure, ProtocolException.class) != null) {
-            return "it does not speak HTTP; " + Address.ADVICE;
+        if (findCause(failure, ProtocolException.class) != null) {
+            return "it does not speak HTTP; " + Address.NOT_FOUND_ADVICE;
         }
-        CertificateException certificate = causeOf(failure, CertificateException.class);
-        SSLException encryption = causeOf(failure, SSLException.class);
-        if (certificate != null) {
-            return "its certificate is not accepted (" + certificate.getMessage()
+        CertificateException certificateError = findCause(failure, CertificateException.class);
+        SSLException tlsError = findCause(failure, SSLException.class);
+        if (certificateError != null) {
+            return "its certificate is not accepted (" + certificateError.getMessage()
                     + "); give its CA with --authorities, and use a host that it lists in --address";
-        } else if (encryption != null && String.valueOf(encryption.getMessage()).contains(NO_TLS)) {
+        } else if (tlsError != null && String.valueOf(tlsError.getMessage()).contains(NO_TLS_PHRASE)) {
             return "it does not speak TLS; leave out --authorities, or give the --config of that node";
         }
         return Objects.requireNonNullElse(
@@ -91,12 +91,12 @@ public final class NodeHttp {
     }
 
     /// Returns the first exception of the given type in the chain of causes, or null if there is none.
-    private static <T extends Throwable> @Nullable T causeOf(@Nullable Throwable failure, Class<T> kind) {
-        return failure == null || kind.isInstance(failure) ? kind.cast(failure) : causeOf(failure.getCause(), kind);
+    private static <T extends Throwable> @Nullable T findCause(@Nullable Throwable failure, Class<T> type) {
+        return failure == null || type.isInstance(failure) ? type.cast(failure) : findCause(failure.getCause(), type);
     }
 
     /// Returns a sentence that advises the user about this HTTP status, or an empty string if there is no advice.
-    public String advice(int status) {
+    public String adviceFor(int status) {
         return switch (status) {
             case UNAUTHORIZED ->
                 authorization == null

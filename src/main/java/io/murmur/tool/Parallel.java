@@ -23,18 +23,18 @@ public final class Parallel {
     /// Runs the task for all elements in parallel, and returns the results in the order of the elements.
     /// Interrupting the calling thread also interrupts the tasks.
     public static <T, R> List<R> map(List<T> elements, Task<T, R> task) throws IOException, InterruptedException {
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            List<Future<R>> running = elements.stream()
-                    .map(element -> threads.submit(() -> task.run(element)))
+            List<Future<R>> futures = elements.stream()
+                    .map(element -> executor.submit(() -> task.run(element)))
                     .toList();
             List<R> results = new ArrayList<>();
-            for (Future<R> future : running) {
+            for (Future<R> future : futures) {
                 results.add(resultOf(future));
             }
             return results;
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
     }
 

@@ -8,15 +8,15 @@ public final class Pause {
 
     private Pause() {}
 
-    /// Returns when [System#nanoTime] has reached `nanos`.
-    public static void until(long nanos) throws InterruptedException {
+    /// Returns when [System#nanoTime] has reached `deadlineNanos`.
+    public static void until(long deadlineNanos) throws InterruptedException {
         do {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
             // Parking can end early, and does not throw on an interrupt. The loop handles both cases.
-            LockSupport.parkNanos(nanos - System.nanoTime());
-        } while (nanos - System.nanoTime() > 0);
+            LockSupport.parkNanos(deadlineNanos - System.nanoTime());
+        } while (deadlineNanos - System.nanoTime() > 0);
     }
 
     public static void millis(long millis) throws InterruptedException {

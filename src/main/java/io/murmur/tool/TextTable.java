@@ -22,7 +22,7 @@ public final class TextTable {
             for (int column = 0; column < row.size(); column++) {
                 String cell = row.get(column);
                 line.append(cell)
-                        .append(" ".repeat(width(column) - cell.length()))
+                        .append(" ".repeat(columnWidth(column) - cell.length()))
                         .append(GAP);
             }
             text.append(line.toString().stripTrailing()).append('\n');
@@ -30,7 +30,7 @@ public final class TextTable {
         return text.toString();
     }
 
-    private int width(int column) {
+    private int columnWidth(int column) {
         return rows.stream()
                 .filter(row -> column < row.size())
                 .mapToInt(row -> row.get(column).length())

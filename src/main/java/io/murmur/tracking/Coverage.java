@@ -17,7 +17,7 @@ final class Coverage {
 
     private static final class Source {
         /// The number of the next message expected from this member, or null before its first message.
-        private @Nullable Long expected;
+        private @Nullable Long nextNumber;
 
         /// The send time of the last probe that this member has replied to, or null if it has not replied yet.
         private @Nullable Long probedNanos;
@@ -25,7 +25,7 @@ final class Coverage {
 
     private final Map<NodeId, Source> sources = new TreeMap<>();
 
-    void follow(List<NodeId> others) {
+    void updateMembers(List<NodeId> others) {
         sources.keySet().retainAll(others);
         others.forEach(node -> sources.putIfAbsent(node, new Source()));
     }
@@ -35,13 +35,13 @@ final class Coverage {
     }
 
     /// Records a message from a member's feed, and returns whether earlier messages may be missing.
-    boolean revealsLoss(NodeId from, TrackingMessage.Numbered message, Now now) {
+    boolean recordAndDetectGap(NodeId from, TrackingMessage.Numbered message, Now now) {
         Source source = sources.get(from);
         if (source == null) {
             return false;
         }
-        boolean isNext = source.expected != null && source.expected == message.number();
-        source.expected = message.number() + 1;
+        boolean isNext = source.nextNumber != null && source.nextNumber == message.number();
+        source.nextNumber = message.number() + 1;
         // Ignore a reply with a future time, which was meant for an earlier process of this node.
         if (message instanceof TrackingMessage.Answer answer && now.hasReached(answer.nanos())) {
             source.probedNanos = answer.nanos();
@@ -50,7 +50,7 @@ final class Coverage {
     }
 
     /// Returns whether every change that was stored before `nanos` has arrived or was reported as lost.
-    boolean reaches(long nanos) {
+    boolean isCompleteUpTo(long nanos) {
         return sources.values().stream()
                 .allMatch(source -> source.probedNanos != null && source.probedNanos - nanos >= 0);
     }

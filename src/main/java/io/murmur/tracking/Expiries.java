@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class Expiries {
 
     /// The estimated memory of an entry, without its name.
-    private static final int WEIGHT = 160;
+    private static final int ENTRY_OVERHEAD_BYTES = 160;
 
     private record Entry(long wallMillis, Value name) {}
 
@@ -30,11 +30,11 @@ final class Expiries {
     /// Adds an expiry time. Only the earliest time of each name is kept: after that invalidation, clients read the
     /// key again, which adds the next time.
     void add(Value name, long wallMillis) {
-        Entry known = byName.get(name);
-        if (known == null) {
-            bytes += WEIGHT + name.length();
-        } else if (known.wallMillis() > wallMillis) {
-            byTime.remove(known);
+        Entry existing = byName.get(name);
+        if (existing == null) {
+            bytes += ENTRY_OVERHEAD_BYTES + name.length();
+        } else if (existing.wallMillis() > wallMillis) {
+            byTime.remove(existing);
         } else {
             return;
         }
@@ -43,14 +43,14 @@ final class Expiries {
         byTime.add(entry);
     }
 
-    /// Removes the names that are due and passes them to `due`. While the table is too large, also removes the
+    /// Removes the names that are due and passes them to `onDue`. While the table is too large, also removes the
     /// names that are due next.
-    void takeDue(long wallMillis, Consumer<Value> due) {
+    void removeDue(long wallMillis, Consumer<Value> onDue) {
         while (!byTime.isEmpty() && (byTime.first().wallMillis() <= wallMillis || bytes > bytesMax)) {
             Value name = byTime.removeFirst().name();
             byName.remove(name);
-            bytes -= WEIGHT + name.length();
-            due.accept(name);
+            bytes -= ENTRY_OVERHEAD_BYTES + name.length();
+            onDue.accept(name);
         }
     }
 }

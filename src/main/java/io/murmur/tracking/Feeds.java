@@ -11,28 +11,28 @@ import java.util.function.LongFunction;
 final class Feeds {
 
     /// The time without a probe after which a feed ends.
-    private static final int LIFE_MILLIS = 5_000;
+    private static final int FEED_TIMEOUT_MILLIS = 5_000;
 
     /// The size of each feed's range of message numbers. With separate ranges, the receiver treats the start of a
     /// new feed as a loss.
     private static final long NUMBERS_PER_FEED = 1L << 40;
 
     private static final class Feed {
-        private long next;
-        private long endNanos;
+        private long nextNumber;
+        private long deadlineNanos;
 
-        private Feed(long first) {
-            this.next = first;
+        private Feed(long firstNumber) {
+            this.nextNumber = firstNumber;
         }
     }
 
     private final Map<NodeId, Feed> feeds = new TreeMap<>();
     private final Tracking.Host host;
-    private long lastFirst;
+    private long lastRangeStart;
 
     /// @param boot a random number that identifies this process
     Feeds(long boot, Tracking.Host host) {
-        this.lastFirst = boot;
+        this.lastRangeStart = boot;
         this.host = host;
     }
 
@@ -42,19 +42,19 @@ final class Feeds {
 
     /// Replies to a probe, and starts or prolongs the feed to its sender.
     void answer(NodeId from, TrackingMessage.Probe probe, Now now) {
-        Feed feed = feeds.computeIfAbsent(from, _ -> new Feed(lastFirst += NUMBERS_PER_FEED));
-        feed.endNanos = now.nanosAfterMillis(LIFE_MILLIS);
-        host.send(from, new TrackingMessage.Answer(feed.next++, probe.nanos()).encode());
+        Feed feed = feeds.computeIfAbsent(from, _ -> new Feed(lastRangeStart += NUMBERS_PER_FEED));
+        feed.deadlineNanos = now.nanosAfterMillis(FEED_TIMEOUT_MILLIS);
+        host.send(from, new TrackingMessage.Answer(feed.nextNumber++, probe.nanos()).encode());
     }
 
     /// Sends a message to every feed.
     ///
     /// @param message creates the message for a given sequence number
     void sendToAll(LongFunction<TrackingMessage.Numbered> message) {
-        feeds.forEach((node, feed) -> host.send(node, message.apply(feed.next++).encode()));
+        feeds.forEach((node, feed) -> host.send(node, message.apply(feed.nextNumber++).encode()));
     }
 
-    void endUnused(Now now) {
-        feeds.values().removeIf(feed -> now.hasReached(feed.endNanos));
+    void removeExpired(Now now) {
+        feeds.values().removeIf(feed -> now.hasReached(feed.deadlineNanos));
     }
 }

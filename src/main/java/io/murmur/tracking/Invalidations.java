@@ -15,10 +15,10 @@ public final class Invalidations {
 
     /// The estimated memory overhead of a queued name. It is lower than in the [TrackingTable], so that all keys of a
     /// full table fit into the queues.
-    private static final int WEIGHT = 56;
+    private static final int NAME_OVERHEAD_BYTES = 56;
 
     /// The memory that a connection may always use, regardless of other connections.
-    private static final int OWN_BYTES = 16 << 10;
+    private static final int GUARANTEED_BYTES = 16 << 10;
 
     private static final int NAMES_PER_MESSAGE = 256;
 
@@ -34,21 +34,21 @@ public final class Invalidations {
         record RedirectBroken(long id) implements Message {}
     }
 
-    private final AtomicLong allBytes;
-    private final long allBytesMax;
+    private final AtomicLong totalBytes;
+    private final long totalBytesMax;
     private final Runnable wake;
     private SequencedSet<Value> names = new LinkedHashSet<>();
     private long bytes;
-    private boolean hasEverything;
+    private boolean invalidatesAll;
     private long brokenRedirect;
     private boolean isClosed;
     private volatile boolean isEmpty = true;
 
-    /// @param allBytes the total memory of the queued names of all connections
+    /// @param totalBytes the total memory of the queued names of all connections
     /// @param wake asks the connection to call [#take]
-    Invalidations(AtomicLong allBytes, long allBytesMax, Runnable wake) {
-        this.allBytes = allBytes;
-        this.allBytesMax = allBytesMax;
+    Invalidations(AtomicLong totalBytes, long totalBytesMax, Runnable wake) {
+        this.totalBytes = totalBytes;
+        this.totalBytesMax = totalBytesMax;
         this.wake = wake;
     }
 
@@ -62,26 +62,26 @@ public final class Invalidations {
 
     synchronized void add(Value name) {
         if (!isClosed && names.add(name)) {
-            account(WEIGHT + name.length());
-            if (bytes > OWN_BYTES && allBytes.get() > allBytesMax) {
+            addBytes(NAME_OVERHEAD_BYTES + name.length());
+            if (bytes > GUARANTEED_BYTES && totalBytes.get() > totalBytesMax) {
                 dropNames();
-                hasEverything = true;
+                invalidatesAll = true;
             }
-            added();
+            markNonEmpty();
         }
     }
 
     synchronized void addEverything() {
-        hasEverything = true;
-        added();
+        invalidatesAll = true;
+        markNonEmpty();
     }
 
     synchronized void addRedirectBroken(long id) {
         brokenRedirect = id;
-        added();
+        markNonEmpty();
     }
 
-    private void added() {
+    private void markNonEmpty() {
         if (isEmpty && !isClosed) {
             isEmpty = false;
             wake.run();
@@ -94,27 +94,27 @@ public final class Invalidations {
         if (brokenRedirect != 0) {
             next = new Message.RedirectBroken(brokenRedirect);
             brokenRedirect = 0;
-        } else if (hasEverything) {
+        } else if (invalidatesAll) {
             next = new Message.Everything();
-            hasEverything = false;
+            invalidatesAll = false;
         } else {
             next = takeNames();
         }
-        isEmpty = !hasEverything && names.isEmpty();
+        isEmpty = !invalidatesAll && names.isEmpty();
         return next;
     }
 
     private Message takeNames() {
-        List<Value> taken = new ArrayList<>();
-        while (!names.isEmpty() && taken.size() < NAMES_PER_MESSAGE) {
-            taken.add(names.removeFirst());
-            account(-WEIGHT - taken.getLast().length());
+        List<Value> batch = new ArrayList<>();
+        while (!names.isEmpty() && batch.size() < NAMES_PER_MESSAGE) {
+            batch.add(names.removeFirst());
+            addBytes(-NAME_OVERHEAD_BYTES - batch.getLast().length());
         }
         if (names.isEmpty()) {
             // Replace the set, because a large set never shrinks.
             dropNames();
         }
-        return new Message.Keys(taken);
+        return new Message.Keys(batch);
     }
 
     /// Discards the queue after the connection has closed.
@@ -126,11 +126,11 @@ public final class Invalidations {
 
     private void dropNames() {
         names = new LinkedHashSet<>();
-        account(-bytes);
+        addBytes(-bytes);
     }
 
-    private void account(long delta) {
+    private void addBytes(long delta) {
         bytes += delta;
-        allBytes.addAndGet(delta);
+        totalBytes.addAndGet(delta);
     }
 }

@@ -25,7 +25,7 @@ public final class LeaderlessChanges {
     }
 
     /// Reports that a replica has stored a row, for any reason.
-    public static void stored(RowChange row, Tracking tracking) {
+    public static void onRowStored(RowChange row, Tracking tracking) {
         // Purging a deleted key changes nothing for readers.
         if (tracking.isActive()
                 && (row.before().isAlive() || !row.after().siblings().isEmpty())) {
@@ -37,42 +37,42 @@ public final class LeaderlessChanges {
     /// value. Returns 0 if a value has an expiry, or if concurrent values compete with the written ones.
     private static long writerOf(RowChange row) {
         OperationId operation = null;
-        Set<@Nullable Element> written = new LinkedHashSet<>();
-        List<@Nullable Element> kept = new ArrayList<>();
+        Set<@Nullable Element> writtenElements = new LinkedHashSet<>();
+        List<@Nullable Element> keptElements = new ArrayList<>();
         for (Sibling sibling : row.after().siblings()) {
             Part part = sibling.part();
             Element element = part == null ? null : part.element();
             if (sibling.expiry() != null) {
                 return 0;
             } else if (row.before().holds(sibling.dot())) {
-                kept.add(element);
+                keptElements.add(element);
             } else if (operation == null || operation.equals(sibling.operation())) {
                 operation = sibling.operation();
-                written.add(element);
+                writtenElements.add(element);
             } else {
                 return 0;
             }
         }
         // A null element stands for the whole value of the key, which competes with every value that was kept.
         boolean competes =
-                written.contains(null) ? !kept.isEmpty() : kept.stream().anyMatch(written::contains);
+                writtenElements.contains(null) ? !keptElements.isEmpty() : keptElements.stream().anyMatch(writtenElements::contains);
         return operation == null || competes ? 0 : writerOf(operation);
     }
 
     /// Registers the next expiry of an object that a client of this node has read. Must be called before the reply
     /// is computed.
-    public static void read(Key key, StoredObject object, Tracking tracking) {
+    public static void onObjectRead(Key key, StoredObject object, Tracking tracking) {
         if (!tracking.isActive()) {
             return;
         }
         long nowMillis = tracking.wallMillis();
-        long next = Expiry.NEVER;
+        long nextExpiry = Expiry.NEVER;
         for (Sibling sibling : object.siblings()) {
-            long end = sibling.isValue() ? object.expiryTimeOf(sibling) : Expiry.NEVER;
-            next = end > nowMillis ? Math.min(next, end) : next;
+            long expiresAt = sibling.isValue() ? object.expiryTimeOf(sibling) : Expiry.NEVER;
+            nextExpiry = expiresAt > nowMillis ? Math.min(nextExpiry, expiresAt) : nextExpiry;
         }
-        if (next != Expiry.NEVER) {
-            tracking.expires(key, next);
+        if (nextExpiry != Expiry.NEVER) {
+            tracking.scheduleExpiry(key, nextExpiry);
         }
     }
 }

@@ -42,8 +42,8 @@ final class PrefixTable {
     void forEachReaderOf(Value name, Consumer<Reader> action) {
         if (!byLength.isEmpty()) {
             byLength.headMap(name.length(), true).forEach((length, prefixes) -> {
-                Value start = Value.ofOwned(Arrays.copyOf(name.bytes(), length));
-                prefixes.getOrDefault(start, Set.of()).forEach(action);
+                Value namePrefix = Value.ofOwned(Arrays.copyOf(name.bytes(), length));
+                prefixes.getOrDefault(namePrefix, Set.of()).forEach(action);
             });
         }
     }

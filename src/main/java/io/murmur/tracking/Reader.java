@@ -16,11 +16,11 @@ public final class Reader {
 
     /// The destination of a connection's invalidations.
     ///
-    /// @param own the connection's own queue
-    /// @param target the queue of the connection that `REDIRECT` names, or else the same as `own`
+    /// @param ownQueue the connection's own queue
+    /// @param targetQueue the queue of the connection that `REDIRECT` names, or else the same as `ownQueue`
     /// @param mayRead tests whether the connection's user may read a key
     /// @param needsReminders whether invalidations must be sent twice, see [Reminders]
-    public record Outlet(Invalidations own, Invalidations target, Predicate<Value> mayRead, boolean needsReminders) {}
+    public record Outlet(Invalidations ownQueue, Invalidations targetQueue, Predicate<Value> mayRead, boolean needsReminders) {}
 
     private final Tracking tracking;
     private final long id;
@@ -70,8 +70,8 @@ public final class Reader {
 
     /// Ends a read after its reply was written or dropped. Invalidates the keys that have changed since the read
     /// began.
-    public void endRead(List<TrackedKey> watches) {
-        tracking.endRead(this, watches);
+    public void endRead(List<TrackedKey> trackedKeys) {
+        tracking.endRead(this, trackedKeys);
     }
 
     /// Ends tracking for the connection.
@@ -79,9 +79,9 @@ public final class Reader {
         tracking.stop(this);
     }
 
-    void set(TrackingOptions chosen, @Nullable Outlet to) {
-        options = chosen;
-        outlet = to;
+    void configure(TrackingOptions newOptions, @Nullable Outlet currentOutlet) {
+        options = newOptions;
+        outlet = currentOutlet;
         isRedirectBroken = false;
     }
 
@@ -94,11 +94,11 @@ public final class Reader {
     }
 
     boolean needsReminders() {
-        Outlet to = outlet;
-        return to != null && to.needsReminders();
+        Outlet currentOutlet = outlet;
+        return currentOutlet != null && currentOutlet.needsReminders();
     }
 
-    boolean skips(long writer) {
+    boolean skipsWriter(long writer) {
         return writer != 0 && options.skipsOwnWrites() && (writer == id || hasWritten(writer));
     }
 
@@ -110,18 +110,18 @@ public final class Reader {
     ///
     /// @param name the key's name, or null for all keys
     void invalidate(@Nullable Value name) {
-        Outlet to = outlet;
+        Outlet currentOutlet = outlet;
         // In broadcast mode, the client must not learn the names of keys that its user may not read.
-        if (to == null || (name != null && isBroadcast() && !to.mayRead().test(name))) {
+        if (currentOutlet == null || (name != null && isBroadcast() && !currentOutlet.mayRead().test(name))) {
             return;
         }
-        if (to.target().isClosed()) {
+        if (currentOutlet.targetQueue().isClosed()) {
             isRedirectBroken = true;
-            to.own().addRedirectBroken(options.redirect());
+            currentOutlet.ownQueue().addRedirectBroken(options.redirect());
         } else if (name == null) {
-            to.target().addEverything();
+            currentOutlet.targetQueue().addEverything();
         } else {
-            to.target().add(name);
+            currentOutlet.targetQueue().add(name);
         }
     }
 }

@@ -17,7 +17,7 @@ public final class TrackedKey {
     int openReads;
 
     /// Whether this entry was removed from the [TrackingTable], usually because the key has changed.
-    boolean hasEnded;
+    boolean isRemoved;
 
     TrackedKey(Value name) {
         this.name = name;

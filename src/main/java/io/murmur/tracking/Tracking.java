@@ -70,7 +70,7 @@ public final class Tracking {
     private final Feeds feeds;
     private final Coverage coverage = new Coverage();
     private final Set<Reader> readers = new LinkedHashSet<>();
-    private final TrackingTable watches = new TrackingTable();
+    private final TrackingTable trackedKeys = new TrackingTable();
     private final PrefixTable prefixes = new PrefixTable();
     private final Reminders reminders = new Reminders();
     private final Expiries expiries;
@@ -80,17 +80,17 @@ public final class Tracking {
     private volatile boolean isActive;
 
     /// The future that completes when clients may begin to track. Null while this node does not probe.
-    private @Nullable CompletableFuture<Boolean> started;
+    private @Nullable CompletableFuture<Boolean> ready;
 
     private long startNanos;
-    private long lingerNanos;
+    private long lingerUntilNanos;
 
     /// The time of the last reset. No client caches anything from before it.
     private long resetNanos;
 
     private long resets;
     private long ticks;
-    private long lastReader;
+    private long lastReaderId;
 
     /// @param bytesMax the memory limit for the keys that clients have read
     /// @param boot a random number that identifies this process
@@ -100,11 +100,11 @@ public final class Tracking {
         this.safeguards = safeguards;
         this.feeds = new Feeds(boot, host);
         this.expiries = new Expiries(bytesMax / 2);
-        this.lastReader = boot;
+        this.lastReaderId = boot;
     }
 
     public synchronized Figures figures() {
-        return new Figures(readers.size(), watches.keys(), watches.items(), prefixes.size(), resets);
+        return new Figures(readers.size(), trackedKeys.keyCount(), trackedKeys.pairCount(), prefixes.size(), resets);
     }
 
     /// Returns whether changes must be reported, because some node has tracking clients. Takes no lock.
@@ -121,8 +121,8 @@ public final class Tracking {
     }
 
     /// Sets the other members of the cluster, and resets the clients. Called at startup and for each epoch.
-    public synchronized void follow(List<NodeId> others) {
-        coverage.follow(others);
+    public synchronized void updateMembers(List<NodeId> others) {
+        coverage.updateMembers(others);
         resetAfterPossibleLoss();
     }
 
@@ -145,7 +145,7 @@ public final class Tracking {
 
     /// Schedules an invalidation for a key that a client of this node has read. The key expires at `wallMillis`
     /// without any replica storing a change.
-    synchronized void expires(Key key, long wallMillis) {
+    synchronized void scheduleExpiry(Key key, long wallMillis) {
         if (isActive) {
             expiries.add(Value.ofOwned(key.name()), wallMillis);
             announceExpired(wallMillis());
@@ -153,11 +153,11 @@ public final class Tracking {
     }
 
     private void announceExpired(long wallMillis) {
-        expiries.takeDue(wallMillis, name -> announce(name, 0));
+        expiries.removeDue(wallMillis, name -> announce(name, 0));
     }
 
     /// Reports that a client of this node has flushed a database.
-    public synchronized void flushed() {
+    public synchronized void onFlushed() {
         feeds.sendToAll(TrackingMessage.Flushed::new);
         reset();
     }
@@ -174,7 +174,7 @@ public final class Tracking {
         }
         Now now = host.now();
         if (message instanceof TrackingMessage.Numbered numbered
-                && coverage.revealsLoss(from, numbered, now)
+                && coverage.recordAndDetectGap(from, numbered, now)
                 && safeguards.has(Safeguard.RESET_AFTER_GAP)) {
             resetAfterPossibleLoss();
         }
@@ -183,7 +183,7 @@ public final class Tracking {
                 activate();
                 feeds.answer(from, probe, now);
             }
-            case TrackingMessage.Answer _ -> endStart(now);
+            case TrackingMessage.Answer _ -> completeStartIfReady(now);
             case TrackingMessage.Changed changed -> invalidate(changed.name(), changed.writer());
             case TrackingMessage.Flushed _ -> reset();
         }
@@ -192,17 +192,17 @@ public final class Tracking {
     private void invalidate(Value name, long writer) {
         invalidateReaders(name, writer);
         prefixes.forEachReaderOf(name, reader -> {
-            if (!reader.skips(writer)) {
+            if (!reader.skipsWriter(writer)) {
                 reader.invalidate(name);
             }
         });
     }
 
     private void invalidateReaders(Value name, long writer) {
-        for (Reader reader : watches.end(name)) {
-            if (reader.skips(writer)) {
+        for (Reader reader : trackedKeys.remove(name)) {
+            if (reader.skipsWriter(writer)) {
                 // The reader got no invalidation, so it must be notified of the next change.
-                watches.endRead(watches.beginRead(name), reader);
+                trackedKeys.endRead(trackedKeys.beginRead(name), reader);
             } else {
                 invalidateAndRemind(reader, name);
             }
@@ -228,8 +228,8 @@ public final class Tracking {
     private void reset() {
         resetNanos = host.now().nanos();
         readers.forEach(reader -> reader.invalidate(null));
-        while (watches.keys() > 0) {
-            invalidateReaders(watches.oldest(), 0);
+        while (trackedKeys.keyCount() > 0) {
+            invalidateReaders(trackedKeys.oldest(), 0);
         }
     }
 
@@ -246,38 +246,38 @@ public final class Tracking {
     /// second. A client that starts before their replies is reset when these arrive.
     public synchronized CompletionStage<?> prepare() {
         Now now = host.now();
-        lingerNanos = now.nanosAfterMillis(LINGER_MILLIS);
-        CompletableFuture<Boolean> known = started;
-        if (known == null) {
-            known = new CompletableFuture<>();
-            started = known;
+        lingerUntilNanos = now.nanosAfterMillis(LINGER_MILLIS);
+        CompletableFuture<Boolean> existing = ready;
+        if (existing == null) {
+            existing = new CompletableFuture<>();
+            ready = existing;
             startNanos = now.nanos();
             resetNanos = now.nanos();
             activate();
             probe(now);
-            endStart(now);
+            completeStartIfReady(now);
         }
-        return known;
+        return existing;
     }
 
-    private void endStart(Now now) {
-        CompletableFuture<Boolean> known = started;
-        if (known != null
-                && !known.isDone()
-                && (coverage.reaches(startNanos) || startNanos - now.nanosAfterMillis(-START_MILLIS) <= 0)) {
+    private void completeStartIfReady(Now now) {
+        CompletableFuture<Boolean> existing = ready;
+        if (existing != null
+                && !existing.isDone()
+                && (coverage.isCompleteUpTo(startNanos) || startNanos - now.nanosAfterMillis(-START_MILLIS) <= 0)) {
             // Complete the future on another thread, so that no client code runs under this lock.
-            host.schedule(() -> known.complete(true), 0);
+            host.schedule(() -> existing.complete(true), 0);
         }
     }
 
     /// Starts tracking for a connection, or changes its options.
     ///
-    /// @param known the connection's reader, or null if it does not track yet
-    public synchronized Reader start(@Nullable Reader known, TrackingOptions options, Reader.Outlet outlet) {
+    /// @param existing the connection's reader, or null if it does not track yet
+    public synchronized Reader start(@Nullable Reader existing, TrackingOptions options, Reader.Outlet outlet) {
         prepare();
-        Reader reader = known == null ? new Reader(this, ++lastReader, options) : known;
+        Reader reader = existing == null ? new Reader(this, ++lastReaderId, options) : existing;
         prefixes.remove(reader);
-        reader.set(options, outlet);
+        reader.configure(options, outlet);
         prefixes.add(reader);
         readers.add(reader);
         return reader;
@@ -287,7 +287,7 @@ public final class Tracking {
     /// is left.
     synchronized void stop(Reader reader) {
         prefixes.remove(reader);
-        reader.set(reader.options(), null);
+        reader.configure(reader.options(), null);
         if (readers.remove(reader) && readers.isEmpty()) {
             reset();
             reminders.clear();
@@ -295,29 +295,29 @@ public final class Tracking {
     }
 
     synchronized List<TrackedKey> beginRead(List<Value> names) {
-        List<TrackedKey> begun = new ArrayList<>(names.size());
+        List<TrackedKey> startedReads = new ArrayList<>(names.size());
         for (Value name : names) {
-            begun.add(watches.beginRead(name));
+            startedReads.add(trackedKeys.beginRead(name));
             evict();
         }
-        return begun;
+        return startedReads;
     }
 
-    synchronized void endRead(Reader reader, List<TrackedKey> begun) {
-        for (TrackedKey watch : begun) {
-            if (!watch.hasEnded) {
-                watches.endRead(watch, reader.isBroadcast() || reader.hasStopped() ? null : reader);
+    synchronized void endRead(Reader reader, List<TrackedKey> startedReads) {
+        for (TrackedKey trackedKey : startedReads) {
+            if (!trackedKey.isRemoved) {
+                trackedKeys.endRead(trackedKey, reader.isBroadcast() || reader.hasStopped() ? null : reader);
             } else if (safeguards.has(Safeguard.INVALIDATE_AFTER_REPLY)) {
                 // The key changed while the read was in progress, so the reply may already be stale.
-                invalidateAndRemind(reader, watch.name);
+                invalidateAndRemind(reader, trackedKey.name);
             }
         }
         evict();
     }
 
     private void evict() {
-        while (watches.bytes() > bytesMax) {
-            invalidateReaders(watches.oldest(), 0);
+        while (trackedKeys.bytes() > bytesMax) {
+            invalidateReaders(trackedKeys.oldest(), 0);
         }
     }
 
@@ -332,24 +332,24 @@ public final class Tracking {
 
     private synchronized void tick() {
         Now now = host.now();
-        feeds.endUnused(now);
+        feeds.removeExpired(now);
         reminders.sendDue(now);
-        if (readers.isEmpty() && now.hasReached(lingerNanos) && started != null && started.isDone()) {
-            started = null;
+        if (readers.isEmpty() && now.hasReached(lingerUntilNanos) && ready != null && ready.isDone()) {
+            ready = null;
         }
-        isActive = started != null || !feeds.isEmpty();
+        isActive = ready != null || !feeds.isEmpty();
         if (isActive) {
             host.schedule(this::tick, TICK_MILLIS);
         }
         // If the timer stops now, announce all remaining expiries early, because no later tick would.
         announceExpired(isActive ? now.wallMillis() : Long.MAX_VALUE);
-        if (started != null) {
-            endStart(now);
+        if (ready != null) {
+            completeStartIfReady(now);
             long staleNanos = now.nanosAfterMillis(-STALE_MILLIS_MAX);
             // Reset unless the clients were reset within the staleness bound, or all older changes are known to have
             // arrived.
             if (resetNanos - staleNanos <= 0
-                    && !coverage.reaches(staleNanos)
+                    && !coverage.isCompleteUpTo(staleNanos)
                     && safeguards.has(Safeguard.RESET_WHILE_SILENT)) {
                 resetAfterPossibleLoss();
             }

@@ -9,66 +9,66 @@ import org.jspecify.annotations.Nullable;
 final class TrackingTable {
 
     /// The estimated memory of a key, without its name and its readers.
-    private static final int KEY_WEIGHT = 220;
+    private static final int KEY_OVERHEAD_BYTES = 220;
 
-    private static final int READER_WEIGHT = 56;
+    private static final int READER_OVERHEAD_BYTES = 56;
 
-    private final LinkedHashMap<Value, TrackedKey> watches = new LinkedHashMap<>();
+    private final LinkedHashMap<Value, TrackedKey> trackedKeys = new LinkedHashMap<>();
     private long keyBytes;
-    private long items;
+    private long pairCount;
 
-    int keys() {
-        return watches.size();
+    int keyCount() {
+        return trackedKeys.size();
     }
 
     /// Returns the number of (key, reader) pairs.
-    long items() {
-        return items;
+    long pairCount() {
+        return pairCount;
     }
 
     long bytes() {
-        return keyBytes + items * READER_WEIGHT;
+        return keyBytes + pairCount * READER_OVERHEAD_BYTES;
     }
 
     /// Returns the least recently read name. The table must not be empty.
     Value oldest() {
-        return watches.firstEntry().getKey();
+        return trackedKeys.firstEntry().getKey();
     }
 
     TrackedKey beginRead(Value name) {
-        TrackedKey watch = watches.get(name);
-        if (watch == null) {
-            watch = new TrackedKey(name);
-            keyBytes += KEY_WEIGHT + name.length();
+        TrackedKey trackedKey = trackedKeys.get(name);
+        if (trackedKey == null) {
+            trackedKey = new TrackedKey(name);
+            keyBytes += KEY_OVERHEAD_BYTES + name.length();
         }
         // Move the key to the end, where the most recently read keys are.
-        watches.putLast(watch.name, watch);
-        watch.openReads++;
-        return watch;
+        trackedKeys.putLast(trackedKey.name, trackedKey);
+        trackedKey.openReads++;
+        return trackedKey;
     }
 
     /// Ends a read of a key that is still in the table.
     ///
     /// @param reader the reader to notify of the next change, or null
-    void endRead(TrackedKey watch, @Nullable Reader reader) {
-        watch.openReads--;
-        if (reader != null && watch.readers.add(reader)) {
-            items++;
+    void endRead(TrackedKey trackedKey, @Nullable Reader reader) {
+        trackedKey.openReads--;
+        if (reader != null && trackedKey.readers.add(reader)) {
+            pairCount++;
         }
-        if (watch.openReads == 0 && watch.readers.isEmpty()) {
-            end(watch.name);
+        if (trackedKey.openReads == 0 && trackedKey.readers.isEmpty()) {
+            remove(trackedKey.name);
         }
     }
 
     /// Removes a key, and returns its readers.
-    Set<Reader> end(Value name) {
-        TrackedKey watch = watches.remove(name);
-        if (watch == null) {
+    Set<Reader> remove(Value name) {
+        TrackedKey trackedKey = trackedKeys.remove(name);
+        if (trackedKey == null) {
             return Set.of();
         }
-        watch.hasEnded = true;
-        keyBytes -= KEY_WEIGHT + name.length();
-        items -= watch.readers.size();
-        return watch.readers;
+        trackedKey.isRemoved = true;
+        keyBytes -= KEY_OVERHEAD_BYTES + name.length();
+        pairCount -= trackedKey.readers.size();
+        return trackedKey.readers;
     }
 }

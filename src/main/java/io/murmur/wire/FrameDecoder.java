@@ -45,28 +45,28 @@ public final class FrameDecoder {
 
     private final FrameLimits limits;
     private final ClusterId cluster;
-    private final EnvelopeCheck check;
+    private final EnvelopeCheck targetCheck;
     private final CRC32C checksum = new CRC32C();
 
     /// Creates a decoder.
     ///
     /// @param cluster this node's cluster. With [ClusterId#NONE], only greetings are accepted (see
     ///     [FrameHeader#isGreeting])
-    /// @param check compares a frame's target with this node's incarnation and boot number
-    public FrameDecoder(FrameLimits limits, ClusterId cluster, EnvelopeCheck check) {
+    /// @param targetCheck compares a frame's target with this node's incarnation and boot number
+    public FrameDecoder(FrameLimits limits, ClusterId cluster, EnvelopeCheck targetCheck) {
         this.limits = limits;
         this.cluster = cluster;
-        this.check = check;
+        this.targetCheck = targetCheck;
     }
 
     public Result decode(Frame frame) {
-        Dropped damage = checkIntegrity(frame);
-        if (damage != null) {
-            return damage;
+        Dropped corruption = checkIntegrity(frame);
+        if (corruption != null) {
+            return corruption;
         }
-        int content = frame.length() - FrameEncoder.CHECKSUM_BYTES;
+        int contentLength = frame.length() - FrameEncoder.CHECKSUM_BYTES;
         // Skip the format byte, which has been checked.
-        BytesReader in = new BytesReader(frame.bytes(), 0, content).skip(1);
+        BytesReader in = new BytesReader(frame.bytes(), 0, contentLength).skip(1);
         FrameHeader header = null;
         try {
             int flags = in.u8();
@@ -76,10 +76,10 @@ public final class FrameDecoder {
                         null,
                         "a frame has flags " + flags + ", which this version does not know");
             }
-            int sections = in.i32();
+            int sectionCount = in.i32();
             header = FrameHeader.readFrom(in, flags);
-            Dropped rejected = checkHeader(header, sections);
-            return rejected != null ? rejected : decodeSections(frame, in, header, sections);
+            Dropped rejected = checkHeader(header, sectionCount);
+            return rejected != null ? rejected : decodeSections(frame, in, header, sectionCount);
         } catch (MalformedBytes malformed) {
             return new Dropped(DropReason.MALFORMED, header, String.valueOf(malformed.getMessage()));
         }
@@ -104,10 +104,10 @@ public final class FrameDecoder {
         if (length < PREAMBLE_BYTES + FrameEncoder.CHECKSUM_BYTES) {
             return new Dropped(DropReason.MALFORMED, null, "a frame ends after " + length + " bytes");
         }
-        int content = length - FrameEncoder.CHECKSUM_BYTES;
+        int contentLength = length - FrameEncoder.CHECKSUM_BYTES;
         checksum.reset();
-        checksum.update(bytes, 0, content);
-        int expected = new BytesReader(bytes, content, FrameEncoder.CHECKSUM_BYTES).i32();
+        checksum.update(bytes, 0, contentLength);
+        int expected = new BytesReader(bytes, contentLength, FrameEncoder.CHECKSUM_BYTES).i32();
         return expected == (int) checksum.getValue()
                 ? null
                 : new Dropped(DropReason.BAD_CHECKSUM, null, "the checksum of a frame does not match its bytes");
@@ -115,29 +115,29 @@ public final class FrameDecoder {
 
     /// Checks that the frame is meant for this process and does not have too many messages. Returns null if it
     /// passes.
-    private @Nullable Dropped checkHeader(FrameHeader header, int sections) {
+    private @Nullable Dropped checkHeader(FrameHeader header, int sectionCount) {
         Peer target = header.target();
         if (target != null && !header.cluster().equals(cluster)) {
             return dropped(DropReason.FOREIGN_CLUSTER, header, "its cluster is " + header.cluster());
         }
-        if (target != null && !check.accepts(target)) {
+        if (target != null && !targetCheck.accepts(target)) {
             return dropped(DropReason.WRONG_TARGET, header, "it is for " + target);
         }
-        if (sections < 0 || sections > limits.messagesMax()) {
-            return overLimit(header, Integer.toUnsignedLong(sections) + " messages", limits.messagesMax());
+        if (sectionCount < 0 || sectionCount > limits.messagesMax()) {
+            return overLimit(header, Integer.toUnsignedLong(sectionCount) + " messages", limits.messagesMax());
         }
         return null;
     }
 
-    private Result decodeSections(Frame frame, BytesReader in, FrameHeader header, int sections) {
+    private Result decodeSections(Frame frame, BytesReader in, FrameHeader header, int sectionCount) {
         // The count is not trusted yet, so allocate no more than the remaining bytes can hold.
-        List<FramedMessage> messages = new ArrayList<>(Math.min(sections, in.remaining() / Section.BYTES_MIN));
+        List<FramedMessage> messages = new ArrayList<>(Math.min(sectionCount, in.remaining() / Section.BYTES_MIN));
         int skipped = 0;
-        for (int i = 0; i < sections; i++) {
+        for (int i = 0; i < sectionCount; i++) {
             int length = in.i32();
-            int from = in.position();
+            int sectionStart = in.position();
             in.skip(length);
-            BytesReader section = new BytesReader(frame.bytes(), from, length);
+            BytesReader section = new BytesReader(frame.bytes(), sectionStart, length);
             int tag = section.u8();
             int flags = section.u8();
             // A section with unknown flags is treated like one with an unknown tag.
@@ -161,7 +161,7 @@ public final class FrameDecoder {
         return new Dropped(reason, header, "a frame of " + header.sender() + " was dropped: " + detail);
     }
 
-    private static Dropped overLimit(@Nullable FrameHeader header, String what, int allowed) {
-        return new Dropped(DropReason.OVER_LIMIT, header, "a frame has " + what + ", at most " + allowed + " allowed");
+    private static Dropped overLimit(@Nullable FrameHeader header, String actual, int allowed) {
+        return new Dropped(DropReason.OVER_LIMIT, header, "a frame has " + actual + ", at most " + allowed + " allowed");
     }
 }

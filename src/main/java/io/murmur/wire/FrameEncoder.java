@@ -17,15 +17,15 @@ public final class FrameEncoder {
     static final int FORMAT = 1;
     static final int CHECKSUM_BYTES = Integer.BYTES;
 
-    private static final int SECTIONS_AT = 2;
+    private static final int SECTION_COUNT_OFFSET = 2;
     private static final int BUFFER_BYTES = 16 * 1024;
 
     private final FrameLimits limits;
     private final CRC32C checksum = new CRC32C();
 
     private BytesWriter out = new BytesWriter(BUFFER_BYTES);
-    private int sections;
-    private int end;
+    private int sectionCount;
+    private int validLength;
 
     public FrameEncoder(FrameLimits limits) {
         this.limits = limits;
@@ -35,21 +35,21 @@ public final class FrameEncoder {
     public EncodedBatch encode(FrameHeader header, List<FramedMessage> messages) {
         List<Frame> frames = new ArrayList<>(1);
         List<FramedMessage> oversized = new ArrayList<>(0);
-        begin(header);
+        startFrame(header);
         for (FramedMessage message : messages) {
             MessageKind kind = kindOf(message, header);
-            if (append(message, kind)) {
+            if (tryAppend(message, kind)) {
                 continue;
             }
             // The message does not fit. Retry it in an empty frame. If that fails too, it is oversized.
-            sealInto(frames);
-            begin(header);
-            if (!append(message, kind)) {
+            finishFrame(frames);
+            startFrame(header);
+            if (!tryAppend(message, kind)) {
                 oversized.add(message);
-                begin(header);
+                startFrame(header);
             }
         }
-        sealInto(frames);
+        finishFrame(frames);
         shrinkBuffer();
         return new EncodedBatch(frames, oversized);
     }
@@ -61,41 +61,41 @@ public final class FrameEncoder {
         return kind;
     }
 
-    private void begin(FrameHeader header) {
+    private void startFrame(FrameHeader header) {
         // The 0 is a placeholder for the number of sections, which is filled in when the frame is finished.
         out.reset().u8(FORMAT).u8(header.flags()).i32(0);
         header.writeTo(out);
-        sections = 0;
-        end = out.size();
+        sectionCount = 0;
+        validLength = out.size();
     }
 
-    /// Appends a message, and returns whether it fits into the frame. If it does not, only the bytes before `end`
-    /// are valid.
-    private boolean append(FramedMessage message, MessageKind kind) {
-        if (sections == limits.messagesMax()) {
+    /// Appends a message, and returns whether it fits into the frame. If it does not, only the bytes before
+    /// `validLength` are valid.
+    private boolean tryAppend(FramedMessage message, MessageKind kind) {
+        if (sectionCount == limits.messagesMax()) {
             return false;
         }
         Section.write(message, kind, out);
         if (out.size() + CHECKSUM_BYTES > limits.frameBytesMax()) {
             return false;
         }
-        sections++;
-        end = out.size();
+        sectionCount++;
+        validLength = out.size();
         return true;
     }
 
-    private void sealInto(List<Frame> frames) {
-        if (sections == 0) {
+    private void finishFrame(List<Frame> frames) {
+        if (sectionCount == 0) {
             return;
         }
         // Cut off the message that did not fit, if there is one.
-        out.truncate(end);
-        out.i32At(SECTIONS_AT, sections);
+        out.truncate(validLength);
+        out.i32At(SECTION_COUNT_OFFSET, sectionCount);
         // Copy the bytes, with space at the end for the checksum.
         byte[] bytes = out.toByteArray(0, CHECKSUM_BYTES);
         checksum.reset();
-        checksum.update(bytes, 0, end);
-        ByteBuffer.wrap(bytes).putInt(end, (int) checksum.getValue());
+        checksum.update(bytes, 0, validLength);
+        ByteBuffer.wrap(bytes).putInt(validLength, (int) checksum.getValue());
         frames.add(Frame.ofOwned(bytes));
     }
 

@@ -20,7 +20,7 @@ public record FrameOutline(NodeId sender, List<MessageKind> kinds, int linkPort)
 
     /// Reads the frame in a range of `bytes`, or returns null if the range is not a frame. The checksum is not
     /// verified.
-    public static @Nullable FrameOutline of(byte[] bytes, int offset, int length) {
+    public static @Nullable FrameOutline tryParse(byte[] bytes, int offset, int length) {
         try {
             BytesReader in = new BytesReader(bytes, offset, length);
             return in.u8() == FrameEncoder.FORMAT ? read(in) : null;
@@ -31,11 +31,11 @@ public record FrameOutline(NodeId sender, List<MessageKind> kinds, int linkPort)
 
     private static FrameOutline read(BytesReader in) {
         int headerFlags = in.u8();
-        int sections = in.i32();
+        int sectionCount = in.i32();
         NodeId sender = FrameHeader.readFrom(in, headerFlags).sender().node();
         List<MessageKind> kinds = new ArrayList<>();
         int linkPort = 0;
-        for (int i = 0; i < sections; i++) {
+        for (int i = 0; i < sectionCount; i++) {
             // A section holds one message: its length, a tag, flags, the timing and the body.
             BytesReader section = in.slice(in.i32()).reader();
             MessageKind kind = MessageKind.ofTag(section.u8());

@@ -29,7 +29,7 @@ public final class LargeMessages {
     private static final int PIECE_OVERHEAD_BYTES = 256;
 
     private static final int SCRATCH_BYTES = 16 * 1024;
-    private static final int SCRATCH_BYTES_KEPT = 2 << 20;
+    private static final int SCRATCH_BYTES_RETAINED_MAX = 2 << 20;
 
     private final ChunkSender sender;
     private final ChunkReceiver receiver;
@@ -50,16 +50,16 @@ public final class LargeMessages {
     }
 
     /// Starts to send `message` to the process `to`.
-    public void offer(Peer to, FramedMessage message, Now now, Outputs<TransferResult> out) {
+    public void send(Peer to, FramedMessage message, Now now, Outputs<TransferResult> out) {
         MessageKind kind = MessageKind.of(message.message());
         Section.write(message, kind, scratch.reset());
         ByteChain section = scratch.toChain();
         scratch.reset();
-        if (scratch.capacity() > SCRATCH_BYTES_KEPT) {
+        if (scratch.capacity() > SCRATCH_BYTES_RETAINED_MAX) {
             scratch = new BytesWriter(SCRATCH_BYTES);
         }
-        Section.Head head = Section.headOf(section.slice(0, Math.min(section.length(), Section.HEAD_BYTES_MAX)));
-        int bodyAt = head.bodyAt();
+        Section.Head head = Section.readHead(section.slice(0, Math.min(section.length(), Section.HEAD_BYTES_MAX)));
+        int bodyOffset = head.bodyOffset();
         // The subject identifies the message, so that a retry is recognized. It covers only the body, because the
         // timing differs between retries.
         Subject subject = new Subject(
@@ -67,13 +67,13 @@ public final class LargeMessages {
                 to.boot(),
                 kind.tag(),
                 head.correlation(),
-                section.length() - bodyAt,
-                section.crc32c(bodyAt));
+                section.length() - bodyOffset,
+                section.crc32c(bodyOffset));
         sender.submit(subject, section, message.timing().remainingMillis(), now, out);
     }
 
     /// Handles a message about a transfer.
-    public void on(NodeId from, ChunkMessage message, Now now, Outputs<TransferResult> out) {
+    public void receive(NodeId from, ChunkMessage message, Now now, Outputs<TransferResult> out) {
         switch (message) {
             // Only the sender of a transfer withdraws it, so this message is for the receiving side.
             case ChunkMessage.Stopped stopped
@@ -97,7 +97,7 @@ public final class LargeMessages {
     /// Decodes a message that has arrived. Its timing has the time that remains after the transfer.
     ///
     /// @throws MalformedBytes if this version cannot decode the message
-    public static FramedMessage read(TransferResult.Arrived arrived) {
+    public static FramedMessage decode(TransferResult.Arrived arrived) {
         BytesReader in = arrived.message().reader();
         int length = in.i32();
         if (length != in.remaining()) {
@@ -114,7 +114,7 @@ public final class LargeMessages {
             throw new MalformedBytes("it is a piece itself");
         }
         Timing timing = framed.timing();
-        int remainingMillis = timing.isLimited() ? arrived.remainingMillis() : Timing.UNLIMITED;
+        int remainingMillis = timing.hasDeadline() ? arrived.remainingMillis() : Timing.UNLIMITED;
         return new FramedMessage(
                 framed.message(), new Timing(timing.queueMicros(), timing.serviceMicros(), remainingMillis));
     }

@@ -31,7 +31,7 @@ public record Timing(int queueMicros, int serviceMicros, int remainingMillis) {
 
     /// Returns the timing of a reply. The durations are clamped to the range from 0 to about 35 minutes.
     public static Timing ofReply(long queueNanos, long serviceNanos) {
-        return new Timing(micros(queueNanos), micros(serviceNanos), UNLIMITED);
+        return new Timing(toClampedMicros(queueNanos), toClampedMicros(serviceNanos), UNLIMITED);
     }
 
     /// Returns the timing of a request.
@@ -39,20 +39,20 @@ public record Timing(int queueMicros, int serviceMicros, int remainingMillis) {
     /// @param remainingNanos the time until the requester's deadline; a negative value counts as 0
     public static Timing ofRequest(long queueNanos, long serviceNanos, long remainingNanos) {
         int remainingMillis = Math.clamp(remainingNanos / NANOS_PER_MILLI, 0, Integer.MAX_VALUE);
-        return new Timing(micros(queueNanos), micros(serviceNanos), remainingMillis);
+        return new Timing(toClampedMicros(queueNanos), toClampedMicros(serviceNanos), remainingMillis);
     }
 
     /// Returns the timing of a message that is useless after `timeoutMillis`, which may be [#UNLIMITED].
-    public static Timing within(int timeoutMillis) {
+    public static Timing withTimeout(int timeoutMillis) {
         return timeoutMillis == UNLIMITED ? NONE : new Timing(0, 0, timeoutMillis);
     }
 
     /// Returns whether the message has a deadline.
-    public boolean isLimited() {
+    public boolean hasDeadline() {
         return remainingMillis != UNLIMITED;
     }
 
-    private static int micros(long nanos) {
+    private static int toClampedMicros(long nanos) {
         return Math.clamp(nanos / NANOS_PER_MICRO, 0, Integer.MAX_VALUE);
     }
 }

@@ -42,20 +42,20 @@ class AuditTest {
     @Test
     void limitsLogLinesPerSecondAndAddress() {
         for (int i = 0; i < 100; i++) {
-            audit.refused(Audit.Reason.PASSWORD, "ann", "10.0.0.1:" + (1000 + i), "AUTH");
+            audit.recordDenial(Audit.Reason.PASSWORD, "ann", "10.0.0.1:" + (1000 + i), "AUTH");
         }
-        audit.refused(Audit.Reason.PASSWORD, "ann", "10.0.0.2:7", "AUTH");
+        audit.recordDenial(Audit.Reason.PASSWORD, "ann", "10.0.0.2:7", "AUTH");
         assertEquals(6, written().size());
         assertEquals("Refused 'ann' at 10.0.0.2:7: 'AUTH' (PASSWORD)", written().getLast());
         millis.set(1_000);
-        audit.refused(Audit.Reason.KEY, "ann", "10.0.0.1:7", "app:1");
+        audit.recordDenial(Audit.Reason.KEY, "ann", "10.0.0.1:7", "app:1");
         assertTrue(written().getLast().endsWith("; 95 more from there since the last line"), written()::getLast);
         assertEquals(101, Objects.requireNonNull(audit.counts().get("password")).getAsLong());
     }
 
     @Test
     void escapesAndTruncatesClientText() {
-        audit.refused(Audit.Reason.PASSWORD, "a\nRefused 'b' \u202e" + "x".repeat(500), "10.0.0.1:7", "AUTH");
+        audit.recordDenial(Audit.Reason.PASSWORD, "a\nRefused 'b' \u202e" + "x".repeat(500), "10.0.0.1:7", "AUTH");
         String line = written().getFirst();
         assertFalse(line.contains("\n"), line);
         assertTrue(line.startsWith("Refused 'a\\u000aRefused \\u0027b\\u0027 \\u202ex"), line);

@@ -16,13 +16,13 @@ public final class TestUsers {
         }
 
         @Override
-        public void admitChange() {}
+        public void checkChangeAllowed() {}
 
         @Override
         public void write(UserTable table) {}
 
         @Override
-        public void changed(UserTable table) {}
+        public void onChanged(UserTable table) {}
     };
 
     private TestUsers() {}

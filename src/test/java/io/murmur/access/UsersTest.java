@@ -37,7 +37,7 @@ class UsersTest {
         }
 
         @Override
-        public void admitChange() {}
+        public void checkChangeAllowed() {}
 
         @Override
         public void write(UserTable table) throws IOException {
@@ -48,7 +48,7 @@ class UsersTest {
         }
 
         @Override
-        public void changed(UserTable table) {
+        public void onChanged(UserTable table) {
             told.add(table);
         }
     }
@@ -77,7 +77,7 @@ class UsersTest {
     void persistsChangesAndNotifiesListener() throws Exception {
         Users users = users();
         AtomicInteger noticed = new AtomicInteger();
-        users.whenChanged(noticed::incrementAndGet);
+        users.addChangeListener(noticed::incrementAndGet);
         users.edit("ann", List.of("on", ">secret", "~a*", "+get"));
         users.edit("ann", List.of("+set"));
         assertEquals(2, noticed.get());
@@ -160,8 +160,8 @@ class UsersTest {
         Users users = users();
         Users other = TestUsers.of(List.of());
         other.edit("ann", List.of("on"));
-        assertTrue(users.learn(other.table()));
-        assertFalse(users.learn(other.table()));
+        assertTrue(users.merge(other.table()));
+        assertFalse(users.merge(other.table()));
         assertNotNull(users.find("ann"));
         assertEquals(UserTable.EMPTY, store.written);
         users.save();

@@ -57,16 +57,16 @@ final class DueSchedulerTest {
         long second = 1_000_000_000;
         long due = 3 * second;
         for (long set : List.of(due - second, due - second - 100_000_000, due - second - 239_000_000)) {
-            assertEquals(due, set + DueScheduler.untilDue(second, set));
+            assertEquals(due, set + DueScheduler.roundedDelayNanos(second, set));
         }
-        assertEquals(second - 1, DueScheduler.untilDue(second - 1, 1));
+        assertEquals(second - 1, DueScheduler.roundedDelayNanos(second - 1, 1));
     }
 
     /// The timer is set again 2 ms after it was due, each time.
     @Test
     void aRepeatedTimerKeepsItsInterval() {
         long second = 1_000_000_000;
-        assertEquals(second - 2_000_000, DueScheduler.untilDue(second, 2_000_000));
+        assertEquals(second - 2_000_000, DueScheduler.roundedDelayNanos(second, 2_000_000));
     }
 
     /// Otherwise each terminated actor system would leave a thread behind that keeps the process alive.

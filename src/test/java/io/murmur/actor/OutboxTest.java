@@ -39,7 +39,7 @@ final class OutboxTest {
     private static final NodeId OTHER = new NodeId(2);
     private static final Peer OTHER_PEER = new Peer(OTHER, 20, 200);
 
-    private static final FormedCluster FORMED = FormedCluster.first(
+    private static final FormedCluster FORMED = FormedCluster.firstEpoch(
             new ClusterId(3, 4),
             new ClusterTerms(List.of("a", "b"), List.of(), 2, 4, ""),
             List.of(new FormedCluster.Member("a", SELF), new FormedCluster.Member("b", OTHER)));
@@ -54,7 +54,7 @@ final class OutboxTest {
 
     private Outbox outbox(FrameLimits limits) {
         LocalIdentity localIdentity = new LocalIdentity(new Peer(SELF, 10, 100), () -> new Now(nanos, 1_000));
-        localIdentity.belongTo(FORMED);
+        localIdentity.setCluster(FORMED);
         LocalActors local = (_, message, timing) -> {
             waits.add(timing.remainingMillis());
             if (full && message instanceof ReplicaRequest) {

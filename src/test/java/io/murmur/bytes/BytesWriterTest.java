@@ -82,7 +82,7 @@ class BytesWriterTest {
         ByteSlice part = new BytesWriter(8).shared(value).toChain().slice(3, LONG);
         value[7] = 6;
         assertEquals(ByteSlice.ofOwned(value), part);
-        assertEquals(0, BytesWriter.copiedOf(LONG));
-        assertEquals(LONG - 1, BytesWriter.copiedOf(LONG - 1));
+        assertEquals(0, BytesWriter.copiedLengthOf(LONG));
+        assertEquals(LONG - 1, BytesWriter.copiedLengthOf(LONG - 1));
     }
 }

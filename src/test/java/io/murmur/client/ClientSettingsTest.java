@@ -49,7 +49,7 @@ final class ClientSettingsTest {
                 .build();
         assertEquals("[a:7378, b:1]", settings.seeds.toString());
         assertEquals("HELLO 3 AUTH default other SETNAME murmur-client", handshakeOf(settings));
-        assertEquals(0, settings.routing().hedgeNanos());
+        assertEquals(0, settings.routing().hedgeDelayNanos());
         assertNull(settings.connections().tls());
     }
 

@@ -22,7 +22,7 @@ final class NearCacheTest {
     private boolean isTrusted = true;
 
     private void answer(Request request, @Nullable Object ticket, String value) {
-        cache.after(
+        cache.afterRequest(
                 request,
                 ticket,
                 new Outcome(Outcome.Kind.ANSWERED, Reply.string(value), "", null, 1, null, null, null),
@@ -35,9 +35,9 @@ final class NearCacheTest {
 
     @Test
     void doesNotStoreAReplyThatAnInvalidationHasOvertaken() {
-        Object early = cache.before(GET);
+        Object early = cache.beforeRequest(GET);
         cache.invalidate(Reply.list(List.of(Reply.string("key"))));
-        Object late = cache.before(GET);
+        Object late = cache.beforeRequest(GET);
         answer(GET, early, "old");
         assertEquals("null", found(GET));
         answer(GET, late, "new");
@@ -48,21 +48,21 @@ final class NearCacheTest {
 
     @Test
     void doesNotStoreATracedRead() {
-        assertNull(cache.before(new Request(GET.commands(), false, Request.ANY_CONNECTION, null, null, true)));
+        assertNull(cache.beforeRequest(new Request(GET.commands(), false, Request.ANY_CONNECTION, null, null, true)));
     }
 
     @Test
     void dropsValueReadDuringOwnWrite() {
         Request write = Request.of(Command.of("SET", "key", "new"));
-        Object ofWrite = cache.before(write);
-        answer(GET, cache.before(GET), "old");
+        Object ofWrite = cache.beforeRequest(write);
+        answer(GET, cache.beforeRequest(GET), "old");
         answer(write, ofWrite, "OK");
         assertEquals("null", found(GET));
     }
 
     @Test
     void ignoresEntryIfTooOldOrConnectionIsSilent() {
-        answer(GET, cache.before(GET), "value");
+        answer(GET, cache.beforeRequest(GET), "value");
         assertNull(cache.find(GET.command(), System.nanoTime() + AGE_NANOS));
         assertEquals("value", found(GET));
         isTrusted = false;
@@ -74,7 +74,7 @@ final class NearCacheTest {
         List<Request> all = IntStream.range(0, 1_000)
                 .mapToObj(i -> Request.of(Command.of("HGET", "key" + i % 500, i)))
                 .toList();
-        all.forEach(request -> answer(request, cache.before(request), "x".repeat(1_000)));
+        all.forEach(request -> answer(request, cache.beforeRequest(request), "x".repeat(1_000)));
         long kept =
                 all.stream().filter(request -> !found(request).equals("null")).count();
         assertTrue(kept > 0 && kept < 100, "" + kept);

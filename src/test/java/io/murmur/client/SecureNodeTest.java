@@ -153,7 +153,7 @@ final class SecureNodeTest {
 
     private static void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            assertTrue(Caller.pause(3, System.nanoTime() + BlockingTime.FOREVER_NANOS), "the test has timed out");
+            assertTrue(Caller.backOff(3, System.nanoTime() + BlockingTime.FOREVER_NANOS), "the test has timed out");
         }
     }
 }

@@ -27,8 +27,8 @@ final class SubscriptionTest {
             }
         };
         Subscription subscription = new Subscription(subscriber, tasks::add, _ -> {});
-        subscription.gap();
-        subscription.gap();
+        subscription.reportGap();
+        subscription.reportGap();
         subscription.deliver(new Message("large", Reply.string(new byte[33 << 20])));
         subscription.deliver(new Message("dropped", Reply.NULL));
         while (!tasks.isEmpty()) {

@@ -185,11 +185,11 @@ final class ElementsTest {
     void countsRepeatedlyChangedPageOnce() {
         fill(1_000);
         Workspace open = keys.open();
-        long room = open.gatherableBytes();
+        long room = open.availableMemoryBytes();
         for (int i = 0; i < 100; i++) {
-            new Engine(1).run(Request.of("LSET", "key", "500", "x"), open, Client.in(0));
+            new Engine(1).run(Request.of("LSET", "key", "500", "x"), open, Client.forDatabase(0));
         }
-        assertEquals(room, open.gatherableBytes());
+        assertEquals(room, open.availableMemoryBytes());
         assertEquals(2, open.changes().size(), "the root and one leaf");
     }
 
@@ -233,7 +233,7 @@ final class ElementsTest {
     void flushesOneDatabasePageByPage() {
         fill(5_000);
         IntStream.range(0, 2_500).forEach(i -> keys.run("SET", "key" + i, "value"));
-        keys.run(Request.of("SET", "stays", "value"), Client.in(1));
+        keys.run(Request.of("SET", "stays", "value"), Client.forDatabase(1));
         long deleted = 0;
         List<Reply> reply = List.of(Replies.ZERO, Replies.ZERO);
         while (reply.size() == 2) {
@@ -243,6 +243,6 @@ final class ElementsTest {
             assertEquals(List.of(), keys.last().notices());
         }
         assertEquals(2_501, deleted);
-        assertEquals(Set.of(HiddenKeys.LAST_PAGE, Key.in(1, Value.of("stays").bytes())), keys.rowsAfterExpiry());
+        assertEquals(Set.of(HiddenKeys.LAST_PAGE, Key.inDatabase(1, Value.of("stays").bytes())), keys.rowsAfterExpiry());
     }
 }

@@ -134,7 +134,7 @@ final class FieldExpiryTest {
         run("RENAME h renamed");
         run("COPY copy moved");
         run("MOVE moved 1");
-        assertEquals("1", shown(keys.run(Request.of("MOVE", "moved", "0"), Client.in(1))));
+        assertEquals("1", shown(keys.run(Request.of("MOVE", "moved", "0"), Client.forDatabase(1))));
         List<String> names = List.of("copy", "restored", "renamed", "moved");
         names.forEach(name -> assertEquals("[10, -1]", run("HPTTL " + name + " FIELDS 2 f1 stays"), name));
         keys.setTime(START + 10);
@@ -144,7 +144,7 @@ final class FieldExpiryTest {
     }
 
     private Reply restore(String key, byte[] payload) {
-        return keys.run(MemoryKeys.restoring(key, payload), Client.in(0));
+        return keys.run(MemoryKeys.restoring(key, payload), Client.forDatabase(0));
     }
 
     @Test
@@ -202,7 +202,7 @@ final class FieldExpiryTest {
             }
         };
         Workspace later = new Workspace(readOnly, START + 10);
-        Reply payload = new Engine(1).run(Request.of("DUMP", "h"), later, Client.in(0));
+        Reply payload = new Engine(1).run(Request.of("DUMP", "h"), later, Client.forDatabase(0));
         assertEquals(Map.of(), later.changes());
         restore("other", ((Reply.Bulk) payload).bytes());
         assertEquals("[stays]", run("HKEYS other"));

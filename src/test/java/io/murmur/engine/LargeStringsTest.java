@@ -47,7 +47,7 @@ final class LargeStringsTest {
     }
 
     private Reply run(Object... words) {
-        return keys.run(request(words), Client.in(0));
+        return keys.run(request(words), Client.forDatabase(0));
     }
 
     private byte[] bytes(Object... words) {
@@ -315,7 +315,7 @@ final class LargeStringsTest {
         Engine engine = new Engine(MIB);
         byte[] text = noise(MIB);
         for (int i = 0; i < 40; i++) {
-            engine.run(request("SET", "s", text), transaction, Client.in(0));
+            engine.run(request("SET", "s", text), transaction, Client.forDatabase(0));
         }
         assertTrue(transaction.changedBytes() < 2 * MIB);
         keys.commit(transaction);

@@ -79,7 +79,7 @@ public final class MemoryKeys implements CommandEnvironment {
 
     /// Returns true for all keys except `elsewhere`, which belongs to another partition.
     @Override
-    public boolean holds(Key key) {
+    public boolean ownsKey(Key key) {
         return !key.equals(Key.of("elsewhere"));
     }
 
@@ -118,7 +118,7 @@ public final class MemoryKeys implements CommandEnvironment {
     }
 
     public Reply run(String... words) {
-        return run(Request.of(words), Client.in(0));
+        return run(Request.of(words), Client.forDatabase(0));
     }
 
     public Reply run(Request request, Client client) {
@@ -156,6 +156,6 @@ public final class MemoryKeys implements CommandEnvironment {
     /// Returns the `RESTORE` command that replaces a key with a payload.
     static Request restoring(String key, byte[] payload) {
         Request words = Request.of("RESTORE", key, "0", "REPLACE");
-        return Request.ofBytes(words.at(0), words.at(1), words.at(2), payload, words.at(3));
+        return Request.ofBytes(words.bytesAt(0), words.bytesAt(1), words.bytesAt(2), payload, words.bytesAt(3));
     }
 }

@@ -47,7 +47,7 @@ final class PaxosRepliesTest {
     /// needs for its script.
     private static RaftServer serverWith(Namespace tested, Path folder) throws IOException {
         return new RaftServer(
-                folder.resolve(tested.protocol().word()),
+                folder.resolve(tested.protocol().settingName()),
                 new Namespaces(tested, List.of(Namespace.raft("raft", 1, true))));
     }
 
@@ -91,7 +91,7 @@ final class PaxosRepliesTest {
     private boolean usesSeveralKeys(List<String> command) {
         Request request = Request.of(command.toArray(String[]::new));
         return REACHING_OUT.matcher(command.getFirst()).matches()
-                || Objects.requireNonNull(table.find(request.at(0))).keys().in(request).stream()
+                || Objects.requireNonNull(table.find(request.bytesAt(0))).keys().positionsIn(request).stream()
                                 .map(command::get)
                                 .distinct()
                                 .count()

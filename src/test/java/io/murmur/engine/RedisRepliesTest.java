@@ -76,12 +76,12 @@ final class RedisRepliesTest {
         try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(CommandTable.RESOURCE))) {
             List<String> missing =
                     CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)).all().stream()
-                            .filter(facts -> facts.keys().hasAny())
+                            .filter(facts -> facts.keys().hasKeys())
                             .filter(facts -> facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
                             .map(CommandFacts::name)
                             .filter(name -> !name.matches("KV\\..*|WATCH|EVAL.*|FCALL.*|SPUBLISH|S(UN)?SUBSCRIBE"))
-                            .filter(name -> !engine.knows(
-                                            Request.of(name.split(" ", -1)).at(0))
+                            .filter(name -> !engine.hasCommand(
+                                            Request.of(name.split(" ", -1)).bytesAt(0))
                                     || !(name.matches(AFTER_REDIS_7_2)
                                             || templates.stream()
                                                     .anyMatch(template -> template.startsWith(name + " "))))
@@ -175,7 +175,7 @@ final class RedisRepliesTest {
         }
 
         private void restoreOnBothSides(String key, byte[] payload) throws IOException {
-            assertEquals(Replies.OK, keys.run(MemoryKeys.restoring(key, payload), Client.in(0)), key);
+            assertEquals(Replies.OK, keys.run(MemoryKeys.restoring(key, payload), Client.forDatabase(0)), key);
             assertEquals("+OK\r\n", redis.ask(MemoryKeys.restoring(key, payload)), key);
             assertEquals(told.take(redis), events(), key);
         }

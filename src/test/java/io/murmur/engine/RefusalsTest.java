@@ -44,7 +44,7 @@ final class RefusalsTest {
     void sortsByPatternsOnlyForUsersWithAllKeys(String option, String pattern, String rules, boolean isDenied) {
         Reply denial = Reply.error(option + " option of SORT denied due to insufficient ACL permissions.");
         assertEquals(
-                isDenied ? denial : Replies.EMPTY,
+                isDenied ? denial : Replies.EMPTY_ARRAY,
                 keys.run(Request.of("SORT", "a", option, pattern), new Client(0, false, "ann", rules)));
     }
 
@@ -70,7 +70,7 @@ final class RefusalsTest {
                 payload[random.nextInt(payload.length)] = (byte) random.nextInt(random.nextBoolean() ? 22 : 256);
             }
             Checksums.sign(payload);
-            if (keys.run(MemoryKeys.restoring("k", payload), Client.in(0)) instanceof Reply.Failure) {
+            if (keys.run(MemoryKeys.restoring("k", payload), Client.forDatabase(0)) instanceof Reply.Failure) {
                 assertEquals(0, keys.last().changedBytes());
             } else {
                 restored++;
@@ -78,7 +78,7 @@ final class RefusalsTest {
                         .forEach(this::run);
                 assertEquals(
                         Replies.OK,
-                        keys.run(MemoryKeys.restoring("k", ((Reply.Bulk) run("DUMP k")).bytes()), Client.in(0)));
+                        keys.run(MemoryKeys.restoring("k", ((Reply.Bulk) run("DUMP k")).bytes()), Client.forDatabase(0)));
             }
         }
         assertTrue(restored > 100 && restored < 2_900, restored + " were restored");

@@ -35,7 +35,7 @@ final class SequencedRepliesTest {
 
     private Reply run(Request command) {
         Workspace keys = new Workspace(rows::get, millis);
-        Reply reply = engine.run(command, keys, Client.in(0));
+        Reply reply = engine.run(command, keys, Client.forDatabase(0));
         keys.changes().forEach((key, item) -> rows.compute(key, (_, _) -> item));
         return reply;
     }
@@ -98,8 +98,8 @@ final class SequencedRepliesTest {
     @Test
     void settlesOnlyUnfinishedOperation() {
         once(1, "INCR", "n");
-        assertEquals(Reply.number(1), run(operation(1, "INCR", "n").settling(new byte[0], Replies.NULL_ARRAY)));
-        assertEquals(Replies.NULL_ARRAY, run(operation(2, "INCR", "n").settling(new byte[0], Replies.NULL_ARRAY)));
+        assertEquals(Reply.number(1), run(operation(1, "INCR", "n").settleCommand(new byte[0], Replies.NULL_ARRAY)));
+        assertEquals(Replies.NULL_ARRAY, run(operation(2, "INCR", "n").settleCommand(new byte[0], Replies.NULL_ARRAY)));
         assertEquals(Replies.NULL_ARRAY, once(2, "INCR", "n"));
         assertEquals(Reply.bulk("1"), run(Request.of("GET", "n")));
     }

@@ -19,7 +19,7 @@ public record SortedKeys(NavigableMap<Key, Item> items) implements StoredKeys {
     public NavigableMap<Key, @Nullable Item> pageAfter(int databases, Key key, int rows) {
         NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
         items.tailMap(key, false).entrySet().stream()
-                .filter(one -> one.getKey().isIn(databases))
+                .filter(one -> one.getKey().isInAnyOf(databases))
                 .limit(rows)
                 .forEach(one -> page.put(one.getKey(), one.getValue()));
         return page;

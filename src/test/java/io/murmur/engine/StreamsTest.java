@@ -61,14 +61,14 @@ final class StreamsTest {
         assertEquals(List.of(Key.of("s"), Key.of("none")), wait.keys());
         assertEquals(50, wait.timeoutMillis());
         run("XADD s 3 job 3");
-        assertEquals(run("XREAD STREAMS s 2"), keys.run(wait.again(), Client.in(0)));
+        assertEquals(run("XREAD STREAMS s 2"), keys.run(wait.retryCommand(), Client.forDatabase(0)));
     }
 
     @Test
     void writesNothingWhileAConsumerWaits() {
         fill(0);
         run("XREADGROUP GROUP g c BLOCK 0 STREAMS s >");
-        keys.run(Objects.requireNonNull(keys.last().takeBlocked()).again(), Client.in(0));
+        keys.run(Objects.requireNonNull(keys.last().takeBlocked()).retryCommand(), Client.forDatabase(0));
         assertEquals(0, keys.last().changedBytes());
         assertEquals(Replies.ZERO, run("XGROUP CREATECONSUMER s g c"));
     }
@@ -87,7 +87,7 @@ final class StreamsTest {
     @Test
     void infersEntriesReadFromRedis6Payload() {
         for (int lastRead = 0; lastRead <= 4; lastRead++) {
-            keys.run(MemoryKeys.restoring("s", payloadOfRedis6(lastRead)), Client.in(0));
+            keys.run(MemoryKeys.restoring("s", payloadOfRedis6(lastRead)), Client.forDatabase(0));
             run("XADD s 9 job 9");
 
             boolean isKnown = lastRead != 2 && lastRead != 4;
@@ -122,7 +122,7 @@ final class StreamsTest {
     @Test
     void approximateTrimRemovesBlocksOf100AfterRestore() {
         fill(450);
-        keys.run(MemoryKeys.restoring("s", ((Reply.Bulk) run("DUMP s")).bytes()), Client.in(0));
+        keys.run(MemoryKeys.restoring("s", ((Reply.Bulk) run("DUMP s")).bytes()), Client.forDatabase(0));
         assertEquals(Reply.number(100), run("XTRIM s MAXLEN ~ 10 LIMIT 199"));
         assertEquals(Reply.number(200), run("XTRIM s MINID ~ 400"));
         assertEquals(Reply.number(0), run("XTRIM s MAXLEN ~ 51"));

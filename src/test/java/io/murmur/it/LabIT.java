@@ -67,7 +67,7 @@ final class LabIT {
     void findsExpectedResultsAndEscapesKeysInReport() throws Exception {
         Process lab = start("--profile", "usa", "--connections", "8", "--key", MARKUP);
         assertEquals(0, lab.waitFor(), () -> text("out") + text("err"));
-        assertEquals(List.of(), Directories.entriesOf(folder.resolve("data")));
+        assertEquals(List.of(), Directories.listEntries(folder.resolve("data")));
         for (String part :
                 List.of("Virginia - Ohio 11 ms", "BLOCKED until the restart", "murmur.namespaces.app { protocol = ")) {
             assertTrue(text("out").contains(part), () -> text("out"));
@@ -167,7 +167,7 @@ final class LabIT {
         assertEquals(1, lab.waitFor());
         assertTrue(text("err").contains("the lab was stopped"), () -> text("err"));
         assertTrue(nodes.stream().noneMatch(ProcessHandle::isAlive));
-        assertEquals(List.of(), Directories.entriesOf(folder.resolve("data")));
+        assertEquals(List.of(), Directories.listEntries(folder.resolve("data")));
         assertFalse(Files.exists(folder.resolve("murmur-lab.html")));
     }
 }

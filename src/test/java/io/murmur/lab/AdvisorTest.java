@@ -83,8 +83,8 @@ final class AdvisorTest {
             """ + protocol.hocon("app")));
         Namespace app = settings.namespaces().of(Key.of("app:key"));
         assertEquals(
-                protocol.word(),
-                protocol.isCommit() ? app.commit().word() : app.protocol().word());
+                protocol.displayName(),
+                protocol.isCommitProtocol() ? app.commit().settingName() : app.protocol().settingName());
         assertEquals(protocol == Protocol.PASSIVE ? 1 : 2, app.writeQuorum());
     }
 }

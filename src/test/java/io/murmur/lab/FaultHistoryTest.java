@@ -30,7 +30,7 @@ final class FaultHistoryTest {
                         steady.stream().filter(one -> one.node() == node).toList())
                 .toList();
         return new FaultHistory(protocol, Network.uniform(10), TIMES, byNode, List.of(), retries, List.of(lastRead))
-                .judge(1, protocol == Protocol.TWO_PHASE, 1, converged);
+                .evaluate(1, protocol == Protocol.TWO_PHASE, 1, converged);
     }
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ final class PredictionTest {
                 expected,
                 IntStream.range(0, 3)
                         .mapToObj(client ->
-                                Figures.exact(prediction.millis(protocol, isWrite, client, nodes, List.of(2, 0, 1))))
+                                Figures.formatExact(prediction.predictMillis(protocol, isWrite, client, nodes, List.of(2, 0, 1))))
                         .collect(Collectors.joining(" ")));
     }
 }

@@ -13,7 +13,7 @@ final class AllOrders {
                 .filter(operation -> !(operation.outcome() instanceof Operation.Outcome.Refused))
                 .toList();
         Model model = new Model(possible);
-        return anyFits(possible, model, model.start());
+        return anyFits(possible, model, model.initialState());
     }
 
     private static boolean anyFits(List<Operation> left, Model model, State state) {

@@ -57,8 +57,8 @@ public final class CheckHistory implements Callable<Integer> {
         Verdict verdict = new LinearizabilityChecker(runsMax).check(history);
         System.out.println(history.size() + " operations, " + verdict);
         return switch (verdict) {
-            case Verdict.Right _ -> CommandLine.ExitCode.OK;
-            case Verdict.Wrong _ -> CommandLine.ExitCode.SOFTWARE;
+            case Verdict.Linearizable _ -> CommandLine.ExitCode.OK;
+            case Verdict.NotLinearizable _ -> CommandLine.ExitCode.SOFTWARE;
             case Verdict.Undecided _ -> UNDECIDED;
         };
     }

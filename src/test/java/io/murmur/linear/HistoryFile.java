@@ -71,7 +71,7 @@ public final class HistoryFile {
     private static ArrayNode jsonOf(Request command) {
         ArrayNode words = NODES.arrayNode();
         for (int i = 0; i < command.size(); i++) {
-            words.add(jsonOf(command.at(i)));
+            words.add(jsonOf(command.bytesAt(i)));
         }
         return words;
     }
@@ -150,7 +150,7 @@ public final class HistoryFile {
         }
         Operation operation = new Operation(
                 client.textValue(), commands, line.has("transaction"), timeOf(line, "sent"), outcomeOf(line));
-        Facts.check(operation, Model.ENGINE);
+        Facts.requireSupported(operation, Model.ENGINE);
         return operation;
     }
 

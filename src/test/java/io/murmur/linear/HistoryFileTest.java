@@ -50,14 +50,14 @@ final class HistoryFileTest {
 
     private static String textOf(Operation operation) {
         String answer = operation.outcome() instanceof Operation.Outcome.Answered(_, var told)
-                ? Texts.of(told)
+                ? Texts.format(told)
                 : operation.outcome().toString();
         return String.join(
                 " ",
                 operation.client(),
                 Long.toString(operation.sentNanos()),
                 Long.toString(operation.endNanos()),
-                Texts.of(operation),
+                Texts.format(operation),
                 answer);
     }
 

@@ -117,8 +117,8 @@ final class LinearizabilityCheckerTest {
         }
         accepts();
         answered(2_100, 2_200, Reply.number(200), "INCR", "k");
-        Verdict.Wrong wrong = assertInstanceOf(Verdict.Wrong.class, checker.check(history));
-        assertEquals(List.of("k = \"200\""), wrong.possible());
+        Verdict.NotLinearizable wrong = assertInstanceOf(Verdict.NotLinearizable.class, checker.check(history));
+        assertEquals(List.of("k = \"200\""), wrong.possibleStates());
     }
 
     @Test
@@ -146,15 +146,15 @@ final class LinearizabilityCheckerTest {
     }
 
     private void accepts() {
-        assertEquals(new Verdict.Right(), checker.check(history));
+        assertEquals(new Verdict.Linearizable(), checker.check(history));
     }
 
     /// Asserts that the checker rejects the history.
     ///
     /// @param operations the expected number of operations in the counterexample
     private void rejects(int operations, String... possible) {
-        Verdict.Wrong wrong = assertInstanceOf(Verdict.Wrong.class, checker.check(history));
-        assertEquals(operations, wrong.stretch().size(), wrong::toString);
-        assertEquals(Stream.of(possible).toList(), wrong.possible());
+        Verdict.NotLinearizable wrong = assertInstanceOf(Verdict.NotLinearizable.class, checker.check(history));
+        assertEquals(operations, wrong.counterexample().size(), wrong::toString);
+        assertEquals(Stream.of(possible).toList(), wrong.possibleStates());
     }
 }

@@ -54,7 +54,7 @@ record RandomHistory(int clients, int keys, int linkedPercent, int lostPercent) 
     private static Reply run(List<Request> commands, boolean isTransaction, Map<Key, Item> stored) {
         Workspace workspace = new Workspace(stored::get, 0);
         List<Reply> answers = new ArrayList<>();
-        commands.forEach(command -> answers.add(Model.ENGINE.run(command, workspace, Client.in(0))));
+        commands.forEach(command -> answers.add(Model.ENGINE.run(command, workspace, Client.forDatabase(0))));
         for (Map.Entry<Key, @Nullable Item> change : workspace.changes().entrySet()) {
             stored.compute(change.getKey(), (_, _) -> change.getValue());
         }

@@ -24,12 +24,12 @@ final class RandomHistoryTest {
             Random random = new Random(seed);
             RandomHistory kind = new RandomHistory(2 + random.nextInt(3), 1 + random.nextInt(3), 20, 20);
             List<Operation> history = kind.of(2 + random.nextInt(5), random);
-            assertEquals(new Verdict.Right(), checker.check(history), "seed " + seed);
+            assertEquals(new Verdict.Linearizable(), checker.check(history), "seed " + seed);
             // The reply of another operation may also be valid for the changed operation.
             change(history, answerOf(history.get(random.nextInt(history.size()))), random);
             boolean isRight = AllOrders.anyFits(history);
             wrong += isRight ? 0 : 1;
-            Class<?> expected = isRight ? Verdict.Right.class : Verdict.Wrong.class;
+            Class<?> expected = isRight ? Verdict.Linearizable.class : Verdict.NotLinearizable.class;
             assertInstanceOf(expected, checker.check(history), "seed " + seed + ": " + history);
         }
         assertEquals(true, wrong > SEEDS / 10 && wrong < SEEDS);
@@ -41,9 +41,9 @@ final class RandomHistoryTest {
             Random random = new Random(seed);
             RandomHistory kind = new RandomHistory(1 + random.nextInt(10), 20, random.nextInt(2) * 10, 2);
             List<Operation> history = kind.of(1_000, random);
-            assertEquals(new Verdict.Right(), checker.check(history), "seed " + seed);
+            assertEquals(new Verdict.Linearizable(), checker.check(history), "seed " + seed);
             change(history, Reply.bulk("never written"), random);
-            assertInstanceOf(Verdict.Wrong.class, checker.check(history), "seed " + seed);
+            assertInstanceOf(Verdict.NotLinearizable.class, checker.check(history), "seed " + seed);
         }
     }
 
@@ -62,7 +62,7 @@ final class RandomHistoryTest {
         if (!answered.isEmpty()) {
             int at = answered.get(random.nextInt(answered.size()));
             Operation operation = history.get(at);
-            history.set(at, operation.with(new Operation.Outcome.Answered(operation.endNanos(), answer)));
+            history.set(at, operation.withOutcome(new Operation.Outcome.Answered(operation.endNanos(), answer)));
         }
     }
 }

@@ -57,7 +57,7 @@ final class EncryptedLinksTest {
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
         while (!from.send("there", FRAME)) {
             assertTrue(System.nanoTime() < until);
-            from.reach("there", 1, new FrameLinks.Place(HOST, to.port(), null), ended);
+            from.ensureConnected("there", 1, new FrameLinks.Place(HOST, to.port(), null), ended);
             LockSupport.parkNanos(1_000_000);
         }
     }
@@ -118,7 +118,7 @@ final class EncryptedLinksTest {
         NodeTls there = new NodeTls(true, new NodeHosts(List.of(HOST)), renewed);
         try (FrameLinks here = listen(tls(true, HOST));
                 FrameLinks other = listen(there)) {
-            here.reach("there", 1, new FrameLinks.Place(HOST, other.port(), null), () -> {});
+            here.ensureConnected("there", 1, new FrameLinks.Place(HOST, other.port(), null), () -> {});
             assertFalse(here.send("there", FRAME));
             authority.issue("renewed", HOST);
             renewed.refresh(Instant.now());

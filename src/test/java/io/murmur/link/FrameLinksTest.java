@@ -61,7 +61,7 @@ final class FrameLinksTest {
     }
 
     private void connect() throws InterruptedException {
-        here.reach("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
+        here.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
         await(() -> here.send("there", frame(0)));
         assertTaken(frame(0));
     }
@@ -130,7 +130,7 @@ final class FrameLinksTest {
         try (FrameLinks next = FrameLinks.listen(
                 HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> frame -> taken.add(frame(7)))) {
             await(() -> {
-                here.reach("there", 2, new FrameLinks.Place(HOST, next.port(), null), () -> {});
+                here.ensureConnected("there", 2, new FrameLinks.Place(HOST, next.port(), null), () -> {});
                 here.send("there", frame(1));
                 return taken.contains(frame(7));
             });
@@ -150,7 +150,7 @@ final class FrameLinksTest {
     @ParameterizedTest
     @ValueSource(strings = {"nowhere.invalid", "127.0.0.99"})
     void findsNodeAtItsAnnouncedAddress(String stale) throws Exception {
-        here.reach("there", 1, new FrameLinks.Place(stale, there.port(), HOST), () -> {});
+        here.ensureConnected("there", 1, new FrameLinks.Place(stale, there.port(), HOST), () -> {});
         await(() -> here.send("there", frame(0)));
         assertTaken(frame(0));
     }
@@ -161,11 +161,11 @@ final class FrameLinksTest {
         FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null);
         try (FrameLinks doubting = FrameLinks.listen(HOST, 0, rules, () -> taken::add, 50)) {
             await(() -> {
-                doubting.reach("there", 1, new FrameLinks.Place("127.0.0.99", there.port(), HOST), () -> {});
+                doubting.ensureConnected("there", 1, new FrameLinks.Place("127.0.0.99", there.port(), HOST), () -> {});
                 return doubting.send("there", frame(0));
             });
             await(() -> !doubting.send("there", frame(0)));
-            doubting.reach("there", 1, new FrameLinks.Place(HOST, there.port(), HOST), () -> {});
+            doubting.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), HOST), () -> {});
             await(() -> doubting.send("there", frame(1)));
         }
     }
@@ -173,7 +173,7 @@ final class FrameLinksTest {
     @Test
     void noticesAtOnceThatAProcessHasEnded() throws Exception {
         Semaphore ended = new Semaphore(0);
-        here.reach("there", 1, new FrameLinks.Place(HOST, there.port(), null), ended::release);
+        here.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), null), ended::release);
         await(() -> here.send("there", frame(0)));
         there.close();
         assertTrue(ended.tryAcquire(SECONDS_MAX, TimeUnit.SECONDS));
@@ -184,7 +184,7 @@ final class FrameLinksTest {
     void doesNotMistakeALostConnectionForAProcessEnd() throws Exception {
         Semaphore ended = new Semaphore(0);
         try (ServerSocket other = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-            here.reach("there", 1, new FrameLinks.Place(HOST, other.getLocalPort(), null), ended::release);
+            here.ensureConnected("there", 1, new FrameLinks.Place(HOST, other.getLocalPort(), null), ended::release);
             other.accept().close();
             other.accept().close();
             await(() -> !here.send("there", frame(0)));
@@ -220,7 +220,7 @@ final class FrameLinksTest {
     void isFullWhileTheReceiverDoesNotRead() throws Exception {
         assertFalse(here.isFull("there"));
         try (ServerSocket unread = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            here.reach("there", 1, new FrameLinks.Place(HOST, unread.getLocalPort(), null), () -> {});
+            here.ensureConnected("there", 1, new FrameLinks.Place(HOST, unread.getLocalPort(), null), () -> {});
             await(() -> here.send("there", frame(0)));
             assertFalse(here.isFull("there"));
             Frame large = Frame.ofOwned(new byte[1 << 20]);
@@ -239,9 +239,9 @@ final class FrameLinksTest {
         };
         try (FrameLinks slow =
                 FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> intake)) {
-            slow.reach("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
+            slow.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
             await(() -> slow.send("there", frame(0)));
-            there.reach("slow", 1, new FrameLinks.Place(HOST, slow.port(), null), () -> {});
+            there.ensureConnected("slow", 1, new FrameLinks.Place(HOST, slow.port(), null), () -> {});
             await(() -> there.send("slow", frame(0)));
             assertTrue(busy.tryAcquire(SECONDS_MAX, TimeUnit.SECONDS));
             Frame large = Frame.ofOwned(new byte[1 << 20]);

@@ -58,7 +58,7 @@ final class KilledProcessTest {
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             int port = Integer.parseInt(out.readLine());
             CountDownLatch ended = new CountDownLatch(1);
-            links.reach(node, 1, new FrameLinks.Place("127.0.0.1", port, null), ended::countDown);
+            links.ensureConnected(node, 1, new FrameLinks.Place("127.0.0.1", port, null), ended::countDown);
             while (!links.send(node, Frame.ofOwned(new byte[1]))) {
                 Thread.onSpinWait();
             }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LogDamageTest {
 
     private static final int RECORDS = 13;
-    private static final int PAGE_BYTES = Sector.PAGE * Sector.BYTES;
+    private static final int PAGE_BYTES = Sector.SECTORS_PER_PAGE * Sector.BYTES;
 
     private final LogFiles files = new LogFiles();
 
@@ -53,7 +53,7 @@ class LogDamageTest {
 
     private SortedMap<String, byte[]> contents() {
         SortedMap<String, byte[]> contents = new TreeMap<>();
-        files.disk.names().forEach(name -> contents.put(name, files.disk.bytesOf(name)));
+        files.disk.fileNames().forEach(name -> contents.put(name, files.disk.bytesOf(name)));
         return contents;
     }
 
@@ -191,7 +191,7 @@ class LogDamageTest {
             LogRun run = new LogRun(seed, Safeguards.ALL);
             assertEquals("", run.violation());
             Random random = new Random(seed);
-            String name = run.disk.names().get(random.nextInt(run.disk.names().size()));
+            String name = run.disk.fileNames().get(random.nextInt(run.disk.fileNames().size()));
             byte[] bytes = run.disk.bytesOf(name);
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             run.disk.put(name, bytes);

@@ -10,7 +10,7 @@ import java.util.List;
 /// immediately.
 final class LogFiles implements Log.Listener {
 
-    static final int SECTORS = 6 * Sector.PAGE;
+    static final int SECTORS = 6 * Sector.SECTORS_PER_PAGE;
 
     final TornDisk disk = new TornDisk();
     final List<Long> replayed = new ArrayList<>();

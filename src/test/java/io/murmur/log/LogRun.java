@@ -104,7 +104,7 @@ final class LogRun implements Log.Listener {
                 new byte[random.nextInt(10) == 0 ? random.nextInt(log.recordBytesMax() + 1) : 1000 * random.nextInt(8)];
         Arrays.fill(record, (byte) random.nextInt());
         written.add(record);
-        boolean hasRoom = log.hasRoom();
+        boolean hasRoom = log.hasSpace();
         try {
             log.append(ByteBuffer.wrap(record));
         } catch (LogFull full) {
@@ -132,7 +132,7 @@ final class LogRun implements Log.Listener {
 
     private Log open() throws IOException {
         long[] next = {0};
-        int segmentBytes = (random.nextInt(8) == 0 ? 6 : 5) * Sector.PAGE * Sector.BYTES;
+        int segmentBytes = (random.nextInt(8) == 0 ? 6 : 5) * Sector.SECTORS_PER_PAGE * Sector.BYTES;
         Log log = Log.open(
                 disk,
                 new LogSettings(segmentBytes, 1, 1, _ -> true, tasks::add, safeguards),
@@ -153,13 +153,13 @@ final class LogRun implements Log.Listener {
                     next[0] = number + 1;
                 },
                 this);
-        if (log.last() < promised) {
+        if (log.lastRecord() < promised) {
             throw new IllegalStateException("record " + promised + " was on the disk, and is gone");
         }
-        while (written.size() > log.last()) {
+        while (written.size() > log.lastRecord()) {
             written.removeLast();
         }
-        promised = log.last();
+        promised = log.lastRecord();
         return log;
     }
 

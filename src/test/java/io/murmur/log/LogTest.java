@@ -25,7 +25,7 @@ class LogTest {
     @Test
     void reportsDurableRecordsAfterSync() throws IOException {
         try (Log log = files.open()) {
-            assertEquals(0, log.last());
+            assertEquals(0, log.lastRecord());
             assertEquals(1, log.append(LogFiles.record(0)));
             assertEquals(2, log.append(LogFiles.record(log.recordBytesMax())));
             assertEquals(0, files.synced);
@@ -40,7 +40,7 @@ class LogTest {
         try (Log log = files.open()) {
             int before = files.disk.partialPages;
             log.append(LogFiles.record(1));
-            log.append(LogFiles.record(Sector.PAGE * Sector.BYTES));
+            log.append(LogFiles.record(Sector.SECTORS_PER_PAGE * Sector.BYTES));
             assertEquals(before, files.disk.partialPages);
         }
     }
@@ -54,7 +54,7 @@ class LogTest {
         }
         assertEquals(
                 List.of("000000000003.log", "000000000004.log", "000000000005.log", "000000000006.log", "segments"),
-                files.disk.names());
+                files.disk.fileNames());
         files.open().close();
         assertEquals(11, files.replayed.getFirst());
         assertEquals(23, files.replayed.getLast());
@@ -93,24 +93,24 @@ class LogTest {
     void refusesRecordsUntilDiskSpaceIsFree() throws IOException {
         try (Log log = files.open()) {
             files.disk.setCapacity(4L * LogFiles.SECTORS * Sector.BYTES);
-            while (log.hasRoom()) {
+            while (log.hasSpace()) {
                 LogFiles.fill(log, 1);
             }
-            assertNotNull(log.shortage());
-            long last = log.last();
+            assertNotNull(log.spaceError());
+            long last = log.lastRecord();
             assertThrows(LogFull.class, () -> log.append(LogFiles.record(log.recordBytesMax())));
-            assertEquals(last, log.last());
+            assertEquals(last, log.lastRecord());
             LogFiles.fill(log, 1);
             assertEquals(last + 1, files.synced, "what fits into the segment is taken");
             log.release(last);
-            assertTrue(log.hasRoom(), "a file that is used again needs no room");
-            assertNull(log.shortage());
-            while (log.hasRoom()) {
+            assertTrue(log.hasSpace(), "a file that is used again needs no room");
+            assertNull(log.spaceError());
+            while (log.hasSpace()) {
                 LogFiles.fill(log, 1);
             }
             files.disk.setCapacity(Long.MAX_VALUE);
-            log.makeRoom();
-            assertTrue(log.hasRoom());
+            log.prepareSegments();
+            assertTrue(log.hasSpace());
         }
         assertEquals(List.of(), files.failures);
         files.open().close();
@@ -124,7 +124,7 @@ class LogTest {
         LogSettings larger = new LogSettings(64 * Sector.BYTES, 2, 0, _ -> true, Runnable::run, Safeguards.ALL);
         for (int last = 7; last < 10; last++) {
             try (Log log = Log.open(files.disk, larger, 7, last, (_, _) -> {}, files)) {
-                assertEquals(last, log.last());
+                assertEquals(last, log.lastRecord());
                 log.append(LogFiles.record(log.recordBytesMax()));
                 log.sync();
             }
@@ -144,11 +144,11 @@ class LogTest {
                     awaitRoom(log);
                     log.append(ByteBuffer.wrap(record));
                     log.sync();
-                    log.release(Math.max(1, log.last() - 3));
+                    log.release(Math.max(1, log.lastRecord() - 3));
                 }
             }
             try (Log log = Log.open(folder.resolve("log"), settings, 12, this::replay, files)) {
-                assertEquals(12, log.last());
+                assertEquals(12, log.lastRecord());
             }
         }
         assertEquals(12, files.replayed.getLast());
@@ -156,7 +156,7 @@ class LogTest {
     }
 
     private static void awaitRoom(Log log) {
-        while (!log.hasRoom()) {
+        while (!log.hasSpace()) {
             Thread.onSpinWait();
         }
     }

@@ -131,7 +131,7 @@ public final class TornDisk implements LogDisk {
     }
 
     @Override
-    public List<String> names() {
+    public List<String> fileNames() {
         return List.copyOf(names.keySet());
     }
 
@@ -200,7 +200,7 @@ public final class TornDisk implements LogDisk {
 
         @Override
         public void write(ByteBuffer from, long at) throws IOException {
-            partialPages += at > 0 && (at + from.remaining()) % (Sector.PAGE * Sector.BYTES) != 0 ? 1 : 0;
+            partialPages += at > 0 && (at + from.remaining()) % (Sector.SECTORS_PER_PAGE * Sector.BYTES) != 0 ? 1 : 0;
             // The kernel copies whole pages, so a failed write also leaves whole sectors.
             int length = fails() ? from.remaining() / 2 / Sector.BYTES * Sector.BYTES : from.remaining();
             int end = (int) at + length;

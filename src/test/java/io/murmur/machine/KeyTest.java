@@ -18,7 +18,7 @@ class KeyTest {
 
     @Test
     void keyInDatabase0EqualsItsName() {
-        assertEquals(Key.of("user:1"), Key.in(0, bytes("user:1")));
+        assertEquals(Key.of("user:1"), Key.inDatabase(0, bytes("user:1")));
         assertEquals(0, Key.of("user:1").database());
         assertEquals("user:1", Key.of("user:1").toString());
     }
@@ -30,7 +30,7 @@ class KeyTest {
             byte[] name = new byte[random.nextInt(12)];
             random.nextBytes(name);
             int database = random.nextInt(Key.DATABASES);
-            Key read = Key.ofOwned(Key.in(database, name).bytes());
+            Key read = Key.ofOwned(Key.inDatabase(database, name).bytes());
             assertEquals(database, read.database());
             assertArrayEquals(name, read.name());
         }
@@ -40,14 +40,14 @@ class KeyTest {
     void sameNameIsDifferentKeyInEachDatabase() {
         TreeSet<Key> keys = new TreeSet<>();
         for (int database = 0; database < Key.DATABASES; database++) {
-            keys.add(Key.in(database, bytes("k")));
+            keys.add(Key.inDatabase(database, bytes("k")));
         }
         assertEquals(Key.DATABASES, keys.size());
-        assertNotEquals(Key.in(1, bytes("k")), Key.in(2, bytes("k")));
+        assertNotEquals(Key.inDatabase(1, bytes("k")), Key.inDatabase(2, bytes("k")));
     }
 
     @Test
     void encodedKeysOfOtherDatabasesAreReservedInDatabase0() {
-        assertTrue(Key.isReserved(Key.in(7, bytes("k")).bytes()));
+        assertTrue(Key.isReserved(Key.inDatabase(7, bytes("k")).bytes()));
     }
 }

@@ -53,8 +53,8 @@ final class BoundMetrics {
         metrics.bindHandoff(() -> 74, new HandoffStatistics());
         metrics.bindScrub(new ScrubStatistics(List.of(), () -> 0));
         NodeId other = new NodeId(0xB);
-        metrics.delays().name(other, "murmur-2");
-        metrics.delays()
+        metrics.latencies().name(other, "murmur-2");
+        metrics.latencies()
                 .record(
                         OperationKind.PUT,
                         List.of(
@@ -94,10 +94,10 @@ final class BoundMetrics {
 
     private static ServerStatistics served() {
         ServerStatistics server = new ServerStatistics();
-        server.accepted().add(12);
-        server.rejected().add(13);
+        server.acceptedConnections().add(12);
+        server.rejectedConnections().add(13);
         server.protocolErrors().add(14);
-        server.evicted().add(15);
+        server.evictedConnections().add(15);
         server.commands().add(16);
         server.errors().add(17);
         server.bytesIn().add(18);
@@ -109,12 +109,12 @@ final class BoundMetrics {
     private static FrameStatistics exchanged() {
         FrameStatistics frames = new FrameStatistics();
         for (int i = 0; i < 21; i++) {
-            frames.sent(2);
+            frames.recordSent(2);
         }
-        frames.sentMessages(41);
+        frames.recordSentMessages(41);
         frames.linked();
         for (int i = 0; i < 22; i++) {
-            frames.received(2, 3);
+            frames.recordReceived(2, 3);
         }
         for (DropReason reason : DropReason.values()) {
             for (int i = 0; i < reason.text().length(); i++) {
@@ -128,7 +128,7 @@ final class BoundMetrics {
     private static StorageCounters committed() {
         StorageCounters storage = new StorageCounters();
         for (int i = 0; i < 31; i++) {
-            storage.committed(2, 3, i > 0, 100_000_000);
+            storage.recordCommit(2, 3, i > 0, 100_000_000);
         }
         return storage;
     }

@@ -27,7 +27,7 @@ final class MeasuredOperationsTest {
     private final AtomicLong nanos = new AtomicLong(-5);
     private final List<OutcomeReceiver> waiting = new ArrayList<>();
     private final MeasuredOperations operations = new MeasuredOperations(
-            (_, _, receiver) -> waiting.add(receiver), metrics.operations(), metrics.delays(), nanos::get);
+            (_, _, receiver) -> waiting.add(receiver), metrics.operations(), metrics.latencies(), nanos::get);
 
     @AfterEach
     void close() {
@@ -41,7 +41,7 @@ final class MeasuredOperationsTest {
         assertEquals(1, metrics.operations().inFlight());
         nanos.addAndGet(2_000_000_000L);
         Outcome outcome = new Outcome.Counted(9);
-        waiting.getFirst().answered(outcome, null);
+        waiting.getFirst().onOutcome(outcome, null);
         assertEquals(List.of(outcome), answers);
         assertEquals(0, metrics.operations().inFlight());
         assertEquals(2.0, sample("_sum", "count", "ok"));
@@ -56,7 +56,7 @@ final class MeasuredOperationsTest {
                         new ClientOperation.List(1, 0, 10, 0),
                         new ClientOperation.Count(1))
                 .forEach(operation -> operations.submit(operation, 1_000, (_, _) -> {}));
-        waiting.forEach(answer -> answer.answered(new Outcome.Failed(Failure.TRY_AGAIN), null));
+        waiting.forEach(answer -> answer.onOutcome(new Outcome.Failed(Failure.TRY_AGAIN), null));
         for (String kind : List.of("get", "put", "delete", "list", "count")) {
             assertEquals(1.0, sample("_count", kind, "try_again"), kind);
         }

@@ -106,8 +106,8 @@ final class NodeMetricsTest {
 
     @Test
     void showsOperationTimesAsAHistogram() {
-        metrics.operations().begin();
-        metrics.operations().end(OperationKind.GET, new Outcome.Counted(1), 1_500_000);
+        metrics.operations().recordStart();
+        metrics.operations().recordEnd(OperationKind.GET, new Outcome.Counted(1), 1_500_000);
         String tags = "{kind=\"get\",result=\"ok\"";
         assertEquals(1, page().sample(OPERATION, OPERATION + "_count" + tags + "}"));
         assertEquals(0.0015, page().sample(OPERATION, OPERATION + "_sum" + tags + "}"));
@@ -122,8 +122,8 @@ final class NodeMetricsTest {
         for (Failure failure : Failure.values()) {
             String tag = "{reason=\"" + failure.name().toLowerCase(Locale.ROOT) + "\"}";
             assertEquals(0, page().sample(failed, failed + tag));
-            metrics.operations().begin();
-            metrics.operations().end(OperationKind.PUT, new Outcome.Failed(failure), 1_000);
+            metrics.operations().recordStart();
+            metrics.operations().recordEnd(OperationKind.PUT, new Outcome.Failed(failure), 1_000);
             assertEquals(1, page().sample(failed, failed + tag));
         }
         assertEquals(1, page().sample(OPERATION, OPERATION + "_count{kind=\"put\",result=\"too_few_owners\"}"));
@@ -162,8 +162,8 @@ final class NodeMetricsTest {
     void limitsTheNumberOfSeries() {
         for (OperationKind kind : OperationKind.values()) {
             for (Failure failure : Failure.values()) {
-                metrics.operations().begin();
-                metrics.operations().end(kind, new Outcome.Failed(failure), 1_000);
+                metrics.operations().recordStart();
+                metrics.operations().recordEnd(kind, new Outcome.Failed(failure), 1_000);
             }
         }
         int series = seriesOf(name -> !name.matches("murmur_(raft_|paxos_|transactions|tracking_|backup_).*")
@@ -225,10 +225,10 @@ final class NodeMetricsTest {
     void ratesCountOnlySuccessfulOperations() {
         metrics.tick(0);
         for (int i = 0; i < 30; i++) {
-            metrics.operations().begin();
-            metrics.operations().end(OperationKind.GET, new Outcome.Counted(1), 1_000);
-            metrics.operations().begin();
-            metrics.operations().end(OperationKind.DELETE, new Outcome.Failed(Failure.UNKNOWN), 1_000);
+            metrics.operations().recordStart();
+            metrics.operations().recordEnd(OperationKind.GET, new Outcome.Counted(1), 1_000);
+            metrics.operations().recordStart();
+            metrics.operations().recordEnd(OperationKind.DELETE, new Outcome.Failed(Failure.UNKNOWN), 1_000);
         }
         metrics.tick(2_000_000_000L);
         assertEquals(15.0, metrics.readsPerSecond());

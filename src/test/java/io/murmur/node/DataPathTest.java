@@ -210,9 +210,9 @@ final class DataPathTest {
                 usual.tickMillis(),
                 usual.resendMillis(),
                 usual.hedgeMillis(),
-                usual.unaskedBytesMax(),
-                usual.voidAttemptsMax(),
-                usual.savedBytesMin(),
+                usual.inlineObjectBytesMax(),
+                usual.gapNoticeAttemptsMax(),
+                usual.deltaSavingBytesMin(),
                 usual.readBytesMax());
         trio.close();
         trio = new ThreeNodes(folder.resolve("limited"), limits);

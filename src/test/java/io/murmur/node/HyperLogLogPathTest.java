@@ -78,7 +78,7 @@ final class HyperLogLogPathTest {
             assertEquals(all, seen(node));
         }
         long standing = read(0).siblings().stream()
-                .map(HyperLogLogAddition::of)
+                .map(HyperLogLogAddition::sketchOf)
                 .filter(Objects::nonNull)
                 .count();
         assertEquals(List.of(), standing <= 8 ? List.of() : List.of(standing), "they are united again and again");

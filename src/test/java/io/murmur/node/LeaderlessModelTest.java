@@ -23,7 +23,7 @@ final class LeaderlessModelTest {
             new PartitionMap(1, new Partitions(2), Collections.nCopies(2, new PartitionMap.ReplicaSet(1, NODES))));
 
     private static Set<Integer> shortWith(Namespace fallback, Namespace... others) {
-        return LeaderlessModel.partitionsShort(ALONE, new Namespaces(fallback, List.of(others)));
+        return LeaderlessModel.partitionsBelowWriteQuorum(ALONE, new Namespaces(fallback, List.of(others)));
     }
 
     @Test

@@ -34,7 +34,7 @@ final class PassivePathTest {
 
     /// Returns a test key. Every second key is in a numbered database.
     private static Key key(int number) {
-        return Key.in(number % 2, ("passive:" + number).getBytes(StandardCharsets.UTF_8));
+        return Key.inDatabase(number % 2, ("passive:" + number).getBytes(StandardCharsets.UTF_8));
     }
 
     private void write(int node, int number) {
@@ -55,7 +55,7 @@ final class PassivePathTest {
     @Test
     void replicasFetchWritesOfEachNode() throws Exception {
         LongAdder lags = new LongAdder();
-        trio.pulls(0).listen(_ -> lags.increment());
+        trio.pulls(0).setLagListener(_ -> lags.increment());
         for (int number = 0; number < KEYS; number++) {
             write(number % 3, number);
         }

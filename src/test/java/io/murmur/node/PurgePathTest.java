@@ -125,7 +125,7 @@ final class PurgePathTest {
         }
         await(
                 "some are given up",
-                () -> trio.purges(0).deferredSoFar() + trio.purges(1).deferredSoFar() > 0);
+                () -> trio.purges(0).deferredCount() + trio.purges(1).deferredCount() > 0);
         for (int number = 0; number < KEYS; number++) {
             assertNotNull(trio.rowOf(0, key(number)));
             assertNotNull(trio.rowOf(1, key(number)));

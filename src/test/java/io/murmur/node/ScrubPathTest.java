@@ -52,7 +52,7 @@ final class ScrubPathTest {
         trio.loseRows(2, VICTIM);
         await("it comes back", () -> trio.rowOf(2, VICTIM) != null);
         assertArrayEquals(row, trio.rowOf(2, VICTIM));
-        assertEquals(1, trio.scrub(2).foundSoFar(Flaw.Kind.INDEX_UNLIKE_TREE));
+        assertEquals(1, trio.scrub(2).flawCount(Flaw.Kind.INDEX_UNLIKE_TREE));
         trio.restart();
         assertEquals(Verdict.AGREED, trio.verify(0, true).verdict());
     }
@@ -61,11 +61,11 @@ final class ScrubPathTest {
     void countsAndRestoresCorruptRow() throws Exception {
         byte[] row = trio.rowOf(0, VICTIM);
         trio.corrupt(1, VICTIM);
-        await("it is restored", () -> trio.scrub(1).restoredSoFar() > 0);
-        assertTrue(trio.scrub(1).foundSoFar(Flaw.Kind.OBJECT_UNREADABLE) > 0);
-        assertEquals(0, trio.scrub(0).foundSoFar(Flaw.Kind.OBJECT_UNREADABLE));
+        await("it is restored", () -> trio.scrub(1).restoredCount() > 0);
+        assertTrue(trio.scrub(1).flawCount(Flaw.Kind.OBJECT_UNREADABLE) > 0);
+        assertEquals(0, trio.scrub(0).flawCount(Flaw.Kind.OBJECT_UNREADABLE));
         assertArrayEquals(row, trio.rowOf(1, VICTIM));
-        assertEquals(0, trio.scrub(1).lostSoFar());
+        assertEquals(0, trio.scrub(1).lostCount());
         trio.restart();
         assertEquals(Verdict.AGREED, trio.verify(0, true).verdict());
     }
@@ -74,7 +74,7 @@ final class ScrubPathTest {
     void restoresMissingObject() throws Exception {
         byte[] row = trio.rowOf(0, VICTIM);
         trio.loseObject(1, VICTIM);
-        await("it is restored", () -> trio.scrub(1).restoredSoFar() > 0);
+        await("it is restored", () -> trio.scrub(1).restoredCount() > 0);
         assertArrayEquals(row, trio.rowOf(1, VICTIM));
         assertEquals(Verdict.AGREED, trio.verify(0, true).verdict());
     }
@@ -84,7 +84,7 @@ final class ScrubPathTest {
     void restoresObjectReplacedByOlderOne() throws Exception {
         trio.restoreOldObject(1, VICTIM, StoredObject.ABSENT);
         byte[] row = trio.rowOf(0, VICTIM);
-        await("it is restored", () -> trio.scrub(1).restoredSoFar() > 0);
+        await("it is restored", () -> trio.scrub(1).restoredCount() > 0);
         assertArrayEquals(row, trio.rowOf(1, VICTIM));
     }
 

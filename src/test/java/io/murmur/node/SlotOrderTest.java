@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class SlotOrderTest {
 
     private static final PartitionMap PARTITION_MAP =
-            Planner.first(List.of(new NodeId(1), new NodeId(2), new NodeId(3)), new Partitions(64), 3);
+            Planner.firstMap(List.of(new NodeId(1), new NodeId(2), new NodeId(3)), new Partitions(64), 3);
     private static final List<List<NodeId>> FORMER = PARTITION_MAP.replicaSets().stream()
             .map(PartitionMap.ReplicaSet::nodes)
             .toList();

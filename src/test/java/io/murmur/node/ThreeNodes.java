@@ -209,7 +209,7 @@ final class ThreeNodes {
         for (int i = 0; i < NODES; i++) {
             members.add(new FormedCluster.Member("n" + i, identities.get(i).node()));
         }
-        FormedCluster base = FormedCluster.first(
+        FormedCluster base = FormedCluster.firstEpoch(
                 new ClusterId(1, 2),
                 new ClusterTerms(List.of("n0", "n1", "n2"), List.of(), replicas, PARTITIONS, ""),
                 members);
@@ -233,7 +233,7 @@ final class ThreeNodes {
                     new Exchanges.Callbacks(
                             () -> 0,
                             () -> node.dataDirectory().syncedChain()
-                                    + node.cluster().changes(),
+                                    + node.cluster().changeCount(),
                             _ -> {}),
                     () -> false));
             recovered.get(SECONDS_MAX, TimeUnit.SECONDS);
@@ -242,7 +242,7 @@ final class ThreeNodes {
 
     private static Config config() {
         return ConfigFactory.parseString("pekko.actor.provider = local")
-                .withFallback(PekkoSettings.needed())
+                .withFallback(PekkoSettings.requiredConfig())
                 .withFallback(ConfigFactory.load());
     }
 
@@ -250,9 +250,9 @@ final class ThreeNodes {
         DataDirectory data = opened.dataDirectory();
         ActorSystem<NodeGuardian.Command> system =
                 ActorSystem.create(NodeGuardian.create(fatal::add), "trio", config());
-        StorageExtension.of(system.classicSystem()).use(data).decode(LaneBatch.TAG, LaneBatch::decode);
+        StorageExtension.of(system.classicSystem()).setDataDirectory(data).registerDecoder(LaneBatch.TAG, LaneBatch::decode);
         LocalIdentity localIdentity = new LocalIdentity(self, NodeClock.SYSTEM);
-        localIdentity.belongTo(base);
+        localIdentity.setCluster(base);
         PeerDirectory peers = new PeerDirectory();
         LocalExchange exchange = new LocalExchange();
         FrameStatistics statistics = new FrameStatistics();
@@ -275,7 +275,7 @@ final class ThreeNodes {
                 supplies,
                 namespaces,
                 gossip(self, base));
-        exchange.open(path.dispatcher(
+        exchange.open(path.newDispatcher(
                 transfers, new Inbox<>(1), (_, _) -> {}, MemoryHost.alone(BrokerSettings.DEFAULT), keys));
         Outbox outbox = new Outbox(ways, FrameLimits.DEFAULT);
         var large = new TransferActor.Dependencies(
@@ -313,7 +313,7 @@ final class ThreeNodes {
     DatedReport heard(int index, int of) {
         GossipView reported =
                 Objects.requireNonNull(reports.get(nodes.get(index).peer().node()));
-        return reported.of(nodes.get(of).peer().node());
+        return reported.reportOf(nodes.get(of).peer().node());
     }
 
     /// Breaks the connection between two nodes. Both still reach the third.
@@ -443,7 +443,7 @@ final class ThreeNodes {
     /// Delivers a message whose deadline has passed to a node, as if the node had sent the message to itself.
     void deliverTooLate(int index, Message message) {
         Node node = nodes.get(index);
-        assertTrue(node.local().deliver(node.peer().node(), message, Timing.within(0)));
+        assertTrue(node.local().deliver(node.peer().node(), message, Timing.withTimeout(0)));
     }
 
     /// Returns the total number of expired keys that the nodes have counted.
@@ -607,17 +607,17 @@ final class ThreeNodes {
     /// Ignores membership messages. The nodes of this fixture send no heartbeats.
     private static final class Deaf implements MembershipMessages {
         @Override
-        public void greeted(FrameHeader header, Message message) {
+        public void onGreeting(FrameHeader header, Message message) {
             throw new AssertionError("nobody greets here, but " + header.sender() + " did");
         }
 
         @Override
-        public void heard(NodeId sender) {
+        public void onFrameAccepted(NodeId sender) {
             // The tests decide which nodes are reachable.
         }
 
         @Override
-        public void dropped(@Nullable FrameHeader header, String detail) {
+        public void onFrameDropped(@Nullable FrameHeader header, String detail) {
             throw new AssertionError(detail);
         }
     }

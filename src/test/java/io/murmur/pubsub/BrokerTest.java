@@ -129,7 +129,7 @@ class BrokerTest {
         var quick = nodes.subscribe(0, NEWS);
         slow.reads = false;
         for (int i = 0; i < 60; i++) {
-            nodes.at(0).deliverHere(NEWS.name().bytes(), new byte[100_000], false);
+            nodes.at(0).deliverLocally(NEWS.name().bytes(), new byte[100_000], false);
         }
         nodes.settle();
         assertTrue(slow.isCut);
@@ -143,7 +143,7 @@ class BrokerTest {
         var client = nodes.subscribe(0, NEWS);
         client.reads = false;
         for (int i = 0; i < 50; i++) {
-            nodes.at(0).deliverHere(NEWS.name().bytes(), new byte[1 << 20], false);
+            nodes.at(0).deliverLocally(NEWS.name().bytes(), new byte[1 << 20], false);
         }
         assertThrows(RejectedExecutionException.class, () -> publish(0, "more"));
         assertEquals(2, nodes.at(0).statistics().dropped().sum());

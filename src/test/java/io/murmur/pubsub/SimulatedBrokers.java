@@ -140,8 +140,8 @@ final class SimulatedBrokers implements Loop {
         @Override
         public void writePushes() {
             Mailbox mailbox = subscriber.mailbox();
-            while (reads && mailbox.written() < mailbox.end()) {
-                mailbox.writeTo(this, RespVersion.RESP2, mailbox.end(), 1_000);
+            while (reads && mailbox.written() < mailbox.writtenAfterReady()) {
+                mailbox.writeTo(this, RespVersion.RESP2, mailbox.writtenAfterReady(), 1_000);
             }
         }
 

@@ -76,13 +76,13 @@ class CommandTableTest {
     void findsArgumentCountsAndKeys() throws IOException {
         CommandTable table = table();
         CommandFacts mset = Objects.requireNonNull(table.find("mset"));
-        assertTrue(mset.accepts(3));
-        assertEquals(List.of(1, 3), mset.keys().in(Request.of("MSET", "a", "1", "b", "2")));
+        assertTrue(mset.acceptsArgumentCount(3));
+        assertEquals(List.of(1, 3), mset.keys().positionsIn(Request.of("MSET", "a", "1", "b", "2")));
         CommandFacts get = Objects.requireNonNull(table.find("get"));
-        assertTrue(get.accepts(2) && !get.accepts(3) && !get.accepts(1));
-        assertEquals(List.of(1), get.keys().in(Request.of("GET", "a")));
+        assertTrue(get.acceptsArgumentCount(2) && !get.acceptsArgumentCount(3) && !get.acceptsArgumentCount(1));
+        assertEquals(List.of(1), get.keys().positionsIn(Request.of("GET", "a")));
         assertEquals(
-                List.of(), Objects.requireNonNull(table.find("ping")).keys().in(Request.of("PING")));
+                List.of(), Objects.requireNonNull(table.find("ping")).keys().positionsIn(Request.of("PING")));
     }
 
     @Test

@@ -65,7 +65,7 @@ public final class DecoderFuzz {
         }
         List<String> words = new ArrayList<>();
         for (int i = 0; i < request.size(); i++) {
-            words.add(Arrays.toString(request.at(i)));
+            words.add(Arrays.toString(request.bytesAt(i)));
         }
         return words.toString();
     }

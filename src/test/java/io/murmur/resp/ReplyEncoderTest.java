@@ -19,7 +19,7 @@ class ReplyEncoderTest {
         assertBoth("-ERR no such thing\r\n", Reply.error("no such thing"));
         assertBoth("$5\r\nhello\r\n", Reply.bulk("hello"));
         assertBoth("$0\r\n\r\n", Reply.bulk(""));
-        assertBoth("*2\r\n:1\r\n*0\r\n", Reply.array(Reply.number(1), Replies.EMPTY));
+        assertBoth("*2\r\n:1\r\n*0\r\n", Reply.array(Reply.number(1), Replies.EMPTY_ARRAY));
     }
 
     @Test
@@ -78,7 +78,7 @@ class ReplyEncoderTest {
 
     @Test
     void refusesRepliesThatAreNestedTooDeeply() {
-        Reply reply = Replies.EMPTY;
+        Reply reply = Replies.EMPTY_ARRAY;
         for (int i = 0; i < 20; i++) {
             reply = Reply.array(reply);
         }

@@ -111,7 +111,7 @@ class RequestDecoderTest {
         assertEquals(new Decoded.Announced(length), decoder.next(chunk));
         assertInstanceOf(Decoded.Incomplete.class, decoder.next(chunk));
         decoder.accept();
-        assertEquals(length, ((Decoded.Complete) decoder.next(chunk)).request().at(1).length);
+        assertEquals(length, ((Decoded.Complete) decoder.next(chunk)).request().bytesAt(1).length);
         assertEquals(new Decoded.Announced(length), decoder.next(chunk));
         var busy = new Reply.Failure("OVERLOADED", "later");
         decoder.refuse(busy);

@@ -96,7 +96,7 @@ final class ScriptCommandsTest {
         keys.eval("return 0");
         keys.ask("SCRIPT", "LOAD", "return 0");
         IntStream.range(1, 2_000).forEach(i -> keys.eval("return " + i));
-        assertEquals(2 + 16 * (1 + StoredScripts.SENT_PER_LIST_MAX), keys.stored.size());
+        assertEquals(2 + 16 * (1 + StoredScripts.EVAL_SCRIPTS_PER_LIST_MAX), keys.stored.size());
         assertEquals("0", runStored("return 0"));
         IntStream.range(1, StoredScripts.LOADED_MAX).forEach(i -> keys.ask("SCRIPT", "LOAD", "return -" + i));
         assertTrue(keys.ask("SCRIPT", "LOAD", "return").contains("the limit"));
@@ -116,7 +116,7 @@ final class ScriptCommandsTest {
                 },
                 0);
         Request request = Request.of("EVAL", "xpcall(function() pcall(redis.pcall, 'get', 'a') end, type)", "0");
-        assertSame(fault, assertThrows(RuntimeException.class, () -> keys.engine.run(request, failing, Client.in(0))));
+        assertSame(fault, assertThrows(RuntimeException.class, () -> keys.engine.run(request, failing, Client.forDatabase(0))));
         assertEquals("nil", keys.eval(request.text(1)));
     }
 
@@ -145,7 +145,7 @@ final class ScriptCommandsTest {
     @Test
     void neverBlocks() {
         Workspace workspace = new Workspace(_ -> null, 0);
-        keys.engine.run(Request.of("EVAL", "redis.call('blpop', 'a', 0)", "0"), workspace, Client.in(0));
+        keys.engine.run(Request.of("EVAL", "redis.call('blpop', 'a', 0)", "0"), workspace, Client.forDatabase(0));
         assertNull(workspace.takeBlocked());
     }
 

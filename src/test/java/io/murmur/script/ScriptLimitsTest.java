@@ -74,8 +74,8 @@ final class ScriptLimitsTest {
     void sharesStepBudgetWithinATransaction() {
         Request half = Request.of("EVAL", "for i = 1, " + ScriptedKeys.LIMITS.scriptSteps() / 2 + " do end", "0");
         Workspace transaction = new Workspace(_ -> null, 0);
-        assertEquals(Replies.NULL, keys.engine.run(half, transaction, Client.in(0)));
-        assertThrows(Aborted.class, () -> keys.engine.run(half, transaction, Client.in(0)));
+        assertEquals(Replies.NULL, keys.engine.run(half, transaction, Client.forDatabase(0)));
+        assertThrows(Aborted.class, () -> keys.engine.run(half, transaction, Client.forDatabase(0)));
     }
 
     @Test
@@ -146,7 +146,7 @@ final class ScriptLimitsTest {
         };
         Request endless = Request.of("EVAL", "while true do end", "0");
         Aborted aborted =
-                assertThrows(Aborted.class, () -> keys.engine.run(endless, new Workspace(late, 0), Client.in(0)));
+                assertThrows(Aborted.class, () -> keys.engine.run(endless, new Workspace(late, 0), Client.forDatabase(0)));
         assertEquals("late", aborted.getMessage());
     }
 

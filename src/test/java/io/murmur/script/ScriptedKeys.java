@@ -28,7 +28,7 @@ final class ScriptedKeys {
 
     final Engine engine;
     final TreeMap<Key, Item> stored = new TreeMap<>();
-    Client client = Client.in(0);
+    Client client = Client.forDatabase(0);
     long wallMillis = 1_800_000_000_000L;
 
     ScriptedKeys() {

@@ -41,17 +41,17 @@ class ClientCommandsTest {
         var call = new GroupRequest(0, connection, 0, GroupOperation.of(false, List.of(), List.of(request)));
         commands.submit(new GroupId(0), call, timeoutMillis, new ClientCommands.Receiver() {
             @Override
-            public void answered(Reply reply, Served served) {
+            public void onReply(Reply reply, Served served) {
                 answers.add("answered " + connection);
             }
 
             @Override
-            public void gaveUp(boolean mayHaveRun) {
+            public void onNoReply(boolean mayHaveRun) {
                 answers.add("gave up " + connection);
             }
 
             @Override
-            public void overloaded() {
+            public void onOverloaded() {
                 answers.add("overloaded " + connection);
             }
         });
@@ -63,7 +63,7 @@ class ClientCommandsTest {
         submit(2, BYTES_MAX / 2, MINUTE_MILLIS);
         submit(3, BYTES_MAX / 4, MINUTE_MILLIS);
         assertEquals(List.of(1L), sent, "one at least");
-        commands.answered(lastId, Replies.OK, SERVED);
+        commands.onReply(lastId, Replies.OK, SERVED);
         assertEquals(List.of(1L, 2L, 3L), sent);
         assertEquals(List.of("answered 1"), answers);
     }
@@ -82,7 +82,7 @@ class ClientCommandsTest {
         submit(1, BYTES_MAX, MINUTE_MILLIS);
         submit(2, BYTES_MAX, 0);
         submit(3, BYTES_MAX, MINUTE_MILLIS);
-        commands.gaveUp(lastId, true);
+        commands.onNoReply(lastId, true);
         assertEquals(Set.of("gave up 1", "overloaded 2"), Set.copyOf(answers));
         assertEquals(List.of(1L, 3L), sent);
     }

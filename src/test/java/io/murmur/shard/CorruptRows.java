@@ -26,7 +26,7 @@ public final class CorruptRows {
 
     private static void change(Path folder, ToIntFunction<String> place) throws IOException {
         int changed = 0;
-        for (Path path : Directories.entriesOf(folder.resolve(RowFiles.ROWS))) {
+        for (Path path : Directories.listEntries(folder.resolve(RowFiles.ROWS))) {
             changed += path.toString().endsWith(".sst") && changeFile(path, place) ? 1 : 0;
         }
         assertTrue(changed > 0, "no table was changed");

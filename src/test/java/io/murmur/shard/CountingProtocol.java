@@ -49,7 +49,7 @@ final class CountingProtocol implements GroupProtocol {
     }
 
     @Override
-    public StoredRows.State blank(boolean isVoter) {
+    public StoredRows.State blankCheckpoint(boolean isVoter) {
         return out -> out.varint(0);
     }
 
@@ -123,12 +123,12 @@ final class CountingProtocol implements GroupProtocol {
         }
 
         @Override
-        public GroupMessage.ReplicaStatus standing() {
+        public GroupMessage.ReplicaStatus status() {
             return new GroupMessage.ReplicaStatus(count, GroupMessage.Condition.WHOLE, null);
         }
 
         @Override
-        public long neededFrom(long synced) {
+        public long firstNeededRecord(long synced) {
             return Long.MAX_VALUE;
         }
 
@@ -201,7 +201,7 @@ final class CountingProtocol implements GroupProtocol {
         public void rewrite(long bytesMax) {}
 
         @Override
-        public void follow(Replicas replicas) {}
+        public void updateReplicas(Replicas replicas) {}
 
         @Override
         public void leave() {}

@@ -93,7 +93,7 @@ final class IdleGroupTest {
         shards.on(0, Shard::catchUpAfterStart);
         List<NodeId> alone = List.of(shards.nodeAt(0));
         shards.await(
-                0, shard -> shard.afterStart().behind().getFirst().available().equals(alone));
+                0, shard -> shard.startupCatchUp().behind().getFirst().available().equals(alone));
     }
 
     @Test
@@ -102,7 +102,7 @@ final class IdleGroupTest {
         ShardWorkload.run(shards, 1, 0, 200);
         shards.start(0);
         shards.on(0, Shard::catchUpAfterStart);
-        shards.await(0, shard -> shard.afterStart().behind().isEmpty());
+        shards.await(0, shard -> shard.startupCatchUp().behind().isEmpty());
         shards.kill(1);
         shards.kill(2);
         for (int group = 0; group < ThreeShards.PARTITIONS; group++) {

@@ -117,7 +117,7 @@ public final class ThreeShards implements AutoCloseable {
         }
 
         @Override
-        public void answered(long id, Reply reply, Served served) {
+        public void onReply(long id, Reply reply, Served served) {
             all.lastServed.put(this.id, served);
             answered(id, reply);
         }
@@ -130,7 +130,7 @@ public final class ThreeShards implements AutoCloseable {
         }
 
         @Override
-        public void gaveUp(long id, boolean mayHaveRun) {
+        public void onNoReply(long id, boolean mayHaveRun) {
             answered(id, Reply.error(mayHaveRun ? "unknown" : "not executed"));
         }
     }
@@ -203,8 +203,8 @@ public final class ThreeShards implements AutoCloseable {
                 System::currentTimeMillis,
                 (groups, bytes, nanos) -> {
                     whileSyncing.accept(node.id);
-                    node.figures.synced(nanos);
-                    node.commits.committed(groups, bytes, true, nanos);
+                    node.figures.recordSync(nanos);
+                    node.commits.recordCommit(groups, bytes, true, nanos);
                 },
                 message -> {
                     failures.add(message);
@@ -261,7 +261,7 @@ public final class ThreeShards implements AutoCloseable {
         for (Node node : nodes) {
             Shard shard = node.shard;
             if (shard != null) {
-                on(node, () -> shard.follow(new TreeMap<>(partitions), settingsOf(node), false));
+                on(node, () -> shard.updatePartitionMap(new TreeMap<>(partitions), settingsOf(node), false));
             }
         }
     }
@@ -375,7 +375,7 @@ public final class ThreeShards implements AutoCloseable {
             Checkpoint state = checkpointIn(rows, partition);
             rows.write(
                     List.of(new StoredRows.Changes(new GroupId(partition), changes, state::writeTo)),
-                    rows.knownRecord());
+                    rows.lastSyncedRecord());
             rows.flush();
             return true;
         }
@@ -531,7 +531,7 @@ public final class ThreeShards implements AutoCloseable {
         }
 
         @Override
-        public CommandEnvironment surroundingsOf(GroupId group) {
+        public CommandEnvironment environmentOf(GroupId group) {
             return new CommandEnvironment() {
                 @Override
                 public boolean reportsQueueTime() {

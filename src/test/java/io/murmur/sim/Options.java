@@ -136,7 +136,7 @@ record Options(
                 random.nextInt(4) == 0,
                 random.nextBoolean(),
                 random.nextInt(8) != 0,
-                random.nextInt(3) == 0 ? random.nextInt(200) : ReplicationLimits.DEFAULT.unaskedBytesMax(),
+                random.nextInt(3) == 0 ? random.nextInt(200) : ReplicationLimits.DEFAULT.inlineObjectBytesMax(),
                 random.nextInt(3) == 0,
                 heavy && random.nextBoolean() ? 1 + random.nextInt(4) : 0,
                 random.nextInt(3) == 0,
@@ -437,7 +437,7 @@ record Options(
                 usual.resendMillis(),
                 usual.hedgeMillis(),
                 unaskedBytesMax,
-                usual.voidAttemptsMax(),
+                usual.gapNoticeAttemptsMax(),
                 sendsChanges ? 0 : Integer.MAX_VALUE,
                 usual.readBytesMax());
     }

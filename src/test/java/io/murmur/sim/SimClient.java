@@ -111,7 +111,7 @@ final class SimClient {
             addToHyperLogLog(key, id);
             return;
         }
-        CausalPast past = kind < 50 ? lastSeen.getOrDefault(key, CausalPast.NOTHING) : null;
+        CausalPast past = kind < 50 ? lastSeen.getOrDefault(key, CausalPast.EMPTY) : null;
         int valuesBelow =
                 cluster.options().changesElements() ? 80 : cluster.options().addsToHyperLogLogs() ? 93 : 85;
         Value value = kind < valuesBelow || past != null ? value(id) : null;

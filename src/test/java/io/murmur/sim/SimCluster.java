@@ -65,7 +65,7 @@ record SimCluster(
                 new History(partitions),
                 new Conditions(options.nodes()),
                 ids,
-                Planner.first(ids, partitions, options.replicas()),
+                Planner.firstMap(ids, partitions, options.replicas()),
                 new Namespaces(namespace, List.of()),
                 null);
     }
@@ -95,7 +95,7 @@ record SimCluster(
     Namespaces namespacesIn(FormedCluster formed) {
         FormedCluster.Rules next = formed.nextRules();
         int more = Math.max(formed.rules().replicas(), next == null ? 0 : next.replicas()) - options.replicas();
-        Namespace old = namespaces.fallback();
+        Namespace old = namespaces.defaultNamespace();
         var grown = new Namespaces(
                 new Namespace(
                         old.name(),
@@ -107,7 +107,7 @@ record SimCluster(
                         old.repair(),
                         old.sloppy()),
                 List.of());
-        return next == null ? grown : grown.changing(null);
+        return next == null ? grown : grown.whileChanging(null);
     }
 
     /// Records that client requests have ended. If no replica reported the outcome, a paused replica may still
@@ -133,8 +133,8 @@ record SimCluster(
     /// Returns the partitions that a node holds, as a replica or as a fallback node.
     List<Integer> partitionsOf(NodeId node) {
         List<Integer> held = new ArrayList<>(first.partitionsOf(node));
-        if (namespaces.anySloppy() || epochs != null) {
-            held.addAll(first.foreignTo(node));
+        if (namespaces.hasSloppyNamespace() || epochs != null) {
+            held.addAll(first.partitionsWithout(node));
         }
         return held;
     }

@@ -182,11 +182,11 @@ final class SimDisk {
             boolean wanted = partitions.applyAsInt(key) == asked.routing().partition()
                     && Long.compareUnsigned(key.hash(), asked.fromHash()) >= 0
                     && object.isKnown();
-            if (wanted && !page.take(key, IndexRow.of(object))) {
+            if (wanted && !page.add(key, IndexRow.of(object))) {
                 break;
             }
         }
-        return page.listed();
+        return page.toReply();
     }
 
     /// Returns every key with a readable row, in hash order.
@@ -288,7 +288,7 @@ final class SimDisk {
     boolean open(long boot) {
         boolean clean = durable.clean;
         durable.clean = false;
-        durable.starts = durable.starts.with(new DataDirectoryStarts.Start(boot, durable.chain));
+        durable.starts = durable.starts.append(new DataDirectoryStarts.Start(boot, durable.chain));
         return clean;
     }
 

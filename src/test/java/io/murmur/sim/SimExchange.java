@@ -155,9 +155,9 @@ final class SimExchange implements Holdings {
     }
 
     /// Returns the progress of this node's moves.
-    Steps.Facts facts() {
+    Steps.NodeProgress facts() {
         var done = new Moves.Done(Objects.requireNonNull(fills).caughtUp(), handoffs.emptied());
-        return new Steps.Facts(done, handoffs.emptyEpoch(), Steps.Prefix.UNKNOWN);
+        return new Steps.NodeProgress(done, handoffs.emptyEpoch(), Steps.KeySearchResult.UNKNOWN);
     }
 
     void noticed(ReplicaNotice notice) {
@@ -320,23 +320,23 @@ final class SimExchange implements Holdings {
                 answer(
                         from,
                         request,
-                        findings.stream().reduce(SurveyAnswer::joined).orElseThrow());
+                        findings.stream().reduce(SurveyAnswer::combine).orElseThrow());
             }
         }
     }
 
-    private List<SurveyAnswer.LivingDot> living(int partition, ActorId actor, long from, long to, int max) {
-        List<SurveyAnswer.LivingDot> living = new ArrayList<>();
+    private List<SurveyAnswer.LiveDot> living(int partition, ActorId actor, long from, long to, int max) {
+        List<SurveyAnswer.LiveDot> living = new ArrayList<>();
         for (Key key : keysOf(partition)) {
             // The dot index can be read even where an object is corrupt.
             for (Sibling sibling : shell.disk().object(key).siblings()) {
                 long counter = sibling.dot().counter();
                 if (sibling.dot().actor().equals(actor) && counter >= from && counter <= to) {
-                    living.add(new SurveyAnswer.LivingDot(sibling.dot(), key));
+                    living.add(new SurveyAnswer.LiveDot(sibling.dot(), key));
                 }
             }
         }
-        living.sort(Comparator.comparing(SurveyAnswer.LivingDot::dot));
+        living.sort(Comparator.comparing(SurveyAnswer.LiveDot::dot));
         return living.subList(0, Math.min(max, living.size()));
     }
 
@@ -351,14 +351,14 @@ final class SimExchange implements Holdings {
         return shell.load(key);
     }
 
-    private static HeldKey heldKey(Key key, StoredObject object) {
-        return new HeldKey(
+    private static IndexedKey heldKey(Key key, StoredObject object) {
+        return new IndexedKey(
                 key, ObjectDigest.contentOf(object), IndexRow.of(object).expiresAt());
     }
 
     @Override
-    public HeldSegment segment(int partition, int segment) {
-        List<HeldKey> held = new ArrayList<>();
+    public StoredSegment segment(int partition, int segment) {
+        List<IndexedKey> held = new ArrayList<>();
         int next = MerkleTree.SEGMENTS;
         for (Key key : keysOf(partition)) {
             int segmentOfKey = MerkleTree.segmentOf(key.hash());
@@ -371,7 +371,7 @@ final class SimExchange implements Holdings {
                 }
             }
         }
-        return new HeldSegment(held, next, true);
+        return new StoredSegment(held, next, true);
     }
 
     @Override

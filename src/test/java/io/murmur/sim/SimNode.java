@@ -137,7 +137,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
             lanes.add(new SimLane(lane, decider, SimLane.recovered(cluster, self, lane, decider, disk), this));
         }
         List<Integer> foreign =
-                steward == null ? List.of() : known().partitionMap().foreignTo(self.node());
+                steward == null ? List.of() : known().partitionMap().partitionsWithout(self.node());
         lanes.forEach(lane -> lane.start(clean, lostData, foreign));
         every(ReplicationLimits.DEFAULT.tickMillis(), () -> step(new CoordinatorInput.Ticked()));
         bootstrap = Rebuild.of(() -> namespaces.writeQuorumMin(), cluster.safeguards());
@@ -183,7 +183,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     }
 
     @Override
-    public Steps.Facts facts() {
+    public Steps.NodeProgress facts() {
         return Objects.requireNonNull(exchange).facts();
     }
 
@@ -201,7 +201,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     @Override
     public boolean catchesUpAll() {
-        return steward != null && Steps.catchesUpAll(steward.formed(), self.node());
+        return steward != null && Steps.mustCatchUpAll(steward.formed(), self.node());
     }
 
     /// Returns the cluster state that this node currently knows.
@@ -358,7 +358,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     /// Returns this node's count of live keys, without reading its rows.
     KeyCounts livingKeys(int partition) {
         ReplicaState replica = lanes.get(partition % lanes.size()).state().replica(partition);
-        return replica == null ? KeyCounts.NONE : replica.livingKeys();
+        return replica == null ? KeyCounts.EMPTY : replica.liveKeyCounts();
     }
 
     private void step(CoordinatorInput input) {
@@ -620,7 +620,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     @Override
     public void noticed(ExchangeNotice notice) {
         if (bootstrap != null && lostData) {
-            bootstrap.note(notice);
+            bootstrap.recordProgress(notice);
             lostData = !isRebuilt();
             noteAbilities();
         }

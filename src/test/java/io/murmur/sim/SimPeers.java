@@ -61,7 +61,7 @@ final class SimPeers {
         changes++;
         nodes.keySet().retainAll(formed.nodes());
         members.keySet().retainAll(formed.nodes());
-        state = state.under(formed.partitionMap(), formed.lostNodes()).with(members);
+        state = state.withPartitionMap(formed.partitionMap(), formed.lostNodes()).withMembers(members);
         answered =
                 (int) nodes.values().stream().filter(known -> known.hasAnswered).count();
     }
@@ -106,7 +106,7 @@ final class SimPeers {
         Known known = of(sender.node());
         known.peer = sender;
         known.report = heartbeat.dataDirectory();
-        known.memory = known.memory.after(introductionOf(sender), heartbeat.dataDirectory());
+        known.memory = known.memory.updatedWith(introductionOf(sender), heartbeat.dataDirectory());
         if (!known.hasAnswered && heartbeat.hears() == self.boot()) {
             known.hasAnswered = true;
             answered++;
@@ -138,7 +138,7 @@ final class SimPeers {
         }
         if (isChanged) {
             changes++;
-            state = state.with(members);
+            state = state.withMembers(members);
         }
         return state;
     }
@@ -156,7 +156,7 @@ final class SimPeers {
         // time.
         if (old != null
                 && old.incarnation() == peer.incarnation()
-                && old.start() == start
+                && old.processId() == start
                 && old.isReachable() == isReachable) {
             return false;
         }
@@ -165,6 +165,6 @@ final class SimPeers {
     }
 
     private boolean canCountOn(Known known) {
-        return known.report != null && known.report.answers() && world.nanos() - known.heardNanos < UNREACHABLE_NANOS;
+        return known.report != null && known.report.isServing() && world.nanos() - known.heardNanos < UNREACHABLE_NANOS;
     }
 }

@@ -155,8 +155,8 @@ class DataDirectoryTest {
     void refusesWritesWhenTheDiskIsNearlyFull() throws IOException {
         try (DiskSpace plenty = new DiskSpace(folder, 0);
                 DiskSpace full = new DiskSpace(folder, Long.MAX_VALUE)) {
-            assertTrue(plenty.hasRoom());
-            assertFalse(full.hasRoom());
+            assertTrue(plenty.hasSpace());
+            assertFalse(full.hasSpace());
         }
     }
 

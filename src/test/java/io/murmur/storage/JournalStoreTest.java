@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.storage.SnapshotStore.Bounds;
-import io.murmur.storage.SnapshotStore.Stored;
-import io.murmur.storage.SnapshotStore.Taken;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
+import io.murmur.storage.SnapshotStore.Metadata;
 import io.murmur.storage.failure.StorageFailure;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -93,7 +93,7 @@ class JournalStoreTest {
     void selectsAndDeletesSnapshotsByBounds() {
         for (long sequence = 10; sequence <= 50; sequence += 10) {
             snapshots
-                    .save("a", new Stored(new Taken(sequence, 1000 + sequence), bytes("s" + sequence)))
+                    .save("a", new StoredSnapshot(new Metadata(sequence, 1000 + sequence), bytes("s" + sequence)))
                     .join();
         }
         assertEquals(50, newest(ALL));
@@ -133,7 +133,7 @@ class JournalStoreTest {
     }
 
     private long newest(Bounds bounds) {
-        return snapshots.newest("a", bounds).join().orElseThrow().taken().sequence();
+        return snapshots.newest("a", bounds).join().orElseThrow().metadata().sequence();
     }
 
     private static byte[] bytes(String text) {

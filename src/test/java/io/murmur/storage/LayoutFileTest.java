@@ -20,14 +20,14 @@ class LayoutFileTest {
 
     @Test
     void fixesTheNumberOfLanesAtTheFirstStart() throws Exception {
-        assertEquals(new LayoutFile.Verdict.Agreed(4, null), ask(4));
-        assertEquals(new LayoutFile.Verdict.Agreed(4, null), ask(4));
+        assertEquals(new LayoutFile.Verdict.Accepted(4, null), ask(4));
+        assertEquals(new LayoutFile.Verdict.Accepted(4, null), ask(4));
     }
 
     @Test
     void keepsItsNumberWhenAnotherIsConfigured() throws Exception {
         ask(4);
-        var kept = assertInstanceOf(LayoutFile.Verdict.Agreed.class, ask(8));
+        var kept = assertInstanceOf(LayoutFile.Verdict.Accepted.class, ask(8));
         assertEquals(4, kept.lanes());
         String warning = String.valueOf(kept.warning());
         assertTrue(warning.startsWith("murmur.storage.lanes is 8, but the data directory " + folder), warning);
@@ -44,7 +44,7 @@ class LayoutFileTest {
         Directories.delete(folder.resolve("db"));
         var opened = assertInstanceOf(Opening.Opened.class, dataDirectories.open(folder, true));
         try (DataDirectory dataDirectory = opened.dataDirectory()) {
-            assertEquals(new LayoutFile.Verdict.Agreed(8, null), LayoutFile.lanes(dataDirectory, 8));
+            assertEquals(new LayoutFile.Verdict.Accepted(8, null), LayoutFile.lanes(dataDirectory, 8));
         }
     }
 
@@ -62,7 +62,7 @@ class LayoutFileTest {
             DataDirectories.append(dataDirectory, "a", 1).join();
         }
         Files.delete(folder.resolve("layout"));
-        assertTrue(refusal(4).contains("is gone. Restore it from a copy"));
+        assertTrue(refusal(4).contains("is missing. Restore it from a copy"));
     }
 
     @Test

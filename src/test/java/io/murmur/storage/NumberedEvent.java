@@ -47,7 +47,7 @@ public record NumberedEvent(String id, long number, int padding) implements Stor
     }
 
     @Override
-    public boolean synced() {
+    public boolean requiresSync() {
         return true;
     }
 }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.storage.SnapshotStore.Stored;
-import io.murmur.storage.SnapshotStore.Taken;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
+import io.murmur.storage.SnapshotStore.Metadata;
 import io.murmur.storage.backup.Manifest;
 import io.murmur.storage.rocks.LogAudit;
 import java.io.IOException;
@@ -58,7 +58,7 @@ class OfflineCopyTest {
                     DataDirectories.append(dataDirectory, "a", number).join();
                 }
                 new SnapshotStore(dataDirectory)
-                        .save("a", new Stored(new Taken(first, 5), new byte[100]))
+                        .save("a", new StoredSnapshot(new Metadata(first, 5), new byte[100]))
                         .join();
             }
         }
@@ -93,7 +93,7 @@ class OfflineCopyTest {
     void leavesOutALossThatWasAcceptedForTheOriginal() throws Exception {
         Files.createFile(data.resolve(AcceptLossFile.NAME));
         whole(OfflineCopy.copy(data, backup));
-        assertFalse(AcceptLossFile.isIn(backup));
+        assertFalse(AcceptLossFile.existsIn(backup));
     }
 
     /// A disk that is mounted as the data directory has the directory `lost+found`, which only root may read.
@@ -132,7 +132,7 @@ class OfflineCopyTest {
     @Test
     void noticesEveryFlippedBit() throws Exception {
         whole(OfflineCopy.copy(data, backup));
-        List<Path> files = Directories.filesIn(backup);
+        List<Path> files = Directories.listFilesRecursively(backup);
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             Path file = files.get(random.nextInt(files.size()));
@@ -168,8 +168,8 @@ class OfflineCopyTest {
     /// the files.
     private void cutOff(int files) throws IOException {
         whole(OfflineCopy.copy(data, backup));
-        new DurableFile(backup.resolve(OfflineCopy.MANIFEST)).write(Manifest.incomplete());
-        for (Path file : Directories.filesIn(backup).stream().skip(files).toList()) {
+        new DurableFile(backup.resolve(OfflineCopy.MANIFEST)).write(Manifest.encodeIncomplete());
+        for (Path file : Directories.listFilesRecursively(backup).stream().skip(files).toList()) {
             if (!file.endsWith(OfflineCopy.MANIFEST)) {
                 Files.delete(file);
             }
@@ -204,7 +204,7 @@ class OfflineCopyTest {
     void refusesABackupThatWasNotCopiedWhole() throws Exception {
         whole(OfflineCopy.copy(data, backup));
         Path place = folder.resolve("place");
-        for (Path missing : Directories.filesIn(backup)) {
+        for (Path missing : Directories.listFilesRecursively(backup)) {
             DataDirectories.copy(backup, place);
             Path file = place.resolve(backup.relativize(missing));
             byte[] bytes = Files.readAllBytes(file);
@@ -248,7 +248,7 @@ class OfflineCopyTest {
 
     @Test
     void refusesToBackUpDamagedDataDirectory() throws Exception {
-        Path table = Directories.filesIn(data.resolve("db")).stream()
+        Path table = Directories.listFilesRecursively(data.resolve("db")).stream()
                 .filter(file -> file.toString().endsWith(".sst"))
                 .findFirst()
                 .orElseThrow();
@@ -260,7 +260,7 @@ class OfflineCopyTest {
 
     @Test
     void refusesADataDirectoryWithAHoleInItsLog() throws Exception {
-        Path log = LogAudit.logsIn(data.resolve("db")).getLast();
+        Path log = LogAudit.listLogs(data.resolve("db")).getLast();
         flip(log, 40);
         String sentence = refusal(OfflineCopy.copy(data, backup));
         assertTrue(sentence.contains("synced data is damaged or missing"), sentence);
@@ -283,7 +283,7 @@ class OfflineCopyTest {
 
     private static SortedMap<String, Integer> contentOf(Path of) throws IOException {
         SortedMap<String, Integer> content = new TreeMap<>();
-        for (Path file : Directories.filesIn(of)) {
+        for (Path file : Directories.listFilesRecursively(of)) {
             content.put(of.relativize(file).toString(), Arrays.hashCode(Files.readAllBytes(file)));
         }
         return content;

@@ -74,7 +74,7 @@ class PowerCutTest {
     void findsNoHoleInIntactLog() throws Exception {
         Path copy = folder.resolve("copy");
         writeAndCopy(folder.resolve("data"), copy);
-        assertFalse(LogAudit.of(copy.resolve("db")).suspicious());
+        assertFalse(LogAudit.scan(copy.resolve("db")).suspicious());
     }
 
     private List<Acknowledged> writeAndCopy(Path data, Path copy) throws IOException {
@@ -90,7 +90,7 @@ class PowerCutTest {
     }
 
     private static Path onlyLog(Path data) throws IOException {
-        List<Path> logs = LogAudit.logsIn(data.resolve("db"));
+        List<Path> logs = LogAudit.listLogs(data.resolve("db"));
         return logs.getLast();
     }
 

@@ -115,7 +115,7 @@ class RefusalAdviceTest {
             case IS_A_BACKUP -> replaceBy(backup, data);
             case IS_A_PART_OF_A_BACKUP -> {
                 replaceBy(backup, data);
-                new DurableFile(data.resolve(OfflineCopy.MANIFEST)).write(Manifest.incomplete());
+                new DurableFile(data.resolve(OfflineCopy.MANIFEST)).write(Manifest.encodeIncomplete());
             }
             case OTHERS_KNOW_MORE -> {
                 try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
@@ -127,7 +127,7 @@ class RefusalAdviceTest {
             case DATABASE_DAMAGED -> Files.write(data.resolve("db/CURRENT"), new byte[] {'?', '\n'});
             case HOLE_IN_LOG -> {
                 writeMore(3);
-                flip(LogAudit.logsIn(data.resolve("db")).getLast());
+                flip(LogAudit.listLogs(data.resolve("db")).getLast());
             }
             case IDENTITY_GONE -> Files.delete(data.resolve("identity"));
             case IDENTITY_DAMAGED -> flip(data.resolve("identity"));

@@ -43,7 +43,7 @@ final class KeyFormatsTest {
 
     private void assertRead(KeyPassword with) throws IOException {
         TlsFiles files = new TlsFiles(folder.resolve("certificate.pem"), folder.resolve("written"), null, with);
-        double days = Certificates.ofNode(files, OwnCertificate.Check.NONE)
+        double days = Certificates.readForNode(files, OwnCertificate.Check.NONE)
                         .state(Instant.now(), Duration.ZERO)
                         .secondsLeft()
                 / 86_400;

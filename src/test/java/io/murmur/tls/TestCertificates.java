@@ -15,7 +15,7 @@ public final class TestCertificates {
     /// Writes the certificate of a new authority to `folder`.
     public TestCertificates(Path folder) throws IOException {
         this.folder = folder;
-        Files.writeString(authorities(), authority.own().certificateText());
+        Files.writeString(authorities(), authority.authorityKey().certificatePem());
     }
 
     public Path authorities() {
@@ -36,8 +36,8 @@ public final class TestCertificates {
 
     private TlsFiles issue(String name, Duration lasts, String... hosts) throws IOException {
         OwnKey own = authority.issue(name, List.of(hosts), lasts);
-        Path certificate = Files.writeString(folder.resolve(name + ".pem"), own.certificateText());
-        Path key = Files.writeString(folder.resolve(name + "-key.pem"), own.keyText());
+        Path certificate = Files.writeString(folder.resolve(name + ".pem"), own.certificatePem());
+        Path key = Files.writeString(folder.resolve(name + "-key.pem"), own.keyPem());
         return new TlsFiles(certificate, key, authorities());
     }
 }

@@ -87,7 +87,7 @@ final class TrackingTest {
                     }
                 },
                 safeguards);
-        nodes[node].follow(IntStream.range(0, NODES)
+        nodes[node].updateMembers(IntStream.range(0, NODES)
                 .filter(other -> other != node)
                 .mapToObj(other -> new NodeId(other + 1))
                 .toList());
@@ -242,8 +242,8 @@ final class TrackingTest {
     @Test
     void announcesTheExpiryOfAKeyThatWasReadAtAnotherNode() {
         Connection client = new Connection(false, "a");
-        nodes[1].expires(Key.of("a"), millis + 9_000);
-        nodes[1].expires(Key.of("a"), millis + 3_000);
+        nodes[1].scheduleExpiry(Key.of("a"), millis + 9_000);
+        nodes[1].scheduleExpiry(Key.of("a"), millis + 3_000);
         pass(2_900);
         assertEquals(List.of(), client.take());
         pass(100 + Tracking.TICK_MILLIS);

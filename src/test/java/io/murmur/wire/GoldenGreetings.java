@@ -45,8 +45,8 @@ final class GoldenGreetings {
     private static final ClientEndpoints SERVERS = new ClientEndpoints("ant.example", 7379, 7380);
 
     private static final DataDirectoryStarts STARTS = DataDirectoryStarts.NONE
-            .with(new DataDirectoryStarts.Start(0xB1, 0))
-            .with(new DataDirectoryStarts.Start(0xB2, 7));
+            .append(new DataDirectoryStarts.Start(0xB1, 0))
+            .append(new DataDirectoryStarts.Start(0xB2, 7));
 
     private GoldenGreetings() {}
 
@@ -59,7 +59,7 @@ final class GoldenGreetings {
         named.put("answer-voted", answer(new BootstrapPhase.Voted(PROPOSAL, TERMS)));
         named.put("answer-barred", answer(new BootstrapPhase.Barred(CLUSTER, B)));
         named.put("answer-member", answer(new BootstrapPhase.Member(formed())));
-        named.put("hello-first", heartbeat(new Contact(true, false, Contact.NOBODY, PeerProgress.NOTHING)));
+        named.put("hello-first", heartbeat(new Contact(true, false, Contact.NO_BOOT, PeerProgress.NOTHING)));
         named.put("hello-joined", heartbeat(new Contact(false, true, 0xB3, new PeerProgress(0xB2, 0xB1, 300))));
         named.put("link-offered", new LinkOffered(7356));
         named.put("link-at", new LinkAt("10.0.0.7", 7356));
@@ -88,7 +88,7 @@ final class GoldenGreetings {
     }
 
     private static FormedCluster formed() {
-        PartitionMap partitionMap = Planner.first(List.of(A, B), new Partitions(4), 2);
+        PartitionMap partitionMap = Planner.firstMap(List.of(A, B), new Partitions(4), 2);
         return new FormedCluster(
                 CLUSTER,
                 TERMS,

@@ -111,13 +111,13 @@ final class LargeBenchmark {
         Sent<TransferResult> fromHere = new Sent<>();
         Sent<TransferResult> fromThere = new Sent<>();
         return () -> {
-            here.offer(Frames.TARGET, message, NOW, fromHere);
+            here.send(Frames.TARGET, message, NOW, fromHere);
             while (!fromHere.messages.isEmpty()) {
                 for (ChunkMessage each : deliver(fromHere, encoder, decoder)) {
-                    there.on(Frames.SENDER.node(), each, NOW, fromThere);
+                    there.receive(Frames.SENDER.node(), each, NOW, fromThere);
                 }
                 for (ChunkMessage each : deliver(fromThere, encoder, decoder)) {
-                    here.on(Frames.TARGET.node(), each, NOW, fromHere);
+                    here.receive(Frames.TARGET.node(), each, NOW, fromHere);
                 }
             }
             return fromThere.answers;

@@ -92,9 +92,9 @@ class LargeMessagesTest {
     private void exchangeAll() {
         List<ChunkMessage> toB = receiveSent();
         while (!toB.isEmpty()) {
-            toB.forEach(message -> atB.on(A.node(), message, now(), out));
+            toB.forEach(message -> atB.receive(A.node(), message, now(), out));
             nanos += MILLI;
-            receiveSent().forEach(message -> atA.on(B.node(), message, now(), out));
+            receiveSent().forEach(message -> atA.receive(B.node(), message, now(), out));
             nanos += MILLI;
             toB = receiveSent();
         }
@@ -119,9 +119,9 @@ class LargeMessagesTest {
             FramedMessage large = new FramedMessage(held(bytes, bytes), new Timing(150, 12, Timing.UNLIMITED));
             EncodedBatch batch = new FrameEncoder(FrameLimits.DEFAULT).encode(Frames.HEADER, List.of(large));
             assertEquals(List.of(large), batch.oversized());
-            atA.offer(B, large, now(), out);
+            atA.send(B, large, now(), out);
             exchangeAll();
-            assertEquals(large, LargeMessages.read(arrived()));
+            assertEquals(large, LargeMessages.decode(arrived()));
         }
         assertEquals(4, results.size());
         assertFalse(atA.hasWork() || atB.hasWork());
@@ -129,27 +129,27 @@ class LargeMessagesTest {
 
     @Test
     void subtractsTheTransferTimeFromTheRemainingTime() {
-        atA.offer(B, forward(400_000, new Timing(150, 12, 900)), now(), out);
+        atA.send(B, forward(400_000, new Timing(150, 12, 900)), now(), out);
         List<ChunkMessage> offered = receiveSent();
-        atB.on(A.node(), offered.getFirst(), now(), out);
+        atB.receive(A.node(), offered.getFirst(), now(), out);
         nanos += 250 * MILLI;
-        receiveSent().forEach(message -> atA.on(B.node(), message, now(), out));
+        receiveSent().forEach(message -> atA.receive(B.node(), message, now(), out));
         exchangeAll();
-        Timing timing = LargeMessages.read(arrived()).timing();
+        Timing timing = LargeMessages.decode(arrived()).timing();
         assertEquals(new Timing(150, 12, timing.remainingMillis()), timing);
         assertTrue(timing.remainingMillis() <= 650 && timing.remainingMillis() >= 600, timing.toString());
     }
 
     @Test
     void reportsATooLargeMessageAtOnce() {
-        atA.offer(B, forward(40 << 20, Timing.NONE), now(), out);
+        atA.send(B, forward(40 << 20, Timing.NONE), now(), out);
         assertEquals(List.of(), receiveSent());
         assertForwardGivenUp(GiveUpReason.TOO_LARGE);
     }
 
     @Test
     void reportsAnExpiredTransfer() {
-        atA.offer(B, forward(300_000, new Timing(0, 0, 100)), now(), out);
+        atA.send(B, forward(300_000, new Timing(0, 0, 100)), now(), out);
         receiveSent();
         nanos += 100 * MILLI;
         atA.tick(now(), out);
@@ -159,22 +159,22 @@ class LargeMessagesTest {
 
     @Test
     void ignoresAMessageThatIsAlreadyBeingTransferred() {
-        atA.offer(B, forward(300_000, new Timing(0, 0, 900)), now(), out);
-        atA.offer(B, forward(300_000, new Timing(200, 0, 700)), now(), out);
+        atA.send(B, forward(300_000, new Timing(0, 0, 900)), now(), out);
+        atA.send(B, forward(300_000, new Timing(200, 0, 700)), now(), out);
         assertEquals(1, receiveSent().size());
-        atA.offer(B, forward(300_001, Timing.NONE), now(), out);
-        atA.offer(new Peer(new NodeId(5), 1, 1), forward(300_000, Timing.NONE), now(), out);
-        atA.offer(B, new FramedMessage(held(78, 300_000), Timing.NONE), now(), out);
+        atA.send(B, forward(300_001, Timing.NONE), now(), out);
+        atA.send(new Peer(new NodeId(5), 1, 1), forward(300_000, Timing.NONE), now(), out);
+        atA.send(B, new FramedMessage(held(78, 300_000), Timing.NONE), now(), out);
         assertEquals(3, receiveSent().size());
     }
 
     @Test
     void transfersSameMessageAgainAfterTransferEnds() {
         for (int i = 1; i <= 2; i++) {
-            atA.offer(B, forward(300_000, Timing.NONE), now(), out);
+            atA.send(B, forward(300_000, Timing.NONE), now(), out);
             exchangeAll();
             assertEquals(i, results.size());
-            atA.offer(B, forward(40 << 20, Timing.NONE), now(), out);
+            atA.send(B, forward(40 << 20, Timing.NONE), now(), out);
             receiveSent();
             assertInstanceOf(TransferResult.GivenUp.class, results.removeLast());
         }
@@ -182,15 +182,15 @@ class LargeMessagesTest {
 
     @Test
     void refusesATransferToAnEarlierProcess() {
-        atA.offer(new Peer(B.node(), B.incarnation(), 99), forward(300_000, Timing.NONE), now(), out);
+        atA.send(new Peer(B.node(), B.incarnation(), 99), forward(300_000, Timing.NONE), now(), out);
         exchangeAll();
         assertForwardGivenUp(GiveUpReason.RECEIVER_RESTARTED);
     }
 
     @Test
     void releasesMemoryOfStalledTransfers() {
-        atA.offer(B, forward(300_000, Timing.NONE), now(), out);
-        receiveSent().forEach(message -> atB.on(A.node(), message, now(), out));
+        atA.send(B, forward(300_000, Timing.NONE), now(), out);
+        receiveSent().forEach(message -> atB.receive(A.node(), message, now(), out));
         assertTrue(atB.hasWork());
         nanos += 10_000 * MILLI;
         atB.tick(now(), out);
@@ -199,16 +199,16 @@ class LargeMessagesTest {
 
     @Test
     void releasesMemoryOfWithdrawnTransfers() {
-        atA.offer(B, forward(300_000, Timing.NONE), now(), out);
-        receiveSent().forEach(message -> atB.on(A.node(), message, now(), out));
+        atA.send(B, forward(300_000, Timing.NONE), now(), out);
+        receiveSent().forEach(message -> atB.receive(A.node(), message, now(), out));
         var withdrawn = new ChunkMessage.Stopped(new TransferId(1, A.boot()), StopReason.WITHDRAWN);
-        atB.on(A.node(), withdrawn, now(), out);
+        atB.receive(A.node(), withdrawn, now(), out);
         assertFalse(atB.hasWork());
     }
 
     private static String unreadable(ByteSlice section) {
         var arrived = new TransferResult.Arrived(A.node(), section, -1);
-        return String.valueOf(assertThrows(MalformedBytes.class, () -> LargeMessages.read(arrived))
+        return String.valueOf(assertThrows(MalformedBytes.class, () -> LargeMessages.decode(arrived))
                 .getMessage());
     }
 
@@ -239,9 +239,9 @@ class LargeMessagesTest {
         assertEquals("murmur.transfer.piece-bytes is 65536; it must be at most 65280 to fit into a frame", sentence);
         FrameLimits enough = new FrameLimits(64 * 1024 + 256, 10);
         LargeMessages tight = new LargeMessages(enough, TransferLimits.DEFAULT, A.boot());
-        tight.offer(B, forward(300_000, new Timing(1, 1, 1 << 30)), now(), out);
-        receiveSent().forEach(message -> atB.on(A.node(), message, now(), out));
-        receiveSent().forEach(message -> tight.on(B.node(), message, now(), out));
+        tight.send(B, forward(300_000, new Timing(1, 1, 1 << 30)), now(), out);
+        receiveSent().forEach(message -> atB.receive(A.node(), message, now(), out));
+        receiveSent().forEach(message -> tight.receive(B.node(), message, now(), out));
         List<FramedMessage> pieces = receiveSent().stream()
                 .map(piece -> new FramedMessage(piece, new Timing(1 << 30, 1 << 30, 1 << 30)))
                 .toList();

@@ -59,7 +59,7 @@ final class RandomGreetings {
         List<FormedCluster.Member> members = terms.members().stream()
                 .map(name -> new FormedCluster.Member(name, new NodeId(100L + NAMES.indexOf(name))))
                 .toList();
-        return FormedCluster.first(cluster(), terms, members);
+        return FormedCluster.firstEpoch(cluster(), terms, members);
     }
 
     private ClusterTerms terms() {
@@ -85,7 +85,7 @@ final class RandomGreetings {
     private OwnProgress dataDirectory() {
         DataDirectoryStarts starts = DataDirectoryStarts.NONE;
         for (int i = random.nextInt(20); i > 0; i--) {
-            starts = starts.with(new DataDirectoryStarts.Start(number(), random.nextLong(Long.MAX_VALUE)));
+            starts = starts.append(new DataDirectoryStarts.Start(number(), random.nextLong(Long.MAX_VALUE)));
         }
         return new OwnProgress(starts, random.nextLong(Long.MAX_VALUE), random.nextBoolean());
     }

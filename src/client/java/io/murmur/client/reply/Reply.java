@@ -154,9 +154,9 @@ public final class Reply {
         return weight;
     }
 
-    private void require(boolean fits, String wanted) {
-        if (!fits) {
-            throw new IllegalStateException("expected a " + wanted + " reply, but got "
+    private void require(boolean isCompatible, String expectedType) {
+        if (!isCompatible) {
+            throw new IllegalStateException("expected a " + expectedType + " reply, but got "
                     + (type == Type.ERROR ? "the error " + this : "a reply of type " + type));
         }
     }

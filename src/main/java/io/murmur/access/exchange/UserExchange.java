@@ -29,7 +29,7 @@ public final class UserExchange implements Machine<UserInput, Void> {
     private final RandomGenerator random;
     private final Safeguards safeguards;
     /// The members that have not replied since [UserInput.Opening].
-    private final TreeSet<NodeId> awaited = new TreeSet<>();
+    private final TreeSet<NodeId> awaitedMembers = new TreeSet<>();
 
     private long correlation;
 
@@ -50,47 +50,47 @@ public final class UserExchange implements Machine<UserInput, Void> {
 
     @Override
     public void on(UserInput input, Now now, Outputs<Void> out) {
-        List<NodeId> others = members.get();
-        awaited.retainAll(others);
+        List<NodeId> otherMembers = members.get();
+        awaitedMembers.retainAll(otherMembers);
         switch (input) {
             case UserInput.Ticked(var users) -> {
                 // During startup, repeat the request to the members that have not replied. Afterwards, compare with
                 // one random member.
-                if (!awaited.isEmpty()) {
-                    compare(awaited, users, out);
-                } else if (!others.isEmpty()) {
-                    compare(List.of(others.get(random.nextInt(others.size()))), users, out);
+                if (!awaitedMembers.isEmpty()) {
+                    compare(awaitedMembers, users, out);
+                } else if (!otherMembers.isEmpty()) {
+                    compare(List.of(otherMembers.get(random.nextInt(otherMembers.size()))), users, out);
                 }
             }
             case UserInput.Opening(var users, var reachable) -> {
-                awaited.addAll(reachable);
+                awaitedMembers.addAll(reachable);
                 compare(reachable, users, out);
-                noteCompared(out);
+                publishIfAllReplied(out);
             }
             case UserInput.Changed(var users) -> {
                 correlation++;
                 // True: the message has the whole table, so a receiver sends back the changes that this node lacks.
-                others.forEach(member -> out.send(member, new UserMessage.Tell(correlation, true, users)));
+                otherMembers.forEach(member -> out.send(member, new UserMessage.Tell(correlation, true, users)));
             }
             case UserInput.Received(var from, UserMessage.Compare compare, var users) ->
-                out.send(from, answer(compare, users));
+                out.send(from, replyTo(compare, users));
             case UserInput.Received(var from, UserMessage.Tell received, var users) ->
-                learn(from, received, users, out);
+                onTableReceived(from, received, users, out);
         }
     }
 
-    private void compare(Iterable<NodeId> asked, UserTable users, Outputs<Void> out) {
+    private void compare(Iterable<NodeId> recipients, UserTable users, Outputs<Void> out) {
         correlation++;
         long hash = hashOf(users);
-        asked.forEach(member -> out.send(member, new UserMessage.Compare(correlation, hash)));
+        recipients.forEach(member -> out.send(member, new UserMessage.Compare(correlation, hash)));
     }
 
-    private static UserMessage answer(UserMessage.Compare compare, UserTable users) {
+    private static UserMessage replyTo(UserMessage.Compare compare, UserTable users) {
         boolean differs = compare.hash() != hashOf(users);
         return new UserMessage.Tell(compare.correlation(), differs, differs ? users : UserTable.EMPTY);
     }
 
-    private void learn(NodeId from, UserMessage.Tell received, UserTable users, Outputs<Void> out) {
+    private void onTableReceived(NodeId from, UserMessage.Tell received, UserTable users, Outputs<Void> out) {
         UserTable merged = merge(users, received.users());
         if (!merged.equals(users)) {
             out.publish(new UserNotice.Learnt(merged));
@@ -99,13 +99,13 @@ public final class UserExchange implements Machine<UserInput, Void> {
             // False: this reply has only the missing changes, so the exchange ends with it.
             out.send(from, new UserMessage.Tell(received.correlation(), false, merged.missingFrom(received.users())));
         }
-        if (awaited.remove(from)) {
-            noteCompared(out);
+        if (awaitedMembers.remove(from)) {
+            publishIfAllReplied(out);
         }
     }
 
-    private void noteCompared(Outputs<Void> out) {
-        if (awaited.isEmpty()) {
+    private void publishIfAllReplied(Outputs<Void> out) {
+        if (awaitedMembers.isEmpty()) {
             out.publish(new UserNotice.Compared());
         }
     }

@@ -13,7 +13,7 @@ record CommandRule(boolean allows, String name) {
     static final String ALL = "@all";
 
     /// Parses the rule `+text` or `-text`. For example, the text `config|get` gives the name `CONFIG GET`.
-    static CommandRule of(boolean allows, String text) {
+    static CommandRule parse(boolean allows, String text) {
         return new CommandRule(
                 allows,
                 text.startsWith("@")
@@ -52,9 +52,9 @@ record CommandRule(boolean allows, String name) {
         return name.equals(ALL) || covers(earlier.name);
     }
 
-    /// Returns whether `other` is this rule's name or one of its subcommands.
-    private boolean covers(String other) {
-        return other.startsWith(name) && (other.length() == name.length() || other.charAt(name.length()) == ' ');
+    /// Returns whether `otherName` is this rule's name or one of its subcommands.
+    private boolean covers(String otherName) {
+        return otherName.startsWith(name) && (otherName.length() == name.length() || otherName.charAt(name.length()) == ' ');
     }
 
     /// Returns the rule in the syntax of `ACL SETUSER`.

@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 /// A pattern of keys that a user may read, write, or both.
 record KeyRule(String pattern, boolean mayRead, boolean mayWrite, GlobPattern glob) {
 
-    private static final String BOTH = "~";
+    private static final String READ_WRITE_PREFIX = "~";
 
     static KeyRule of(String pattern, boolean mayRead, boolean mayWrite) {
         return new KeyRule(pattern, mayRead, mayWrite, new GlobPattern(pattern.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Returns whether this rule allows reading and writing every key.
-    boolean isAll() {
+    boolean allowsEverything() {
         return mayRead && mayWrite && pattern.equals(User.ANY);
     }
 
@@ -25,6 +25,6 @@ record KeyRule(String pattern, boolean mayRead, boolean mayWrite, GlobPattern gl
     /// Returns the rule in the syntax of `ACL SETUSER`.
     @Override
     public String toString() {
-        return (mayRead && mayWrite ? BOTH : mayRead ? "%R~" : "%W~") + pattern;
+        return (mayRead && mayWrite ? READ_WRITE_PREFIX : mayRead ? "%R~" : "%W~") + pattern;
     }
 }

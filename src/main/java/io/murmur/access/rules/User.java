@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A user and its permissions, as in Redis ACLs. Immutable.
 ///
-/// @param isOn whether clients may log in as this user
+/// @param isEnabled whether clients may log in as this user
 /// @param needsNoPassword whether any password is accepted
 /// @param passwords the salted hashes of the user's passwords
 /// @param keys the keys that the user may access. The single rule `~*` allows all keys
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param commands the command rules. If several rules apply to a command, the last one wins
 public record User(
         String name,
-        boolean isOn,
+        boolean isEnabled,
         boolean needsNoPassword,
         List<String> passwords,
         List<KeyRule> keys,
@@ -48,14 +48,14 @@ public record User(
     ///
     /// @throws MalformedBytes if the name is not allowed
     public static void checkName(String name) {
-        if (name.isEmpty() || name.length() > NAME_LENGTH_MAX || name.chars().anyMatch(letter -> letter <= ' ')) {
+        if (name.isEmpty() || name.length() > NAME_LENGTH_MAX || name.chars().anyMatch(character -> character <= ' ')) {
             throw new MalformedBytes("Usernames can't contain spaces or null characters, and have 1 to "
                     + NAME_LENGTH_MAX + " characters");
         }
     }
 
     /// Returns a user without any permissions, as `ACL SETUSER` creates it.
-    public static User blank(String name) {
+    public static User withoutPermissions(String name) {
         return new User(
                 name, false, false, List.of(), List.of(), List.of(), List.of(new CommandRule(false, CommandRule.ALL)));
     }
@@ -64,14 +64,14 @@ public record User(
     /// commands, because a node with a newer release may have set the user.
     ///
     /// @throws MalformedBytes if a rule is invalid. The message names the rule
-    public static User of(String name, String text) {
-        UserEditor editor = new UserEditor(blank(name), null);
-        for (String word : text.split(" ", -1)) {
-            if (!word.isEmpty()) {
-                editor.apply(word);
+    public static User parse(String name, String text) {
+        UserEditor editor = new UserEditor(withoutPermissions(name), null);
+        for (String rule : text.split(" ", -1)) {
+            if (!rule.isEmpty()) {
+                editor.apply(rule);
             }
         }
-        return editor.user();
+        return editor.build();
     }
 
     /// Returns whether the user may use all commands on all keys.
@@ -81,7 +81,7 @@ public record User(
 
     /// Returns whether any client can log in as this user and do everything.
     public boolean isOpen() {
-        return isOn && needsNoPassword && isUnlimited();
+        return isEnabled && needsNoPassword && isUnlimited();
     }
 
     /// Returns why the user may not execute `request`, or null if it is allowed.
@@ -89,12 +89,12 @@ public record User(
     /// @param command the command table's entry for `request`
     /// @throws io.murmur.resp.CommandError if the request has fewer keys than it declares
     public @Nullable Refusal refusal(CommandFacts command, Request request) {
-        if (!command.isForEveryone() && !mayUse(command)) {
-            String shown = command.displayName();
+        if (!command.needsNoAuth() && !mayUse(command)) {
+            String commandName = command.displayName();
             return new Refusal(
                     Refusal.Reason.COMMAND,
-                    shown,
-                    "User " + name + " has no permissions to run the '" + shown + "' command");
+                    commandName,
+                    "User " + name + " has no permissions to run the '" + commandName + "' command");
         }
         if (command.group().equals("pubsub")) {
             return channelRefusal(command, request);
@@ -109,15 +109,15 @@ public record User(
         return keyRefusal(command, request, _ -> KeyPositions.Use.WRITE);
     }
 
-    private @Nullable Refusal keyRefusal(CommandFacts command, Request request, IntFunction<KeyPositions.Use> uses) {
-        if (!command.keys().hasAny() || mayUseAllKeys()) {
+    private @Nullable Refusal keyRefusal(CommandFacts command, Request request, IntFunction<KeyPositions.Use> useOfKey) {
+        if (!command.keys().hasKeys() || mayUseAllKeys()) {
             return null;
         }
-        List<Integer> positions = command.keys().in(request);
+        List<Integer> positions = command.keys().positionsIn(request);
         for (int i = 0; i < positions.size(); i++) {
-            KeyPositions.Use use = uses.apply(i);
-            if (!mayUse(request.at(positions.get(i)), use)) {
-                return noKey(request.text(positions.get(i), KEY_BYTES_SHOWN), use);
+            KeyPositions.Use use = useOfKey.apply(i);
+            if (!mayUse(request.bytesAt(positions.get(i)), use)) {
+                return keyDenied(request.text(positions.get(i), KEY_BYTES_SHOWN), use);
             }
         }
         return null;
@@ -126,14 +126,14 @@ public record User(
     private @Nullable Refusal channelRefusal(CommandFacts command, Request request) {
         // The number of arguments that name channels. Other commands, such as UNSUBSCRIBE, need no channel
         // permission.
-        int named = switch (command.name()) {
+        int channelCount = switch (command.name()) {
             case "PUBLISH", "SPUBLISH" -> 1;
             case "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE" -> request.size() - 1;
             default -> 0;
         };
-        for (int at = 1; at <= named; at++) {
-            if (!mayUseChannel(request.at(at), command.name().equals("PSUBSCRIBE"))) {
-                String channel = request.text(at, KEY_BYTES_SHOWN);
+        for (int position = 1; position <= channelCount; position++) {
+            if (!mayUseChannel(request.bytesAt(position), command.name().equals("PSUBSCRIBE"))) {
+                String channel = request.text(position, KEY_BYTES_SHOWN);
                 return new Refusal(
                         Refusal.Reason.CHANNEL,
                         channel,
@@ -157,12 +157,12 @@ public record User(
                                 isPattern ? Arrays.equals(rule, channel) : new GlobPattern(rule).matches(channel));
     }
 
-    private Refusal noKey(String key, KeyPositions.Use use) {
-        String what = use.writes() ? use.reads() ? "read and write" : "write" : "read";
+    private Refusal keyDenied(String key, KeyPositions.Use use) {
+        String access = use.writes() ? use.reads() ? "read and write" : "write" : "read";
         return new Refusal(
                 Refusal.Reason.KEY,
                 key,
-                "No permissions to access a key: user " + name + " may not " + what + " '" + key + "'");
+                "No permissions to access a key: user " + name + " may not " + access + " '" + key + "'");
     }
 
     private boolean mayUse(CommandFacts command) {
@@ -177,7 +177,7 @@ public record User(
     /// Returns whether the user may read and write all keys.
     public boolean mayUseAllKeys() {
         // A rule that allows everything replaces all other key rules, so it is always the first.
-        return !keys.isEmpty() && keys.getFirst().isAll();
+        return !keys.isEmpty() && keys.getFirst().allowsEverything();
     }
 
     /// Returns whether the key rules allow reading `key`.
@@ -196,41 +196,41 @@ public record User(
 
     /// Returns the rules that define this user, as `ACL LIST` shows them after the name.
     public String text() {
-        StringJoiner words = new StringJoiner(" ").add(isOn ? "on" : "off");
+        StringJoiner joiner = new StringJoiner(" ").add(isEnabled ? "on" : "off");
         if (needsNoPassword) {
-            words.add("nopass");
+            joiner.add("nopass");
         }
-        passwords.forEach(hash -> words.add("#" + hash));
+        passwords.forEach(hash -> joiner.add("#" + hash));
         if (!keys.isEmpty()) {
-            words.add(keyRules());
+            joiner.add(keyRules());
         }
         if (!channels.contains(ANY)) {
-            words.add("resetchannels");
+            joiner.add("resetchannels");
         }
         if (!channels.isEmpty()) {
-            words.add(channelRules());
+            joiner.add(channelRules());
         }
-        return words.add(commandRules()).toString();
+        return joiner.add(commandRules()).toString();
     }
 
     /// Returns the key rules as text.
     public String keyRules() {
-        return joined(keys);
+        return join(keys);
     }
 
     /// Returns the channel rules as text.
     public String channelRules() {
-        return joined(channels.stream().map(pattern -> "&" + pattern).toList());
+        return join(channels.stream().map(pattern -> "&" + pattern).toList());
     }
 
     /// Returns the command rules as text.
     public String commandRules() {
-        return joined(commands);
+        return join(commands);
     }
 
-    private static String joined(List<?> rules) {
-        StringJoiner words = new StringJoiner(" ");
-        rules.forEach(rule -> words.add(rule.toString()));
-        return words.toString();
+    private static String join(List<?> rules) {
+        StringJoiner joiner = new StringJoiner(" ");
+        rules.forEach(rule -> joiner.add(rule.toString()));
+        return joiner.toString();
     }
 }

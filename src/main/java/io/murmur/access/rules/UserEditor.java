@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /// Applies the rules of `ACL SETUSER` to a user, one word at a time. Not thread-safe.
 public final class UserEditor {
 
-    private static final String ALLOWED = "on, off, nopass, resetpass, >password, <password, #hash, !hash, ~pattern,"
+    private static final String ALLOWED_RULES = "on, off, nopass, resetpass, >password, <password, #hash, !hash, ~pattern,"
             + " %R~pattern, %W~pattern, allkeys, resetkeys, &channel, allchannels, resetchannels, +command, -command,"
             + " +command|subcommand, +@category, -@category, allcommands, nocommands and reset";
 
     private final @Nullable CommandTable table;
     private final String name;
-    private boolean isOn;
+    private boolean isEnabled;
     private boolean needsNoPassword;
     private final List<String> passwords;
     private final List<KeyRule> keys;
@@ -24,19 +24,19 @@ public final class UserEditor {
     private final List<CommandRule> commands;
 
     /// @param table the commands and categories that rules may name, or null to also accept those of other releases
-    public UserEditor(User start, @Nullable CommandTable table) {
+    public UserEditor(User original, @Nullable CommandTable table) {
         this.table = table;
-        this.name = start.name();
-        this.isOn = start.isOn();
-        this.needsNoPassword = start.needsNoPassword();
-        this.passwords = new ArrayList<>(start.passwords());
-        this.keys = new ArrayList<>(start.keys());
-        this.channels = new ArrayList<>(start.channels());
-        this.commands = new ArrayList<>(start.commands());
+        this.name = original.name();
+        this.isEnabled = original.isEnabled();
+        this.needsNoPassword = original.needsNoPassword();
+        this.passwords = new ArrayList<>(original.passwords());
+        this.keys = new ArrayList<>(original.keys());
+        this.channels = new ArrayList<>(original.channels());
+        this.commands = new ArrayList<>(original.commands());
     }
 
-    public User user() {
-        return new User(name, isOn, needsNoPassword, passwords, keys, channels, commands);
+    public User build() {
+        return new User(name, isEnabled, needsNoPassword, passwords, keys, channels, commands);
     }
 
     /// Returns the salted hashes of the user's current passwords.
@@ -47,54 +47,54 @@ public final class UserEditor {
     /// Applies one rule. Passwords must already be replaced by salted hashes.
     ///
     /// @throws MalformedBytes if the rule is invalid
-    public void apply(String word) {
-        if (word.chars().anyMatch(letter -> letter <= ' ' || letter == 0x7F)) {
-            throw invalidRule(word, "it contains a space or a control character");
+    public void apply(String ruleText) {
+        if (ruleText.chars().anyMatch(character -> character <= ' ' || character == 0x7F)) {
+            throw invalidRule(ruleText, "it contains a space or a control character");
         }
-        String rest = word.isEmpty() ? "" : word.substring(1);
-        switch (word.isEmpty() ? ' ' : word.charAt(0)) {
-            case '~' -> addKeys(word, rest, true, true);
-            case '%' -> addKeysFor(word);
-            case '&' -> addChannel(word, rest);
-            case '+' -> addCommand(word, true, rest);
-            case '-' -> addCommand(word, false, rest);
-            case '#' -> addPassword(rest);
-            case '!' -> removePassword(word, rest);
-            case '(' -> throw invalidRule(word, "Murmur does not support selectors; create a second user instead");
-            default -> applyName(word);
+        String argument = ruleText.isEmpty() ? "" : ruleText.substring(1);
+        switch (ruleText.isEmpty() ? ' ' : ruleText.charAt(0)) {
+            case '~' -> addKeys(ruleText, argument, true, true);
+            case '%' -> addKeysWithPermissions(ruleText);
+            case '&' -> addChannel(ruleText, argument);
+            case '+' -> addCommand(ruleText, true, argument);
+            case '-' -> addCommand(ruleText, false, argument);
+            case '#' -> addPassword(argument);
+            case '!' -> removePassword(ruleText, argument);
+            case '(' -> throw invalidRule(ruleText, "Murmur does not support selectors; create a second user instead");
+            default -> applyKeyword(ruleText);
         }
     }
 
-    private void applyName(String word) {
-        switch (word.toLowerCase(Locale.ROOT)) {
-            case "on" -> isOn = true;
-            case "off" -> isOn = false;
-            case "nopass" -> needPassword(false);
-            case "resetpass" -> needPassword(true);
-            case "allkeys" -> addKeys(word, User.ANY, true, true);
+    private void applyKeyword(String ruleText) {
+        switch (ruleText.toLowerCase(Locale.ROOT)) {
+            case "on" -> isEnabled = true;
+            case "off" -> isEnabled = false;
+            case "nopass" -> resetPasswords(false);
+            case "resetpass" -> resetPasswords(true);
+            case "allkeys" -> addKeys(ruleText, User.ANY, true, true);
             case "resetkeys" -> keys.clear();
-            case "allchannels" -> addChannel(word, User.ANY);
+            case "allchannels" -> addChannel(ruleText, User.ANY);
             case "resetchannels" -> channels.clear();
-            case "allcommands" -> addCommand(word, true, CommandRule.ALL);
-            case "nocommands" -> addCommand(word, false, CommandRule.ALL);
+            case "allcommands" -> addCommand(ruleText, true, CommandRule.ALL);
+            case "nocommands" -> addCommand(ruleText, false, CommandRule.ALL);
             case "reset" -> reset();
             case "sanitize-payload", "skip-sanitize-payload", "clearselectors" -> {
                 // Redis prints and accepts these rules. They have no effect in Murmur.
             }
-            default -> throw invalidRule(word, "allowed are " + ALLOWED);
+            default -> throw invalidRule(ruleText, "allowed are " + ALLOWED_RULES);
         }
     }
 
     private void reset() {
-        isOn = false;
-        needPassword(true);
+        isEnabled = false;
+        resetPasswords(true);
         keys.clear();
         channels.clear();
         addCommand("reset", false, CommandRule.ALL);
     }
 
     /// Removes all passwords, and sets whether the user needs one.
-    private void needPassword(boolean isNeeded) {
+    private void resetPasswords(boolean isNeeded) {
         needsNoPassword = !isNeeded;
         passwords.clear();
     }
@@ -106,45 +106,45 @@ public final class UserEditor {
         }
     }
 
-    private void removePassword(String word, String hash) {
+    private void removePassword(String ruleText, String hash) {
         if (!passwords.remove(hash)) {
-            throw invalidRule(word, "the user has no such password");
+            throw invalidRule(ruleText, "the user has no such password");
         }
     }
 
     /// Adds a rule of the form `%R~pattern`, `%W~pattern` or `%RW~pattern`.
-    private void addKeysFor(String word) {
-        int tilde = word.indexOf('~');
-        String uses = tilde < 0 ? "" : word.substring(1, tilde).toUpperCase(Locale.ROOT);
-        switch (uses) {
-            case "R" -> addKeys(word, word.substring(tilde + 1), true, false);
-            case "W" -> addKeys(word, word.substring(tilde + 1), false, true);
-            case "RW", "WR" -> addKeys(word, word.substring(tilde + 1), true, true);
-            default -> throw invalidRule(word, "the ~ must follow %R, %W or %RW");
+    private void addKeysWithPermissions(String ruleText) {
+        int tilde = ruleText.indexOf('~');
+        String permissions = tilde < 0 ? "" : ruleText.substring(1, tilde).toUpperCase(Locale.ROOT);
+        switch (permissions) {
+            case "R" -> addKeys(ruleText, ruleText.substring(tilde + 1), true, false);
+            case "W" -> addKeys(ruleText, ruleText.substring(tilde + 1), false, true);
+            case "RW", "WR" -> addKeys(ruleText, ruleText.substring(tilde + 1), true, true);
+            default -> throw invalidRule(ruleText, "the ~ must follow %R, %W or %RW");
         }
     }
 
     /// Adds a key pattern. If the user already has this pattern, the permissions of both rules are combined.
-    private void addKeys(String word, String pattern, boolean mayRead, boolean mayWrite) {
+    private void addKeys(String ruleText, String pattern, boolean mayRead, boolean mayWrite) {
         KeyRule added = KeyRule.of(pattern, mayRead, mayWrite);
-        for (KeyRule earlier : keys) {
-            if (earlier.isAll() && !added.isAll()) {
-                throw invalidRule(word, "the user may use all keys already; write resetkeys before it");
+        for (KeyRule existing : keys) {
+            if (existing.allowsEverything() && !added.allowsEverything()) {
+                throw invalidRule(ruleText, "the user may use all keys already; write resetkeys before it");
             }
-            if (earlier.pattern().equals(pattern)) {
-                added = KeyRule.of(pattern, mayRead || earlier.mayRead(), mayWrite || earlier.mayWrite());
+            if (existing.pattern().equals(pattern)) {
+                added = KeyRule.of(pattern, mayRead || existing.mayRead(), mayWrite || existing.mayWrite());
             }
         }
-        boolean replacesAll = added.isAll();
-        keys.removeIf(earlier -> replacesAll || earlier.pattern().equals(pattern));
+        boolean replacesAll = added.allowsEverything();
+        keys.removeIf(existing -> replacesAll || existing.pattern().equals(pattern));
         keys.add(added);
     }
 
-    private void addChannel(String word, String pattern) {
+    private void addChannel(String ruleText, String pattern) {
         if (pattern.equals(User.ANY)) {
             channels.clear();
         } else if (channels.contains(User.ANY)) {
-            throw invalidRule(word, "the user may use all channels already; write resetchannels before it");
+            throw invalidRule(ruleText, "the user may use all channels already; write resetchannels before it");
         }
         if (!channels.contains(pattern)) {
             channels.add(pattern);
@@ -153,17 +153,17 @@ public final class UserEditor {
 
     /// Adds a command rule and removes the earlier rules that it overrides. This keeps the text short, however
     /// often the user is changed.
-    private void addCommand(String word, boolean allows, String command) {
-        CommandRule rule = CommandRule.of(allows, command);
+    private void addCommand(String ruleText, boolean allows, String command) {
+        CommandRule rule = CommandRule.parse(allows, command);
         String reason = command.isEmpty() ? "it names no command" : table == null ? null : rule.validationError(table);
         if (reason != null) {
-            throw invalidRule(word, reason);
+            throw invalidRule(ruleText, reason);
         }
         commands.removeIf(rule::replaces);
         commands.add(rule);
     }
 
-    private MalformedBytes invalidRule(String word, String reason) {
-        return new MalformedBytes("Error in ACL SETUSER modifier '" + word + "' of user " + name + ": " + reason);
+    private MalformedBytes invalidRule(String ruleText, String reason) {
+        return new MalformedBytes("Error in ACL SETUSER modifier '" + ruleText + "' of user " + name + ": " + reason);
     }
 }

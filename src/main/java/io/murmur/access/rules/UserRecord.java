@@ -16,12 +16,12 @@ public record UserRecord(@Nullable String text, long millis, NodeId node) {
 
     /// Orders changes by time, so that the later change wins. Ties are broken deterministically, so that all nodes
     /// keep the same change.
-    private static final Comparator<UserRecord> BY_AGE = Comparator.comparingLong(UserRecord::millis)
+    private static final Comparator<UserRecord> OLDEST_FIRST = Comparator.comparingLong(UserRecord::millis)
             .thenComparing(UserRecord::node)
             .thenComparing(UserRecord::text, Comparator.nullsLast(Comparator.naturalOrder()));
 
     UserRecord newest(UserRecord other) {
-        return BY_AGE.compare(this, other) >= 0 ? this : other;
+        return OLDEST_FIRST.compare(this, other) >= 0 ? this : other;
     }
 
     void writeTo(BytesWriter out) {

@@ -31,7 +31,7 @@ public final class UserTable {
     }
 
     /// Returns this table with one more change merged in.
-    public UserTable with(String name, UserRecord change) {
+    public UserTable withChange(String name, UserRecord change) {
         SortedMap<String, UserRecord> changed = new TreeMap<>(records);
         changed.merge(name, change, UserRecord::newest);
         return new UserTable(changed);
@@ -66,7 +66,7 @@ public final class UserTable {
     /// @throws io.murmur.bytes.MalformedBytes if the bytes are not valid
     public static UserTable readFrom(BytesReader in) {
         SortedMap<String, UserRecord> records = new TreeMap<>();
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
             records.put(new String(in.bytes(), StandardCharsets.UTF_8), UserRecord.readFrom(in));
         }
         return new UserTable(records);

@@ -29,10 +29,10 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
 
     public sealed interface Command {
         /// A message from another node.
-        record TakeMessage(NodeId from, UserMessage message) implements Command {}
+        record MessageReceived(NodeId from, UserMessage message) implements Command {}
 
         /// Notifies all members that a command has changed a user on this node.
-        record TellChange() implements Command {}
+        record AnnounceChange() implements Command {}
 
         /// Compares the users with those of `members`, before this node accepts clients. This command may be
         /// sent only once.
@@ -48,20 +48,20 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
         record Drain() implements Command {}
     }
 
-    private record RoundDue() implements Private {}
+    private record RoundDue() implements InternalCommand {}
 
-    private sealed interface Private extends Command {}
+    private sealed interface InternalCommand extends Command {}
 
     /// The dependencies of the actor.
     ///
     /// @param interval the interval between two rounds
     /// @param users returns the current users of this node
-    /// @param learn applies newer user changes from another node. It may block until they are on disk
+    /// @param applyUsers applies newer user changes from another node. It may block until they are on disk
     public record Dependencies(
             UserExchange machine,
             Duration interval,
             Supplier<UserTable> users,
-            Consumer<UserTable> learn,
+            Consumer<UserTable> applyUsers,
             Outbox outbox,
             NodeClock clock) {}
 
@@ -87,23 +87,23 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
     @Override
     public Behavior<Command> onMessage(Command command) {
         if (command instanceof Command.Drain) {
-            inbox.drain(BATCH_MAX, this::step);
+            inbox.drain(BATCH_MAX, this::handle);
         } else {
-            step(command);
+            handle(command);
         }
         dependencies.outbox().flush();
         return this;
     }
 
-    private void step(Command command) {
+    private void handle(Command command) {
         switch (command) {
-            case Command.TakeMessage(var from, var message) -> advance(new UserInput.Received(from, message, users()));
-            case Command.TellChange() -> advance(new UserInput.Changed(users()));
+            case Command.MessageReceived(var from, var message) -> runMachine(new UserInput.Received(from, message, users()));
+            case Command.AnnounceChange() -> runMachine(new UserInput.Changed(users()));
             case Command.CompareWith(var members, var done) -> {
                 compared = done;
-                advance(new UserInput.Opening(users(), members));
+                runMachine(new UserInput.Opening(users(), members));
             }
-            case RoundDue _ -> advance(new UserInput.Ticked(users()));
+            case RoundDue _ -> runMachine(new UserInput.Ticked(users()));
             case Command.Drain _ -> {}
         }
     }
@@ -112,21 +112,21 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
         return dependencies.users().get();
     }
 
-    private void advance(UserInput input) {
+    private void runMachine(UserInput input) {
         dependencies.machine().on(input, dependencies.clock().now(), outputs);
     }
 
     private final class ActorOutputs implements Outputs<Void> {
 
         @Override
-        public void send(NodeId to, Message message, int waitsMillis) {
-            dependencies.outbox().send(to, message, waitsMillis);
+        public void send(NodeId to, Message message, int timeoutMillis) {
+            dependencies.outbox().send(to, message, timeoutMillis);
         }
 
         @Override
         public void publish(Message event) {
             switch ((UserNotice) event) {
-                case UserNotice.Learnt(var users) -> dependencies.learn().accept(users);
+                case UserNotice.Learnt(var users) -> dependencies.applyUsers().accept(users);
                 case UserNotice.Compared _ -> compared.complete(null);
             }
         }

@@ -28,45 +28,45 @@ public final class Answers {
     private final Responder responder;
     private final Sources sources;
     private final Restoring restoring;
-    private final JobContext node;
+    private final JobContext context;
 
     /// Creates the job.
     ///
     /// @param restoring is notified of corrupt rows that are found while a reply is built
-    public Answers(Responder responder, Sources sources, Restoring restoring, JobContext node) {
+    public Answers(Responder responder, Sources sources, Restoring restoring, JobContext context) {
         this.responder = responder;
         this.sources = sources;
         this.restoring = restoring;
-        this.node = node;
+        this.context = context;
     }
 
     /// Replies to a request directly, or first sends a [Survey] to the lanes if the reply depends on their state.
     ///
-    /// @param surveyed called on another thread with the result of the survey. The actor must pass that result to
+    /// @param onSurveyed called on another thread with the result of the survey. The actor must pass that result to
     ///     [#answer]
-    void onRequest(NodeId from, SyncRequest request, Consumer<SurveyAnswer> surveyed) {
-        Survey survey = responder.surveyFor(request, node.cluster().get());
+    void onRequest(NodeId from, SyncRequest request, Consumer<SurveyAnswer> onSurveyed) {
+        Survey survey = responder.surveyFor(request, context.cluster().get());
         // This node is not ready to give its data to other nodes. Its own jobs may still read the data.
-        if (!from.equals(node.self()) && !node.mayServeCopies().getAsBoolean()) {
-            node.outbox().send(from, new SyncReply.Declined(request.correlation(), Refusal.BOOTSTRAPPING));
+        if (!from.equals(context.self()) && !context.mayServeCopies().getAsBoolean()) {
+            context.outbox().send(from, new SyncReply.Declined(request.correlation(), Refusal.BOOTSTRAPPING));
         } else if (survey == null) {
             answer(from, request, null);
         } else {
-            sources.lanes().ask(survey, surveyed);
+            sources.lanes().send(survey, onSurveyed);
         }
     }
 
     /// Builds and sends the reply to `request`.
     ///
-    /// @param finding the result of the survey, or null if the request needed none
-    void answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer finding) {
+    /// @param surveyResult the result of the survey, or null if the request needed none
+    void answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer surveyResult) {
         Holdings holdings = request instanceof SyncRequest.SendMissing ? sources.missed() : sources.holdings();
-        SyncReply answer = responder.answer(request, finding, holdings);
+        SyncReply answer = responder.answer(request, surveyResult, holdings);
         if (answer instanceof SyncReply.Inspected page) {
             page.flaws().stream()
                     .flatMap(flaw -> Stream.ofNullable(flaw.key()))
-                    .forEach(key -> restoring.damaged(page.partition(), key));
+                    .forEach(key -> restoring.onRowDamaged(page.partition(), key));
         }
-        node.outbox().send(to, answer);
+        context.outbox().send(to, answer);
     }
 }

@@ -33,21 +33,21 @@ public final class Audits {
     private final DialogueTable dialogues;
     private final NodeClock clock;
     private final Outputs<?> out;
-    private final List<Running<?>> running = new ArrayList<>();
+    private final List<RunningAudit<?>> running = new ArrayList<>();
 
-    private record Running<R>(
-            PeerInquiry<R> inquiry, CompletableFuture<R> report, long untilNanos, AtomicBoolean completed) {
+    private record RunningAudit<R>(
+            PeerInquiry<R> inquiry, CompletableFuture<R> report, long deadlineNanos, AtomicBoolean completed) {
 
         /// Completes the future on another thread, because its callback builds a document from the result.
         void complete() {
             completed.set(true);
-            R found = inquiry.report();
-            report.completeAsync(() -> found);
+            R result = inquiry.report();
+            report.completeAsync(() -> result);
         }
 
-        void finish(Now now) {
-            if (!inquiry.isDone() && now.hasReached(untilNanos)) {
-                inquiry.breakOff();
+        void completeIfOver(Now now) {
+            if (!inquiry.isDone() && now.hasReached(deadlineNanos)) {
+                inquiry.abort();
                 complete();
             } else if (inquiry.isDone()) {
                 complete();
@@ -55,11 +55,11 @@ public final class Audits {
         }
     }
 
-    public Audits(AuditSettings settings, DialogueTable dialogues, JobContext node) {
+    public Audits(AuditSettings settings, DialogueTable dialogues, JobContext context) {
         this.settings = settings;
         this.dialogues = dialogues;
-        this.clock = node.clock();
-        this.out = node.outbox()::send;
+        this.clock = context.clock();
+        this.out = context.outbox()::send;
     }
 
     void verify(AuditPlan plan, CompletableFuture<AuditReport> report) {
@@ -70,34 +70,34 @@ public final class Audits {
         start(correlations -> new KeyAudit(key, plan, settings, correlations), report);
     }
 
-    private <R> void start(Function<Correlations, PeerInquiry<R>> inquiries, CompletableFuture<R> report) {
+    private <R> void start(Function<Correlations, PeerInquiry<R>> inquiryFactory, CompletableFuture<R> report) {
         if (running.size() >= RUNNING_MAX) {
             report.completeExceptionally(
                     new AuditRefused("this node is already running " + RUNNING_MAX + " audits; try again later"));
             return;
         }
         Now now = clock.now();
-        PeerInquiry<R> inquiry = inquiries.apply(dialogues.open());
-        running.add(new Running<>(inquiry, report, now.nanosAfterMillis(DURATION_MILLIS_MAX), new AtomicBoolean()));
+        PeerInquiry<R> inquiry = inquiryFactory.apply(dialogues.open());
+        running.add(new RunningAudit<>(inquiry, report, now.nanosAfterMillis(DURATION_MILLIS_MAX), new AtomicBoolean()));
         inquiry.begin(now, out);
-        finish(now);
+        completeIfOver(now);
     }
 
-    void answered(NodeId from, SyncReply reply) {
+    void onSyncReply(NodeId from, SyncReply reply) {
         Now now = clock.now();
-        running.forEach(each -> each.inquiry().answered(from, reply, now, out));
-        finish(now);
+        running.forEach(audit -> audit.inquiry().onReply(from, reply, now, out));
+        completeIfOver(now);
     }
 
     void tick() {
         Now now = clock.now();
-        running.forEach(each -> each.inquiry().tick(now, out));
-        finish(now);
+        running.forEach(audit -> audit.inquiry().tick(now, out));
+        completeIfOver(now);
     }
 
-    private void finish(Now now) {
-        running.forEach(each -> each.finish(now));
+    private void completeIfOver(Now now) {
+        running.forEach(audit -> audit.completeIfOver(now));
         // The future may also be done because its caller has cancelled it.
-        running.removeIf(each -> each.completed().get() || each.report().isDone());
+        running.removeIf(audit -> audit.completed().get() || audit.report().isDone());
     }
 }

@@ -38,13 +38,13 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
 
     public sealed interface Command {
         /// A message from another node, or from this one.
-        record TakeSync(NodeId from, SyncMessage message) implements Command {}
+        record SyncReceived(NodeId from, SyncMessage message) implements Command {}
 
         /// A replica has replied to a request from one of the jobs.
-        record TakeReply(NodeId from, ReplicaReply reply) implements Command {}
+        record ReplyReceived(NodeId from, ReplicaReply reply) implements Command {}
 
         /// A replica of this node reports a key that was deleted or will expire, or writes that others should fetch.
-        record TakeNotice(ReplicaNotice notice) implements Command {}
+        record NoticeReceived(ReplicaNotice notice) implements Command {}
 
         /// Checks whether replicas hold the same data.
         ///
@@ -57,17 +57,17 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         record Explain(Key key, AuditPlan plan, CompletableFuture<KeyReport> report) implements Command {}
 
         /// The partition map has changed.
-        record FollowEpoch() implements Command {}
+        record EpochChanged() implements Command {}
 
         /// Messages are waiting in the inbox.
         record Drain() implements Command {}
     }
 
-    private record LanesAnswered(NodeId from, SyncRequest request, SurveyAnswer finding) implements Private {}
+    private record LanesAnswered(NodeId from, SyncRequest request, SurveyAnswer surveyResult) implements InternalCommand {}
 
-    private record TickDue() implements Private {}
+    private record TickDue() implements InternalCommand {}
 
-    private sealed interface Private extends Command {}
+    private sealed interface InternalCommand extends Command {}
 
     /// The background jobs. Only this actor uses them.
     public record Jobs(
@@ -86,24 +86,24 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private final TimerScheduler<Command> timers;
     private final Jobs jobs;
     private final NodeId self;
-    private final BooleanSupplier isSource;
+    private final BooleanSupplier hasCompleteData;
     private final Outbox outbox;
-    private boolean quiet;
+    private boolean isIdleSinceTick;
     private boolean ticksSlowly;
 
-    public static Behavior<Command> create(Jobs jobs, JobContext node, Inbox<Command> inbox) {
+    public static Behavior<Command> create(Jobs jobs, JobContext jobContext, Inbox<Command> inbox) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             ThreadPriority.lowerForCurrentThread();
             timers.startSingleTimer(new TickDue(), TICK);
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new BackgroundActor(context, jobs, node, inbox, timers);
+            return new BackgroundActor(context, jobs, jobContext, inbox, timers);
         }));
     }
 
     private BackgroundActor(
             ActorContext<Command> context,
             Jobs jobs,
-            JobContext node,
+            JobContext jobContext,
             Inbox<Command> inbox,
             TimerScheduler<Command> timers) {
         super(context);
@@ -111,82 +111,82 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         this.jobs = jobs;
         this.inbox = inbox;
         this.timers = timers;
-        this.self = node.self();
-        this.isSource = node.isSource();
-        this.outbox = node.outbox();
+        this.self = jobContext.self();
+        this.hasCompleteData = jobContext.hasCompleteData();
+        this.outbox = jobContext.outbox();
     }
 
     @Override
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
             case Command.Drain _ -> {
-                wake();
-                inbox.drain(BATCH_MAX, this::step);
+                resumeFastTicks();
+                inbox.drain(BATCH_MAX, this::handle);
             }
-            case Command.TakeSync _,
-                    Command.FollowEpoch _,
-                    Command.TakeReply _,
-                    Command.TakeNotice _,
+            case Command.SyncReceived _,
+                    Command.EpochChanged _,
+                    Command.ReplyReceived _,
+                    Command.NoticeReceived _,
                     Command.Verify _,
                     Command.Explain _,
-                    Private _ -> step(command);
+                    InternalCommand _ -> handle(command);
         }
         jobs.pulls().measureLag();
         outbox.flush();
         return this;
     }
 
-    private void wake() {
-        quiet = false;
+    private void resumeFastTicks() {
+        isIdleSinceTick = false;
         if (ticksSlowly) {
             ticksSlowly = false;
             timers.startSingleTimer(new TickDue(), TICK);
         }
     }
 
-    private void step(Command command) {
+    private void handle(Command command) {
         switch (command) {
-            case Command.TakeSync(var from, var message) -> take(from, message);
-            case Command.TakeReply(var from, var reply) -> {
+            case Command.SyncReceived(var from, var message) -> dispatch(from, message);
+            case Command.ReplyReceived(var from, var reply) -> {
                 // Every job gets the reply, and ignores it unless its correlation number is one of the job's own.
-                jobs.exchanges().stored(reply);
-                jobs.pulls().stored(reply);
-                jobs.filling().stored(reply);
-                jobs.purging().replied(from, reply);
-                jobs.restoring().replied(from, reply);
-                jobs.handoffs().replied(from, reply);
+                jobs.exchanges().onReplicaReply(reply);
+                jobs.pulls().onReplicaReply(reply);
+                jobs.filling().onReplicaReply(reply);
+                jobs.purging().onReplicaReply(from, reply);
+                jobs.restoring().onReplicaReply(from, reply);
+                jobs.handoffs().onReplicaReply(from, reply);
             }
-            case Command.TakeNotice(var notice) -> take(notice);
-            case LanesAnswered(var from, var request, var finding) ->
-                jobs.answers().answer(from, request, finding);
+            case Command.NoticeReceived(var notice) -> dispatch(notice);
+            case LanesAnswered(var from, var request, var surveyResult) ->
+                jobs.answers().answer(from, request, surveyResult);
             case Command.Verify(var plan, var report) -> jobs.audits().verify(plan, report);
             case Command.Explain(var key, var plan, var report) -> jobs.audits().explain(key, plan, report);
             case TickDue _ -> {
                 // Slow down if no message has arrived since the previous tick.
-                ticksSlowly = quiet && !jobs.filling().isBusy();
-                quiet = true;
+                ticksSlowly = isIdleSinceTick && !jobs.filling().isBusy();
+                isIdleSinceTick = true;
                 timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
                 tick();
             }
-            case Command.FollowEpoch _ -> tick();
+            case Command.EpochChanged _ -> tick();
             case Command.Drain _ -> {}
         }
     }
 
-    private void take(NodeId from, SyncMessage message) {
+    private void dispatch(NodeId from, SyncMessage message) {
         switch (message) {
-            case SyncMessage.Announced announced -> jobs.exchanges().announced(from, announced);
-            case SyncMessage.Unpushed unpushed -> jobs.pulls().notified(from, unpushed);
-            case SyncMessage.Pulled pulled -> jobs.pulls().confirmed(from, pulled);
+            case SyncMessage.Announced announced -> jobs.exchanges().onAnnouncement(from, announced);
+            case SyncMessage.Unpushed unpushed -> jobs.pulls().onUnpushed(from, unpushed);
+            case SyncMessage.Pulled pulled -> jobs.pulls().onPulled(from, pulled);
             case SyncReply reply -> {
-                jobs.exchanges().answered(from, reply);
-                jobs.pulls().answered(from, reply);
-                jobs.filling().answered(from, reply);
-                jobs.audits().answered(from, reply);
-                jobs.handoffs().answered(from, reply);
+                jobs.exchanges().onSyncReply(from, reply);
+                jobs.pulls().onSyncReply(from, reply);
+                jobs.filling().onSyncReply(from, reply);
+                jobs.audits().onSyncReply(from, reply);
+                jobs.handoffs().onSyncReply(from, reply);
                 if (from.equals(self)) {
-                    jobs.scrubbing().answered(reply);
-                    jobs.purging().listed(reply);
+                    jobs.scrubbing().onSyncReply(reply);
+                    jobs.purging().onKeysListed(reply);
                 }
             }
             case SyncRequest request ->
@@ -194,19 +194,19 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
                         .onRequest(
                                 from,
                                 request,
-                                finding -> context.getSelf().tell(new LanesAnswered(from, request, finding)));
+                                surveyResult -> context.getSelf().tell(new LanesAnswered(from, request, surveyResult)));
         }
     }
 
-    private void take(ReplicaNotice notice) {
+    private void dispatch(ReplicaNotice notice) {
         switch (notice) {
-            case ReplicaNotice.KeyDeleted died -> jobs.purging().died(died);
-            case ReplicaNotice.EventsMissed missed -> jobs.purging().missed(missed);
-            case ReplicaNotice.KeyWillExpire ends -> jobs.purging().ends(ends);
-            case ReplicaNotice.Unpushed(var partitions) -> jobs.pulls().written(partitions);
+            case ReplicaNotice.KeyDeleted deleted -> jobs.purging().onKeyDeleted(deleted);
+            case ReplicaNotice.EventsMissed missed -> jobs.purging().onEventsMissed(missed);
+            case ReplicaNotice.KeyWillExpire expiring -> jobs.purging().onKeyWillExpire(expiring);
+            case ReplicaNotice.Unpushed(var partitions) -> jobs.pulls().onWritten(partitions);
             case ReplicaNotice.RowDamaged(var partition, var key) ->
-                jobs.restoring().damaged(partition, key);
-            case ReplicaNotice.EventsLost lost -> jobs.restoring().lost(lost);
+                jobs.restoring().onRowDamaged(partition, key);
+            case ReplicaNotice.EventsLost lost -> jobs.restoring().onEventsLost(lost);
             case ReplicaNotice.VoidFound _,
                     ReplicaNotice.KeyExpired _,
                     ReplicaNotice.RolledBack _,
@@ -220,7 +220,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         jobs.audits().tick();
         jobs.scrubbing().tick();
         // A node that lacks data must not restore, purge or hand off keys.
-        boolean mayAct = isSource.getAsBoolean();
+        boolean mayAct = hasCompleteData.getAsBoolean();
         jobs.restoring().tick(mayAct);
         jobs.purging().tick(mayAct);
         jobs.handoffs().tick(mayAct);

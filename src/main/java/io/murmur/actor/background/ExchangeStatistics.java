@@ -32,31 +32,31 @@ public final class ExchangeStatistics {
     /// @param nanoClock the monotonic clock, in nanoseconds
     public ExchangeStatistics(Map<NodeId, int[]> shared, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        follow(shared);
+        updateSharedPartitions(shared);
     }
 
     /// Updates the partitions that this node shares with each peer. The agreement age of a new partition starts at
     /// 0.
-    public synchronized void follow(Map<NodeId, int[]> shared) {
-        long now = nanoClock.getAsLong();
-        Map<NodeId, Map<Integer, Long>> before = new TreeMap<>(agreedNanos);
+    public synchronized void updateSharedPartitions(Map<NodeId, int[]> shared) {
+        long nowNanos = nanoClock.getAsLong();
+        Map<NodeId, Map<Integer, Long>> previous = new TreeMap<>(agreedNanos);
         agreedNanos.clear();
         shared.forEach((peer, partitions) -> {
-            Map<Integer, Long> known = before.getOrDefault(peer, Collections.emptyMap());
+            Map<Integer, Long> previousTimes = previous.getOrDefault(peer, Collections.emptyMap());
             Map<Integer, Long> times = new TreeMap<>();
-            Arrays.stream(partitions).forEach(partition -> times.put(partition, known.getOrDefault(partition, now)));
+            Arrays.stream(partitions).forEach(partition -> times.put(partition, previousTimes.getOrDefault(partition, nowNanos)));
             agreedNanos.put(peer, times);
         });
     }
 
     /// Records a result of an exchange, or of filling a new replica.
-    public synchronized void note(ExchangeNotice notice) {
+    public synchronized void record(ExchangeNotice notice) {
         switch (notice) {
             case ExchangeNotice.Agreed(var peer, var partitions) -> {
                 Map<Integer, Long> times = agreedNanos.get(peer);
-                Long now = nanoClock.getAsLong();
+                Long nowNanos = nanoClock.getAsLong();
                 if (times != null) {
-                    partitions.forEach(partition -> times.replace(partition, now));
+                    partitions.forEach(partition -> times.replace(partition, nowNanos));
                 }
             }
             case ExchangeNotice.CaughtUp _, ExchangeNotice.PurgedRemoved _, ExchangeNotice.Pulled _ -> {}
@@ -106,21 +106,21 @@ public final class ExchangeStatistics {
     /// Returns the longest time for which any shared partition has not been found equal on this node and `peer`. If
     /// a partition was never found equal, the time counts from the start.
     public synchronized double agreementAgeSeconds(NodeId peer) {
-        long now = nanoClock.getAsLong();
-        long oldest = 0;
-        for (long agreed :
+        long nowNanos = nanoClock.getAsLong();
+        long maxAge = 0;
+        for (long agreedAtNanos :
                 agreedNanos.getOrDefault(peer, Collections.emptyMap()).values()) {
-            oldest = Math.max(oldest, now - agreed);
+            maxAge = Math.max(maxAge, nowNanos - agreedAtNanos);
         }
-        return oldest / NANOS_PER_SECOND;
+        return maxAge / NANOS_PER_SECOND;
     }
 
     /// Returns the maximum of [#agreementAgeSeconds] over all peers.
     public synchronized double agreementAgeSeconds() {
-        double oldest = 0;
+        double maxAge = 0;
         for (NodeId peer : agreedNanos.keySet()) {
-            oldest = Math.max(oldest, agreementAgeSeconds(peer));
+            maxAge = Math.max(maxAge, agreementAgeSeconds(peer));
         }
-        return oldest;
+        return maxAge;
     }
 }

@@ -32,7 +32,7 @@ public final class Exchanges {
     private final ExchangeStatistics statistics;
     private final Callbacks callbacks;
     private final Purging purging;
-    private final JobContext node;
+    private final JobContext context;
     private final Protocol<ExchangeInput, ExchangeNotice> protocol;
 
     /// Creates the job.
@@ -43,50 +43,50 @@ public final class Exchanges {
             ExchangeStatistics statistics,
             Callbacks callbacks,
             Purging purging,
-            JobContext node) {
+            JobContext context) {
         this.machine = machine;
         this.statistics = statistics;
         this.callbacks = callbacks;
         this.purging = purging;
-        this.node = node;
-        this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, this::note);
+        this.context = context;
+        this.protocol = new Protocol<>(machine, context, ExchangeNotice.class, this::onNotice);
     }
 
     /// Handles a peer's announcement. A complete node ignores a peer that does not count as reachable, such as a
     /// peer that lacks data, because that peer may still hold purged keys. A node that lacks data itself accepts
     /// every announcement.
-    void announced(NodeId from, SyncMessage.Announced announcement) {
-        if (!node.isSource().getAsBoolean() || node.cluster().get().isReachable(from)) {
+    void onAnnouncement(NodeId from, SyncMessage.Announced announcement) {
+        if (!context.hasCompleteData().getAsBoolean() || context.cluster().get().isReachable(from)) {
             protocol.on(new ExchangeInput.Announced(from, announcement));
         }
     }
 
-    void answered(NodeId from, SyncReply reply) {
+    void onSyncReply(NodeId from, SyncReply reply) {
         protocol.on(new ExchangeInput.Answered(from, reply));
     }
 
-    void stored(ReplicaReply reply) {
+    void onReplicaReply(ReplicaReply reply) {
         protocol.on(new ExchangeInput.Stored(reply));
     }
 
     void tick() {
-        int clients = node.clients().applyAsInt(node.self());
+        int localOperations = context.operationsInFlight().applyAsInt(context.self());
         NodeId peer = machine.peer();
-        int ofPeer = peer == null ? 0 : node.clients().applyAsInt(peer);
+        int peerOperations = peer == null ? 0 : context.operationsInFlight().applyAsInt(peer);
         // The exchange slows down for the clients of the busier node.
         protocol.on(new ExchangeInput.Ticked(
                 callbacks.sourcesNeeded().getAsInt(),
-                Math.max(clients, ofPeer),
+                Math.max(localOperations, peerOperations),
                 callbacks.changes().getAsLong()));
     }
 
-    private void note(ExchangeNotice notice) {
-        statistics.note(notice);
-        if (notice instanceof ExchangeNotice.GivenUp(var peer, var why)) {
-            LOG.debug("An exchange with {} has failed: {}", peer, why);
+    private void onNotice(ExchangeNotice notice) {
+        statistics.record(notice);
+        if (notice instanceof ExchangeNotice.GivenUp(var peer, var reason)) {
+            LOG.debug("An exchange with {} has failed: {}", peer, reason);
         }
         if (notice instanceof ExchangeNotice.Agreed(var peer, var partitions)) {
-            purging.agreed(peer, partitions);
+            purging.onAgreed(peer, partitions);
         }
         callbacks.listener().accept(notice);
     }

@@ -27,45 +27,45 @@ public final class Filling {
 
     /// The callbacks that connect the job to the rest of the node.
     ///
-    /// @param catchesUpAll returns whether this node has to catch up in all its partitions
+    /// @param mustCatchUpAll returns whether this node has to catch up in all its partitions
     /// @param listener called on the actor's thread with every notice; must not throw
     /// @param progress called after each tick
     public record Callbacks(
-            BooleanSupplier catchesUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
+            BooleanSupplier mustCatchUpAll, Consumer<ExchangeNotice> listener, Consumer<Progress> progress) {}
 
     private final FillMachine machine;
     private final HandoffMachine handoff;
     private final Callbacks callbacks;
-    private final JobContext node;
+    private final JobContext context;
     private final Protocol<FillMachine.Input, ExchangeNotice> protocol;
 
     /// Creates the job.
     ///
     /// @param handoff drops the partitions that leave this node
-    public Filling(FillMachine machine, HandoffMachine handoff, Callbacks callbacks, JobContext node) {
+    public Filling(FillMachine machine, HandoffMachine handoff, Callbacks callbacks, JobContext context) {
         this.machine = machine;
         this.handoff = handoff;
         this.callbacks = callbacks;
-        this.node = node;
-        this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, callbacks.listener());
+        this.context = context;
+        this.protocol = new Protocol<>(machine, context, ExchangeNotice.class, callbacks.listener());
     }
 
-    void answered(NodeId from, SyncReply reply) {
+    void onSyncReply(NodeId from, SyncReply reply) {
         protocol.on(new FillMachine.Input.Answered(from, reply));
     }
 
-    void stored(ReplicaReply reply) {
+    void onReplicaReply(ReplicaReply reply) {
         protocol.on(new FillMachine.Input.Stored(reply));
     }
 
     void tick() {
         NodeId peer = machine.peer();
         // The copying slows down for the clients of the busier node.
-        int clients = Math.max(
-                node.clients().applyAsInt(node.self()),
-                peer == null ? 0 : node.clients().applyAsInt(peer));
+        int clientOperations = Math.max(
+                context.operationsInFlight().applyAsInt(context.self()),
+                peer == null ? 0 : context.operationsInFlight().applyAsInt(peer));
         protocol.on(
-                new FillMachine.Input.Ticked(clients, callbacks.catchesUpAll().getAsBoolean()));
+                new FillMachine.Input.Ticked(clientOperations, callbacks.mustCatchUpAll().getAsBoolean()));
         var done = new Moves.Done(new TreeMap<>(machine.caughtUp()), new TreeMap<>(handoff.emptied()));
         callbacks.progress().accept(new Progress(done, handoff.emptyEpoch()));
     }

@@ -12,7 +12,7 @@ public final class HandoffStatistics {
     }
 
     /// Returns the number of keys that this node stored as a fallback node and has delivered to their replicas.
-    public long handedOffSoFar() {
+    public long handedOffCount() {
         return handedOff.sum();
     }
 }

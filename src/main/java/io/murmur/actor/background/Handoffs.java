@@ -18,18 +18,18 @@ public final class Handoffs {
     private final HandoffStatistics statistics;
     private final Protocol<HandoffInput, HandoffNotice> protocol;
     /// For each partition, the last reason why its handoff failed. A reason is logged only when it changes.
-    private final TreeMap<Integer, String> deferred = new TreeMap<>();
+    private final TreeMap<Integer, String> lastFailures = new TreeMap<>();
 
-    public Handoffs(HandoffMachine machine, HandoffStatistics statistics, JobContext node) {
+    public Handoffs(HandoffMachine machine, HandoffStatistics statistics, JobContext context) {
         this.statistics = statistics;
-        this.protocol = new Protocol<>(machine, node, HandoffNotice.class, this::note);
+        this.protocol = new Protocol<>(machine, context, HandoffNotice.class, this::onNotice);
     }
 
-    void answered(NodeId from, SyncReply reply) {
+    void onSyncReply(NodeId from, SyncReply reply) {
         protocol.on(new HandoffInput.Answered(from, reply));
     }
 
-    void replied(NodeId from, ReplicaReply reply) {
+    void onReplicaReply(NodeId from, ReplicaReply reply) {
         protocol.on(new HandoffInput.Replied(from, reply));
     }
 
@@ -40,19 +40,19 @@ public final class Handoffs {
         protocol.on(new HandoffInput.Ticked(mayAct));
     }
 
-    private void note(HandoffNotice notice) {
+    private void onNotice(HandoffNotice notice) {
         switch (notice) {
             case HandoffNotice.HandedOff(var partition, var keys) -> {
-                deferred.remove(partition);
+                lastFailures.remove(partition);
                 statistics.handedOff(keys);
                 LOG.info("Hinted handoff of partition {} has delivered {} keys to its replicas", partition, keys);
             }
-            case HandoffNotice.Deferred(var partition, var why) -> {
-                if (!why.equals(deferred.put(partition, why))) {
+            case HandoffNotice.Deferred(var partition, var reason) -> {
+                if (!reason.equals(lastFailures.put(partition, reason))) {
                     LOG.warn(
                             "Hinted handoff of partition {} is not complete yet: {}. It will be retried",
                             partition,
-                            why);
+                            reason);
                 }
             }
         }

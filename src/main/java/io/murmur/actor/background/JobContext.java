@@ -11,15 +11,16 @@ import java.util.function.ToIntFunction;
 /// The parts of the node that all jobs of the [BackgroundActor] use.
 ///
 /// @param cluster returns the current state of the cluster
-/// @param isSource returns false while this node lacks data, and therefore must not reply on behalf of its replicas
+/// @param hasCompleteData returns false while this node lacks data, and therefore must not reply on behalf of its
+///     replicas
 /// @param mayServeCopies returns whether other nodes may copy data from this node
-/// @param clients returns the number of client operations in flight on a node, as far as this node knows
+/// @param operationsInFlight returns the number of client operations in flight on a node, as far as this node knows
 /// @param outbox the actor's outbox, which the actor flushes
 public record JobContext(
         NodeId self,
         Supplier<ClusterState> cluster,
-        BooleanSupplier isSource,
+        BooleanSupplier hasCompleteData,
         BooleanSupplier mayServeCopies,
-        ToIntFunction<NodeId> clients,
+        ToIntFunction<NodeId> operationsInFlight,
         Outbox outbox,
         NodeClock clock) {}

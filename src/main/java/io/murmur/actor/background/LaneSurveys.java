@@ -24,22 +24,22 @@ public final class LaneSurveys {
 
     /// Sends `survey` to every lane that owns one of its partitions.
     ///
-    /// @param answer called at most once, on a lane's thread. It is not called if a lane's inbox is full, or if a
+    /// @param onResult called at most once, on a lane's thread. It is not called if a lane's inbox is full, or if a
     ///     lane cannot read its data
-    void ask(Survey survey, Consumer<SurveyAnswer> answer) {
-        List<Inbox<LaneActor.Command>> asked = new ArrayList<>();
+    void send(Survey survey, Consumer<SurveyAnswer> onResult) {
+        List<Inbox<LaneActor.Command>> targetLanes = new ArrayList<>();
         for (Integer partition : survey.partitions()) {
             Inbox<LaneActor.Command> lane = lanes.get(partition % lanes.size());
-            if (!asked.contains(lane)) {
-                asked.add(lane);
+            if (!targetLanes.contains(lane)) {
+                targetLanes.add(lane);
             }
         }
         // A survey without partitions still needs a result, so the first lane provides it.
-        if (asked.isEmpty()) {
-            asked.add(lanes.getFirst());
+        if (targetLanes.isEmpty()) {
+            targetLanes.add(lanes.getFirst());
         }
-        ResultCollector collector = new ResultCollector(asked.size(), answer);
-        for (Inbox<LaneActor.Command> lane : asked) {
+        ResultCollector collector = new ResultCollector(targetLanes.size(), onResult);
+        for (Inbox<LaneActor.Command> lane : targetLanes) {
             lane.offer(new LaneActor.Command.Survey(survey, collector));
         }
     }
@@ -47,10 +47,10 @@ public final class LaneSurveys {
     /// Computes a digest of the clocks and rows of this node's replicas of `partitions`. Equal replicas have equal
     /// digests.
     ///
-    /// @param sum receives the digest, under the same conditions as the callback of [#ask]
+    /// @param sum receives the digest, under the same conditions as the callback of [#send]
     public void sum(List<Integer> partitions, LongConsumer sum) {
-        ask(new Survey.OfPartitions(partitions), finding -> {
-            if (finding instanceof SurveyAnswer.OfItems(var items, _)) {
+        send(new Survey.OfPartitions(partitions), result -> {
+            if (result instanceof SurveyAnswer.OfItems(var items, _)) {
                 sum.accept(Items.sumOf(items));
             }
         });
@@ -63,27 +63,27 @@ public final class LaneSurveys {
     }
 
     private static final class ResultCollector implements Consumer<SurveyAnswer> {
-        private final Consumer<SurveyAnswer> answer;
-        private int waiting;
-        private @Nullable SurveyAnswer found;
+        private final Consumer<SurveyAnswer> onResult;
+        private int remaining;
+        private @Nullable SurveyAnswer combined;
 
-        ResultCollector(int lanes, Consumer<SurveyAnswer> answer) {
-            this.waiting = lanes;
-            this.answer = answer;
+        ResultCollector(int lanes, Consumer<SurveyAnswer> onResult) {
+            this.remaining = lanes;
+            this.onResult = onResult;
         }
 
         @Override
-        public void accept(SurveyAnswer finding) {
-            SurveyAnswer whole = joined(finding);
-            if (whole != null) {
-                answer.accept(whole);
+        public void accept(SurveyAnswer result) {
+            SurveyAnswer complete = addResult(result);
+            if (complete != null) {
+                onResult.accept(complete);
             }
         }
 
         /// Adds one lane's result. Returns the combined result if that was the last lane, and otherwise null.
-        private synchronized @Nullable SurveyAnswer joined(SurveyAnswer finding) {
-            found = found == null ? finding : SurveyAnswer.joined(found, finding);
-            return --waiting == 0 ? found : null;
+        private synchronized @Nullable SurveyAnswer addResult(SurveyAnswer result) {
+            combined = combined == null ? result : SurveyAnswer.combine(combined, result);
+            return --remaining == 0 ? combined : null;
         }
     }
 }

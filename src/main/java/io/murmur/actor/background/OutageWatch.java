@@ -22,88 +22,88 @@ public final class OutageWatch {
 
     private final NodeId self;
     private final OutageLog log;
-    private final LongSupplier writes;
+    private final LongSupplier writeCount;
     private final LongSupplier wallMillis;
     private final Consumer<OutageHistory> persist;
     /// The peers with an outage that has not ended, or after which the replicas do not agree yet.
-    private volatile Set<NodeId> apart;
+    private volatile Set<NodeId> unhealedPeers;
 
     /// Tests whether a node is a member. A membership view may still list a node that has just left.
-    private Predicate<NodeId> members = _ -> true;
+    private Predicate<NodeId> isMember = _ -> true;
 
     /// Creates the recorder when the process starts.
     ///
-    /// @param writes returns the number of writes that this node has coordinated since it started
+    /// @param writeCount returns the number of writes that this node has coordinated since it started
     /// @param wallMillis the wall clock
     /// @param persist stores the history whenever an outage begins, ends or is healed; must not block
     public OutageWatch(
-            NodeId self, OutageLog log, LongSupplier writes, LongSupplier wallMillis, Consumer<OutageHistory> persist) {
+            NodeId self, OutageLog log, LongSupplier writeCount, LongSupplier wallMillis, Consumer<OutageHistory> persist) {
         this.self = self;
         this.log = log;
-        this.writes = writes;
+        this.writeCount = writeCount;
         this.wallMillis = wallMillis;
         this.persist = persist;
-        this.apart = log.apart();
+        this.unhealedPeers = log.unhealedPeers();
     }
 
     /// Records which members are reachable in `view`.
     public synchronized void update(MembershipView view) {
         for (MemberView member : view.members()) {
-            if (!member.node().equals(self) && members.test(member.node())) {
+            if (!member.node().equals(self) && isMember.test(member.node())) {
                 update(member);
             }
         }
-        changed();
+        persistIfChanged();
     }
 
-    /// Updates the members and the partitions that each of them shares with this node. See [OutageLog#follow].
-    public synchronized void follow(Map<NodeId, Set<Integer>> shared, Set<NodeId> joined) {
-        members = shared.keySet()::contains;
-        log.follow(shared, joined, wallMillis.getAsLong());
-        changed();
+    /// Updates the members and the partitions that each of them shares with this node. See [OutageLog#updateMembers].
+    public synchronized void updateMembers(Map<NodeId, Set<Integer>> shared, Set<NodeId> joined) {
+        isMember = shared.keySet()::contains;
+        log.updateMembers(shared, joined, wallMillis.getAsLong());
+        persistIfChanged();
     }
 
     private void update(MemberView member) {
         if (member.reachable()) {
-            log.found(member.node(), wallMillis.getAsLong(), writes.getAsLong());
+            log.recordReachable(member.node(), wallMillis.getAsLong(), writeCount.getAsLong());
         } else {
-            log.lost(member.node(), wallMillis.getAsLong(), writes.getAsLong());
+            log.recordUnreachable(member.node(), wallMillis.getAsLong(), writeCount.getAsLong());
         }
     }
 
-    private void changed() {
-        Set<NodeId> now = log.apart();
-        if (!now.equals(apart)) {
-            apart = now;
-            persist.accept(log.history(writes.getAsLong()));
+    private void persistIfChanged() {
+        Set<NodeId> current = log.unhealedPeers();
+        if (!current.equals(unhealedPeers)) {
+            unhealedPeers = current;
+            persist.accept(log.history(writeCount.getAsLong()));
         }
     }
 
     /// Records a notice from anti-entropy.
-    public void note(ExchangeNotice notice) {
-        if (!apart.contains(notice.peer())) {
+    public void onNotice(ExchangeNotice notice) {
+        if (!unhealedPeers.contains(notice.peer())) {
             return;
         }
         synchronized (this) {
             switch (notice) {
                 case ExchangeNotice.Agreed(var peer, var partitions) ->
-                    log.agreed(peer, partitions, wallMillis.getAsLong());
+                    log.recordAgreement(peer, partitions, wallMillis.getAsLong());
                 case ExchangeNotice.CaughtUp(var peer, var partitions) ->
-                    log.agreed(peer, partitions, wallMillis.getAsLong());
+                    log.recordAgreement(peer, partitions, wallMillis.getAsLong());
                 case ExchangeNotice.Fetched(var peer, var objects, var bytes, _) ->
-                    log.fetched(peer, objects, bytes);
+                    log.recordFetched(peer, objects, bytes);
                 case ExchangeNotice.PurgedRemoved _,
                         ExchangeNotice.Ended _,
                         ExchangeNotice.GivenUp _,
                         ExchangeNotice.Pulled _ -> {}
             }
-            changed();
+            persistIfChanged();
         }
     }
 
     /// Records a durable change of a row on this node.
-    public void stored(RowChange row) {
-        Set<NodeId> writers = apart;
+    public void onRowStored(RowChange row) {
+        Set<NodeId> writers = unhealedPeers;
         if (writers.isEmpty()) {
             return;
         }
@@ -111,7 +111,7 @@ public final class OutageWatch {
         for (Sibling sibling : row.after().siblings()) {
             if (writers.contains(sibling.dot().actor().node())) {
                 synchronized (this) {
-                    log.stored(row);
+                    log.checkForConflicts(row);
                 }
                 return;
             }
@@ -120,6 +120,6 @@ public final class OutageWatch {
 
     /// Returns all recorded outages.
     public synchronized OutageHistory history() {
-        return log.history(writes.getAsLong());
+        return log.history(writeCount.getAsLong());
     }
 }

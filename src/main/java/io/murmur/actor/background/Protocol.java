@@ -12,26 +12,26 @@ import java.util.function.Consumer;
 ///
 /// @param <I> the type of the machine's inputs
 /// @param <N> the type of the machine's notices
-/// @param notices the class of the notices
+/// @param noticeType the class of the notices
 /// @param listener receives the notices
-record Protocol<I, N>(ClusterMachine<I, N> machine, JobContext node, Class<N> notices, Consumer<N> listener)
+record Protocol<I, N>(ClusterMachine<I, N> machine, JobContext context, Class<N> noticeType, Consumer<N> listener)
         implements Outputs<N> {
 
     void on(I input) {
-        machine.on(input, node.cluster().get(), node.clock().now(), this);
+        machine.on(input, context.cluster().get(), context.clock().now(), this);
     }
 
     /// Sends a message, but drops announcements while this node lacks data. Otherwise a peer could conclude that it
     /// holds the same data as a complete node. The exception is a recovery, in which all remaining nodes lack data.
     @Override
-    public void send(NodeId to, Message message, int waitsMillis) {
-        if (!(message instanceof SyncMessage.Announced) || node.mayServeCopies().getAsBoolean()) {
-            node.outbox().send(to, message, waitsMillis);
+    public void send(NodeId to, Message message, int timeoutMillis) {
+        if (!(message instanceof SyncMessage.Announced) || context.mayServeCopies().getAsBoolean()) {
+            context.outbox().send(to, message, timeoutMillis);
         }
     }
 
     @Override
     public void publish(Message event) {
-        listener.accept(notices.cast(event));
+        listener.accept(noticeType.cast(event));
     }
 }

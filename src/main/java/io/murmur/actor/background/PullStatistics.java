@@ -12,51 +12,51 @@ import java.util.function.LongSupplier;
 /// by any thread.
 public final class PullStatistics {
 
-    private static final long NOTHING = Long.MIN_VALUE;
+    private static final long NOT_BEHIND = Long.MIN_VALUE;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final LongSupplier nanoClock;
-    private final Map<NodeId, AtomicLong> sinceNanos = new ConcurrentHashMap<>();
-    private volatile LongConsumer lags = _ -> {};
+    private final Map<NodeId, AtomicLong> behindSinceNanos = new ConcurrentHashMap<>();
+    private volatile LongConsumer lagListener = _ -> {};
 
     /// Creates statistics in which no peer is behind.
     ///
     /// @param nanoClock the actor's monotonic clock, in nanoseconds
     public PullStatistics(Collection<NodeId> peers, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
-        follow(peers);
+        updatePeers(peers);
     }
 
     /// Updates the set of nodes that share partitions with this node.
-    public void follow(Collection<NodeId> peers) {
-        sinceNanos.keySet().retainAll(peers);
-        peers.forEach(peer -> sinceNanos.computeIfAbsent(peer, _ -> new AtomicLong(NOTHING)));
+    public void updatePeers(Collection<NodeId> peers) {
+        behindSinceNanos.keySet().retainAll(peers);
+        peers.forEach(peer -> behindSinceNanos.computeIfAbsent(peer, _ -> new AtomicLong(NOT_BEHIND)));
     }
 
     /// Sets a listener for the lag of each fetch, in nanoseconds.
-    public void listen(LongConsumer listener) {
-        lags = listener;
+    public void setLagListener(LongConsumer listener) {
+        lagListener = listener;
     }
 
-    void pulled(long lagNanos) {
-        lags.accept(lagNanos);
+    void recordPull(long lagNanos) {
+        lagListener.accept(lagNanos);
     }
 
-    void behind(NodeId peer, long behindNanos, long nowNanos) {
-        AtomicLong since = sinceNanos.get(peer);
+    void recordBacklog(NodeId peer, long behindNanos, long nowNanos) {
+        AtomicLong since = behindSinceNanos.get(peer);
         if (since != null) {
-            since.set(behindNanos == 0 ? NOTHING : nowNanos - behindNanos);
+            since.set(behindNanos == 0 ? NOT_BEHIND : nowNanos - behindNanos);
         }
     }
 
     /// Returns the age of the oldest asynchronous write that a peer has not fetched, or 0 if there is none.
     public double behindSeconds() {
-        double oldest = 0;
+        double oldestSeconds = 0;
         long now = nanoClock.getAsLong();
-        for (AtomicLong each : sinceNanos.values()) {
-            long since = each.get();
-            oldest = since == NOTHING ? oldest : Math.max(oldest, (now - since) / NANOS_PER_SECOND);
+        for (AtomicLong entry : behindSinceNanos.values()) {
+            long since = entry.get();
+            oldestSeconds = since == NOT_BEHIND ? oldestSeconds : Math.max(oldestSeconds, (now - since) / NANOS_PER_SECOND);
         }
-        return oldest;
+        return oldestSeconds;
     }
 }

@@ -16,36 +16,36 @@ public final class Pulls {
 
     private final PullMachine machine;
     private final PullStatistics statistics;
-    private final JobContext node;
+    private final JobContext context;
     private final Protocol<PullInput, ExchangeNotice> protocol;
 
-    public Pulls(PullMachine machine, PullStatistics statistics, JobContext node) {
+    public Pulls(PullMachine machine, PullStatistics statistics, JobContext context) {
         this.machine = machine;
         this.statistics = statistics;
-        this.node = node;
-        this.protocol = new Protocol<>(machine, node, ExchangeNotice.class, this::note);
+        this.context = context;
+        this.protocol = new Protocol<>(machine, context, ExchangeNotice.class, this::onNotice);
     }
 
     /// Handles the notice that asynchronous writes in these partitions are durable on this node.
-    void written(List<Integer> partitions) {
+    void onWritten(List<Integer> partitions) {
         protocol.on(new PullInput.Written(partitions));
     }
 
     /// Handles the notice that another replica has asynchronous writes for this node to fetch.
-    void notified(NodeId from, SyncMessage.Unpushed unpushed) {
+    void onUnpushed(NodeId from, SyncMessage.Unpushed unpushed) {
         protocol.on(new PullInput.Notified(from, unpushed));
     }
 
     /// Handles the confirmation that another replica has fetched this node's writes.
-    void confirmed(NodeId from, SyncMessage.Pulled pulled) {
+    void onPulled(NodeId from, SyncMessage.Pulled pulled) {
         protocol.on(new PullInput.Confirmed(from, pulled));
     }
 
-    void answered(NodeId from, SyncReply reply) {
+    void onSyncReply(NodeId from, SyncReply reply) {
         protocol.on(new PullInput.Answered(from, reply));
     }
 
-    void stored(ReplicaReply reply) {
+    void onReplicaReply(ReplicaReply reply) {
         protocol.on(new PullInput.Stored(reply));
     }
 
@@ -55,15 +55,15 @@ public final class Pulls {
 
     /// Updates the replication lag of each peer in the statistics.
     void measureLag() {
-        Now now = node.clock().now();
-        for (NodeId peer : node.cluster().get().peers()) {
-            statistics.behind(peer, machine.behindNanos(peer, now), now.nanos());
+        Now now = context.clock().now();
+        for (NodeId peer : context.cluster().get().peers()) {
+            statistics.recordBacklog(peer, machine.replicationLagNanos(peer, now), now.nanos());
         }
     }
 
-    private void note(ExchangeNotice notice) {
+    private void onNotice(ExchangeNotice notice) {
         if (notice instanceof ExchangeNotice.Pulled(_, var lagNanos)) {
-            statistics.pulled(lagNanos);
+            statistics.recordPull(lagNanos);
         }
     }
 }

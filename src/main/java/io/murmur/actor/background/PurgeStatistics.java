@@ -22,12 +22,12 @@ public final class PurgeStatistics {
     }
 
     /// Returns the number of deleted keys that all replicas have purged at the request of this node.
-    public long purgedSoFar() {
+    public long purgedCount() {
         return purged.sum();
     }
 
     /// Returns the number of attempts that failed because a replica held a different object or did not reply.
-    public long deferredSoFar() {
+    public long deferredCount() {
         return deferred.sum();
     }
 

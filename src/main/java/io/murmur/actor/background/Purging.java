@@ -21,35 +21,35 @@ public final class Purging {
     private final PurgeStatistics statistics;
     private final Protocol<PurgeInput, PurgeNotice> protocol;
 
-    public Purging(PurgeMachine machine, PurgeStatistics statistics, JobContext node) {
+    public Purging(PurgeMachine machine, PurgeStatistics statistics, JobContext context) {
         this.machine = machine;
         this.statistics = statistics;
-        this.protocol = new Protocol<>(machine, node, PurgeNotice.class, this::note);
+        this.protocol = new Protocol<>(machine, context, PurgeNotice.class, this::onNotice);
     }
 
-    void died(ReplicaNotice.KeyDeleted key) {
-        protocol.on(new PurgeInput.Died(key));
+    void onKeyDeleted(ReplicaNotice.KeyDeleted notice) {
+        protocol.on(new PurgeInput.Died(notice));
     }
 
-    void ends(ReplicaNotice.KeyWillExpire key) {
-        protocol.on(new PurgeInput.Ends(key));
+    void onKeyWillExpire(ReplicaNotice.KeyWillExpire notice) {
+        protocol.on(new PurgeInput.Ends(notice));
     }
 
-    void missed(ReplicaNotice.EventsMissed events) {
+    void onEventsMissed(ReplicaNotice.EventsMissed events) {
         protocol.on(new PurgeInput.Missed(events));
     }
 
     /// Records that this node and `peer` have just been found to hold the same data in these partitions.
-    void agreed(NodeId peer, List<Integer> partitions) {
+    void onAgreed(NodeId peer, List<Integer> partitions) {
         protocol.on(new PurgeInput.Agreed(peer, partitions));
     }
 
     /// Handles this node's own reply to a request for a list of keys.
-    void listed(SyncReply reply) {
+    void onKeysListed(SyncReply reply) {
         protocol.on(new PurgeInput.Listed(reply));
     }
 
-    void replied(NodeId from, ReplicaReply reply) {
+    void onReplicaReply(NodeId from, ReplicaReply reply) {
         protocol.on(new PurgeInput.Replied(from, reply));
     }
 
@@ -61,7 +61,7 @@ public final class Purging {
         statistics.waiting(machine.waiting());
     }
 
-    private void note(PurgeNotice notice) {
+    private void onNotice(PurgeNotice notice) {
         switch (notice) {
             case PurgeNotice.Purged _ -> statistics.purged();
             case PurgeNotice.Deferred _ -> statistics.deferred();

@@ -18,30 +18,30 @@ public final class Restoring {
 
     /// The maximum number of log lines about repairs that wait for replicas. A corrupt file could otherwise flood
     /// the log. The metrics are not limited.
-    private static final int LOGGED_MAX = 100;
+    private static final int LOG_LINES_MAX = 100;
 
     private final RestoreMachine machine;
     private final ScrubStatistics statistics;
     private final Protocol<RestoreInput, RestoreNotice> protocol;
-    private int deferredLogged;
+    private int loggedLines;
 
-    public Restoring(RestoreMachine machine, ScrubStatistics statistics, JobContext node) {
+    public Restoring(RestoreMachine machine, ScrubStatistics statistics, JobContext context) {
         this.machine = machine;
         this.statistics = statistics;
-        this.protocol = new Protocol<>(machine, node, RestoreNotice.class, this::note);
+        this.protocol = new Protocol<>(machine, context, RestoreNotice.class, this::onNotice);
     }
 
     /// Handles the report of a corrupt row. A row is reported each time it is read.
-    void damaged(int partition, Key key) {
+    void onRowDamaged(int partition, Key key) {
         protocol.on(new RestoreInput.Damaged(partition, key));
     }
 
     /// Counts events that were in a corrupt row and that no other replica has.
-    void lost(ReplicaNotice.EventsLost events) {
+    void onEventsLost(ReplicaNotice.EventsLost events) {
         statistics.lost(events.dots().size());
     }
 
-    void replied(NodeId from, ReplicaReply reply) {
+    void onReplicaReply(NodeId from, ReplicaReply reply) {
         protocol.on(new RestoreInput.Replied(from, reply));
     }
 
@@ -50,24 +50,24 @@ public final class Restoring {
     /// @param mayAct false while this node lacks data
     void tick(boolean mayAct) {
         protocol.on(new RestoreInput.Ticked(mayAct));
-        statistics.restoring(machine.waiting());
+        statistics.restoring(machine.pendingCount());
     }
 
-    private void note(RestoreNotice notice) {
+    private void onNotice(RestoreNotice notice) {
         switch (notice) {
             case RestoreNotice.Restored(var partition, var key) -> {
                 statistics.restored();
                 LOG.info("Key \"{}\" of partition {} was restored from its other replicas", key, partition);
             }
-            case RestoreNotice.Deferred(var partition, var key, var heard, var needed) -> {
-                if (deferredLogged < LOGGED_MAX) {
-                    deferredLogged++;
+            case RestoreNotice.Deferred(var partition, var key, var replyCount, var needed) -> {
+                if (loggedLines < LOG_LINES_MAX) {
+                    loggedLines++;
                     LOG.warn(
                             "Key \"{}\" of partition {} is not restored yet: {} other replicas sent their copy, {} are"
                                     + " needed, and they must know the events of the damaged row. It will be retried",
                             key,
                             partition,
-                            heard,
+                            replyCount,
                             needed);
                 }
             }

@@ -37,17 +37,17 @@ public final class ScrubStatistics {
             counters.put(kind, new LongAdder());
         }
         this.found = Collections.unmodifiableMap(counters);
-        follow(partitions);
+        updatePartitions(partitions);
     }
 
     /// Updates the partitions of this node. The scrub age of a new partition starts at 0.
-    public void follow(List<Integer> partitions) {
-        long now = nanoClock.getAsLong();
+    public void updatePartitions(List<Integer> partitions) {
+        long nowNanos = nanoClock.getAsLong();
         finishedNanos.keySet().retainAll(new TreeSet<>(partitions));
-        partitions.forEach(partition -> finishedNanos.putIfAbsent(partition, now));
+        partitions.forEach(partition -> finishedNanos.putIfAbsent(partition, nowNanos));
     }
 
-    void read(int moreRows, long moreBytes) {
+    void recordRead(int moreRows, long moreBytes) {
         rows.add(moreRows);
         bytes.add(moreBytes);
     }
@@ -85,39 +85,39 @@ public final class ScrubStatistics {
     }
 
     /// Returns how often damage of this kind was found. The same damage is counted each time it is found.
-    public long foundSoFar(Flaw.Kind kind) {
+    public long flawCount(Flaw.Kind kind) {
         LongAdder counter = found.get(kind);
         return counter == null ? 0 : counter.sum();
     }
 
     /// Returns how often damage of any kind was found.
-    public long foundSoFar() {
+    public long flawCount() {
         return found.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
     /// Returns the number of keys whose rows were restored from other replicas.
-    public long restoredSoFar() {
+    public long restoredCount() {
         return restored.sum();
     }
 
     /// Returns the number of keys whose rows are being restored or are waiting to be restored.
-    public int restoringNow() {
+    public int restoringCount() {
         return restoring;
     }
 
     /// Returns the number of events that were in a corrupt row and that no other replica had.
-    public long lostSoFar() {
+    public long lostCount() {
         return lost.sum();
     }
 
     /// Returns the longest time since any partition was last scrubbed completely. For a partition that was never
     /// scrubbed, the time counts from the start.
     public double ageSeconds() {
-        long now = nanoClock.getAsLong();
-        long oldest = 0;
+        long nowNanos = nanoClock.getAsLong();
+        long maxAgeNanos = 0;
         for (long finished : finishedNanos.values()) {
-            oldest = Math.max(oldest, now - finished);
+            maxAgeNanos = Math.max(maxAgeNanos, nowNanos - finished);
         }
-        return oldest / NANOS_PER_SECOND;
+        return maxAgeNanos / NANOS_PER_SECOND;
     }
 }

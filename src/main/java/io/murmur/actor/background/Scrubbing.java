@@ -15,47 +15,47 @@ public final class Scrubbing {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubbing.class);
 
     /// The maximum number of log lines. A corrupt file could otherwise flood the log. The metrics are not limited.
-    private static final int LOGGED_MAX = 100;
+    private static final int LOG_LINES_MAX = 100;
 
     private final ScrubStatistics statistics;
     private final LaneSurveys lanes;
-    private final JobContext node;
+    private final JobContext context;
     private final Protocol<ScrubInput, ScrubNotice> protocol;
-    private int logged;
+    private int loggedLines;
 
-    public Scrubbing(ScrubMachine machine, ScrubStatistics statistics, LaneSurveys lanes, JobContext node) {
+    public Scrubbing(ScrubMachine machine, ScrubStatistics statistics, LaneSurveys lanes, JobContext context) {
         this.statistics = statistics;
         this.lanes = lanes;
-        this.node = node;
-        this.protocol = new Protocol<>(machine, node, ScrubNotice.class, this::note);
+        this.context = context;
+        this.protocol = new Protocol<>(machine, context, ScrubNotice.class, this::onNotice);
     }
 
     /// Handles this node's own reply to a scrub request.
-    void answered(SyncReply reply) {
+    void onSyncReply(SyncReply reply) {
         protocol.on(new ScrubInput.Answered(reply));
     }
 
     void tick() {
-        protocol.on(new ScrubInput.Ticked(node.clients().applyAsInt(node.self())));
+        protocol.on(new ScrubInput.Ticked(context.operationsInFlight().applyAsInt(context.self())));
     }
 
-    private void note(ScrubNotice notice) {
+    private void onNotice(ScrubNotice notice) {
         switch (notice) {
-            case ScrubNotice.Read(var rows, var bytes) -> statistics.read(rows, bytes);
+            case ScrubNotice.Read(var rows, var bytes) -> statistics.recordRead(rows, bytes);
             case ScrubNotice.Finished(var partition) -> statistics.finished(partition);
-            case ScrubNotice.Found(var partition, var flaw) -> found(partition, flaw);
+            case ScrubNotice.Found(var partition, var flaw) -> onFlaw(partition, flaw);
         }
     }
 
     /// Counts and logs a flaw. If the Merkle tree does not match the index, also asks the lane to correct the tree,
     /// so that anti-entropy finds the missing rows.
-    private void found(int partition, Flaw flaw) {
+    private void onFlaw(int partition, Flaw flaw) {
         statistics.found(flaw.kind());
         if (flaw.kind() == Flaw.Kind.INDEX_UNLIKE_TREE) {
             lanes.correctTree(partition, flaw.segment());
         }
-        if (logged < LOGGED_MAX) {
-            logged++;
+        if (loggedLines < LOG_LINES_MAX) {
+            loggedLines++;
             LOG.error("Scrub found in partition {}: {}", partition, describe(flaw));
         }
     }

@@ -20,5 +20,5 @@ public interface ClientOperations {
     /// outcome. Called after the reply was sent to the client, from any thread.
     ///
     /// @param path the spans of the operation, in any order
-    default void delivered(ClientOperation operation, List<Span> path) {}
+    default void recordDelivery(ClientOperation operation, List<Span> path) {}
 }

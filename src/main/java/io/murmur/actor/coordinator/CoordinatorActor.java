@@ -40,15 +40,15 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
                 implements Command {}
 
         /// Any other input, such as the reply of a replica or a message of another coordinator.
-        record Take(CoordinatorInput input) implements Command {}
+        record Input(CoordinatorInput input) implements Command {}
 
         /// Commands wait in the inbox.
         record Drain() implements Command {}
     }
 
-    private record TickDue() implements Private {}
+    private record TickDue() implements InternalCommand {}
 
-    private sealed interface Private extends Command {}
+    private sealed interface InternalCommand extends Command {}
 
     /// The dependencies of a coordinator.
     ///
@@ -82,7 +82,7 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Inbox<Command> inbox = coordinators.inbox(index);
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            CoordinatorMachine machine = dependencies.machine().apply(DialogueTable.askerOf(boot, index));
+            CoordinatorMachine machine = dependencies.machine().apply(DialogueTable.requesterOf(boot, index));
             return new CoordinatorActor(
                     context, dependencies, inbox, machine, new Ticks<>(timers, new TickDue(), tick));
         }));
@@ -110,26 +110,26 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     public Behavior<Command> onMessage(Command command) {
         now = clock.now();
         switch (command) {
-            case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
+            case Command.Drain _ -> inbox.drain(BATCH_MAX, this::handle);
             case TickDue _ -> {
                 ticks.onTick();
                 // Handle the inbox first, so that a request does not time out while its reply is already queued.
-                inbox.drain(BATCH_MAX, this::step);
-                advance(new CoordinatorInput.Ticked());
+                inbox.drain(BATCH_MAX, this::handle);
+                runMachine(new CoordinatorInput.Ticked());
             }
-            case Command.Submit _, Command.Take _ -> step(command);
+            case Command.Submit _, Command.Input _ -> handle(command);
         }
         outputs.flush();
         machine.messagesSent(clock.nanos());
         inFlight.set(machine.inFlight());
-        ticks.keep(machine.hasWork());
+        ticks.scheduleIfNeeded(machine.hasWork());
         return this;
     }
 
-    private void step(Command command) {
+    private void handle(Command command) {
         switch (command) {
             case Command.Submit submit -> submit(submit);
-            case Command.Take(var input) -> advance(input);
+            case Command.Input(var input) -> runMachine(input);
             case Command.Drain _, TickDue _ -> {}
         }
     }
@@ -137,11 +137,11 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     private void submit(Command.Submit submit) {
         OperationTrace trace = new OperationTrace(
                 self, submit.arrivedNanos(), submit.receiver().wantsDetail());
-        long ticket = outputs.ticketFor(submit.receiver(), trace);
-        advance(new CoordinatorInput.Submitted(ticket, submit.operation(), submit.timeoutMillis(), trace));
+        long ticket = outputs.register(submit.receiver(), trace);
+        runMachine(new CoordinatorInput.Submitted(ticket, submit.operation(), submit.timeoutMillis(), trace));
     }
 
-    private void advance(CoordinatorInput input) {
+    private void runMachine(CoordinatorInput input) {
         // Read the cluster state for each input, not once per batch. A client may send an operation immediately after
         // it has learned of a change in a node's state.
         machine.on(input, cluster.get(), now, outputs);

@@ -13,14 +13,14 @@ import java.util.List;
 /// Distributes client operations and replica replies among the [CoordinatorActor]s of a node. Thread-safe.
 ///
 /// All operations on a key go to the same coordinator, so that those from one connection keep their order. A reply is
-/// routed by its correlation id, which contains the index of the coordinator, see [DialogueTable#askerOf].
+/// routed by its correlation id, which contains the index of the coordinator, see [DialogueTable#requesterOf].
 public final class Coordinators implements ClientOperations {
 
     /// The maximum number of coordinators. In correlation ids, they use the sender indexes below this number.
     public static final int COUNT_MAX = 15;
 
     /// The sender index of the background actor, which sends requests to replicas like a coordinator.
-    public static final int BACKGROUND = COUNT_MAX;
+    public static final int BACKGROUND_INDEX = COUNT_MAX;
 
     /// The inbox capacity for each operation in flight. An operation has only a few replies, so they always fit.
     private static final int COMMANDS_PER_OPERATION = 16;
@@ -28,7 +28,7 @@ public final class Coordinators implements ClientOperations {
     private static final long BACKLOG_BYTES_MAX = 8L << 20;
 
     private final List<Inbox<CoordinatorActor.Command>> inboxes;
-    private final int waitingMax;
+    private final int queuedOperationsMax;
     private final NodeClock clock;
 
     /// Creates the inboxes of the coordinators.
@@ -40,14 +40,14 @@ public final class Coordinators implements ClientOperations {
     public Coordinators(int count, int inFlightMax, NodeClock clock) {
         this.clock = clock;
         this.inboxes = new ArrayList<>(count);
-        this.waitingMax = inFlightMax;
+        this.queuedOperationsMax = inFlightMax;
         for (int i = 0; i < count; i++) {
             inboxes.add(new Inbox<>(COMMANDS_PER_OPERATION * inFlightMax, Coordinators::bytesOf));
         }
     }
 
     private static long bytesOf(CoordinatorActor.Command command) {
-        return command instanceof CoordinatorActor.Command.Take(CoordinatorInput.Replied(_, var reply, _))
+        return command instanceof CoordinatorActor.Command.Input(CoordinatorInput.Replied(_, var reply, _))
                 ? reply.objectBytes()
                 : 0;
     }
@@ -73,17 +73,17 @@ public final class Coordinators implements ClientOperations {
 
     /// Returns whether a reply with this correlation id is meant for the background actor.
     public static boolean isForBackgroundActor(long correlation) {
-        return DialogueTable.partOf(correlation) == BACKGROUND;
+        return DialogueTable.componentOf(correlation) == BACKGROUND_INDEX;
     }
 
     @Override
     public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
         Inbox<CoordinatorActor.Command> inbox = inboxes.get(indexOf(operation));
         // New operations may fill only a part of the inbox. The rest is reserved for replies.
-        boolean taken = inbox.size() < waitingMax
+        boolean isAccepted = inbox.size() < queuedOperationsMax
                 && inbox.offer(new CoordinatorActor.Command.Submit(operation, timeoutMillis, receiver, clock.nanos()));
-        if (!taken) {
-            receiver.answered(new Outcome.Failed(Failure.OVERLOADED), null);
+        if (!isAccepted) {
+            receiver.onOutcome(new Outcome.Failed(Failure.OVERLOADED), null);
         }
     }
 
@@ -98,18 +98,18 @@ public final class Coordinators implements ClientOperations {
 
     /// Delivers an operation that another node has forwarded.
     public boolean deliver(CoordinatorInput input, ClientOperation operation) {
-        return inboxes.get(indexOf(operation)).offer(new CoordinatorActor.Command.Take(input));
+        return inboxes.get(indexOf(operation)).offer(new CoordinatorActor.Command.Input(input));
     }
 
     /// Delivers a reply, or the result of a forwarded operation, to the coordinator that created `correlation`. If
     /// the id is from an earlier start of the process, an arbitrary coordinator receives the input and ignores it.
     public boolean deliver(CoordinatorInput input, long correlation) {
-        return inboxes.get(DialogueTable.partOf(correlation) % inboxes.size())
-                .offerFirst(new CoordinatorActor.Command.Take(input));
+        return inboxes.get(DialogueTable.componentOf(correlation) % inboxes.size())
+                .offerFirst(new CoordinatorActor.Command.Input(input));
     }
 
     /// Delivers an input that any coordinator can handle.
     public boolean deliverToAny(CoordinatorInput input) {
-        return inboxes.getFirst().offer(new CoordinatorActor.Command.Take(input));
+        return inboxes.getFirst().offer(new CoordinatorActor.Command.Input(input));
     }
 }

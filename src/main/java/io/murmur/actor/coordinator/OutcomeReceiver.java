@@ -11,7 +11,7 @@ public interface OutcomeReceiver {
     /// Receives the outcome. Must neither block nor throw.
     ///
     /// @param trace the timing of the operation, or null if it was rejected before it reached a coordinator
-    void answered(Outcome outcome, @Nullable OperationTrace trace);
+    void onOutcome(Outcome outcome, @Nullable OperationTrace trace);
 
     /// Returns whether a node to which the operation is forwarded should report its timing in detail.
     default boolean wantsDetail() {

@@ -18,11 +18,11 @@ import java.util.List;
 /// the client that waits for it. Each coordinator has its own instance.
 final class PendingReplies implements Outputs<Outcome> {
 
-    private record Waiting(OutcomeReceiver receiver, OperationTrace trace) {}
+    private record WaitingClient(OutcomeReceiver receiver, OperationTrace trace) {}
 
     private final Outbox outbox;
     private final NodeClock clock;
-    private final LookupTable<Long, Waiting> waiting = new LookupTable<>();
+    private final LookupTable<Long, WaitingClient> clientsByTicket = new LookupTable<>();
     private long lastTicket;
 
     PendingReplies(Outbox outbox, NodeClock clock) {
@@ -32,9 +32,9 @@ final class PendingReplies implements Outputs<Outcome> {
 
     /// Registers a waiting client, and returns its *ticket*: the number with which the state machine reports the
     /// outcome.
-    long ticketFor(OutcomeReceiver receiver, OperationTrace trace) {
+    long register(OutcomeReceiver receiver, OperationTrace trace) {
         lastTicket++;
-        waiting.put(lastTicket, new Waiting(receiver, trace));
+        clientsByTicket.put(lastTicket, new WaitingClient(receiver, trace));
         return lastTicket;
     }
 
@@ -43,11 +43,11 @@ final class PendingReplies implements Outputs<Outcome> {
     }
 
     @Override
-    public void send(NodeId to, Message message, int waitsMillis) {
+    public void send(NodeId to, Message message, int timeoutMillis) {
         if (message instanceof PeerMessage.Forwarded result) {
             outbox.answer(to, result, timingOf(result));
         } else {
-            outbox.send(to, message, waitsMillis);
+            outbox.send(to, message, timeoutMillis);
         }
     }
 
@@ -55,17 +55,17 @@ final class PendingReplies implements Outputs<Outcome> {
     /// the forwarding node counts it as part of its own round trip.
     private static Outbox.RequestTiming timingOf(PeerMessage.Forwarded result) {
         LatencyBreakdown latency = new LatencyBreakdown(result.path(), List.of());
-        long waited = latency.nanosOf(TimeKind.WAITING);
-        return new Outbox.RequestTiming(result.endedNanos() - waited - latency.nanosOf(TimeKind.PROCESSING), waited);
+        long waitedNanos = latency.nanosOf(TimeKind.WAITING);
+        return new Outbox.RequestTiming(result.endedNanos() - waitedNanos - latency.nanosOf(TimeKind.PROCESSING), waitedNanos);
     }
 
     @Override
     public void answer(long ticket, Outcome outcome) {
-        Waiting client = waiting.remove(ticket);
+        WaitingClient client = clientsByTicket.remove(ticket);
         if (client == null) {
             throw new InvariantViolation("an operation was answered twice: " + ticket);
         }
         client.trace().answeredAt(clock.nanos());
-        client.receiver().answered(outcome, client.trace());
+        client.receiver().onOutcome(outcome, client.trace());
     }
 }

@@ -27,18 +27,18 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
 
     public sealed interface Command {
         /// A message from another node.
-        record TakeGossip(NodeId from, GossipMessage message) implements Command {}
+        record GossipReceived(NodeId from, GossipMessage message) implements Command {}
 
         /// The members of the cluster have changed.
-        record FollowMembers(Members members) implements Command {}
+        record MembersChanged(Members members) implements Command {}
 
         /// Messages are waiting in the inbox.
         record Drain() implements Command {}
     }
 
-    private record RoundDue() implements Private {}
+    private record RoundDue() implements InternalCommand {}
 
-    private sealed interface Private extends Command {}
+    private sealed interface InternalCommand extends Command {}
 
     /// The dependencies of the actor.
     ///
@@ -62,8 +62,8 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
         }
 
         @Override
-        public void send(NodeId to, Message message, int waitsMillis) {
-            outbox.send(to, message, waitsMillis);
+        public void send(NodeId to, Message message, int timeoutMillis) {
+            outbox.send(to, message, timeoutMillis);
         }
 
         /// Does nothing: the reports are published through the view.
@@ -93,25 +93,25 @@ public final class GossipActor extends AbstractMatchingBehavior<GossipActor.Comm
     @Override
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
-            case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
-            case Command.TakeGossip _, Command.FollowMembers _, Private _ -> step(command);
+            case Command.Drain _ -> inbox.drain(BATCH_MAX, this::handle);
+            case Command.GossipReceived _, Command.MembersChanged _, InternalCommand _ -> handle(command);
         }
-        dependencies.view().show(dependencies.machine().table());
+        dependencies.view().publish(dependencies.machine().table());
         dependencies.outbox().flush();
         return this;
     }
 
-    private void step(Command command) {
+    private void handle(Command command) {
         switch (command) {
-            case Command.TakeGossip(var from, var message) -> advance(new GossipInput.Received(from, message));
-            case Command.FollowMembers(var members) -> advance(new GossipInput.MembersChanged(members));
+            case Command.GossipReceived(var from, var message) -> runMachine(new GossipInput.Received(from, message));
+            case Command.MembersChanged(var members) -> runMachine(new GossipInput.MembersChanged(members));
             case RoundDue _ ->
-                advance(new GossipInput.Ticked(dependencies.condition().get()));
+                runMachine(new GossipInput.Ticked(dependencies.condition().get()));
             case Command.Drain _ -> {}
         }
     }
 
-    private void advance(GossipInput input) {
+    private void runMachine(GossipInput input) {
         dependencies.machine().on(input, dependencies.clock().now(), outputs);
     }
 }

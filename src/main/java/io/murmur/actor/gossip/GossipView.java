@@ -16,38 +16,38 @@ public final class GossipView {
 
     /// Creates a view without reports.
     ///
-    /// @param members the number of nodes that may send reports
+    /// @param memberCount the number of nodes that may send reports
     /// @param nanoClock the actor's monotonic clock, in nanoseconds
-    public GossipView(int members, LongSupplier nanoClock) {
-        this.table = GossipTable.empty(members);
+    public GossipView(int memberCount, LongSupplier nanoClock) {
+        this.table = GossipTable.empty(memberCount);
         this.nanoClock = nanoClock;
     }
 
-    void show(GossipTable next) {
-        table = next;
+    void publish(GossipTable newTable) {
+        table = newTable;
     }
 
     /// Returns the latest report of `node`, which may be this node, or null if there is none.
-    public @Nullable DatedReport of(NodeId node) {
-        return table.of(node);
+    public @Nullable DatedReport reportOf(NodeId node) {
+        return table.find(node);
     }
 
     /// Returns the number of client operations in flight according to the latest report of `node`, or 0 if there is
     /// no report.
-    public int waitingAt(NodeId node) {
-        DatedReport known = table.of(node);
-        return known == null ? 0 : Math.clamp(known.report().condition().waiting(), 0, Integer.MAX_VALUE);
+    public int operationsInFlightAt(NodeId node) {
+        DatedReport report = table.find(node);
+        return report == null ? 0 : Math.clamp(report.report().condition().operationsInFlight(), 0, Integer.MAX_VALUE);
     }
 
     /// Returns a lower bound for the age of a report.
-    public double ageSeconds(DatedReport known) {
-        return known.ageMillis(nanoClock.getAsLong()) / MILLIS_PER_SECOND;
+    public double ageSeconds(DatedReport report) {
+        return report.ageMillis(nanoClock.getAsLong()) / MILLIS_PER_SECOND;
     }
 
     /// Returns the age of the oldest report from another node, or 0 if there is none.
-    public double oldestSeconds(NodeId self) {
+    public double oldestAgeSeconds(NodeId self) {
         return table.all().stream()
-                .filter(known -> !known.origin().equals(self))
+                .filter(report -> !report.origin().equals(self))
                 .mapToDouble(this::ageSeconds)
                 .max()
                 .orElse(0);

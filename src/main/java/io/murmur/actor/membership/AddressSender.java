@@ -11,5 +11,5 @@ public interface AddressSender {
     /// neither blocks nor throws, whatever the address is.
     ///
     /// @param hostAndPort a node-to-node address in the form "host:port"
-    void greet(String hostAndPort, Message message);
+    void sendTo(String hostAndPort, Message message);
 }

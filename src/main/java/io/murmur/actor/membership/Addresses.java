@@ -18,8 +18,8 @@ public final class Addresses {
     }
 
     /// Replaces all addresses.
-    public void replace(Map<String, String> current) {
-        byName = new TreeMap<>(current);
+    public void replace(Map<String, String> addresses) {
+        byName = new TreeMap<>(addresses);
     }
 
     /// Checks that each of `names` has an address.
@@ -27,7 +27,7 @@ public final class Addresses {
     /// @throws IllegalArgumentException if an address is missing; the message says how to fix the configuration
     void requireAll(Collection<String> names) {
         for (String name : names) {
-            of(name);
+            addressOf(name);
         }
     }
 
@@ -37,7 +37,7 @@ public final class Addresses {
         return byName.get(name);
     }
 
-    String of(String name) {
+    String addressOf(String name) {
         String address = find(name);
         if (address == null) {
             throw new IllegalArgumentException("murmur.cluster.nodes has the addresses " + byName

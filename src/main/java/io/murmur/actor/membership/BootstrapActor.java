@@ -43,34 +43,34 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
     /// Messages from nodes without a cluster.
     public sealed interface Command {
-        record HearQuestion(BootstrapMessage.Request question) implements Command {}
+        record RequestReceived(BootstrapMessage.Request request) implements Command {}
 
-        record HearAnswer(BootstrapMessage.Answer answer) implements Command {}
+        record ReplyReceived(BootstrapMessage.Answer answer) implements Command {}
 
         /// A member has sent an epoch, which may admit this node.
-        record HearEpoch(FormedCluster formed) implements Command {}
+        record EpochReceived(FormedCluster formed) implements Command {}
 
         /// The node has stored a later epoch. From its first epoch on, the node writes the record itself, not
         /// through this actor.
-        record FollowEpoch(FormedCluster formed) implements Command {}
+        record EpochStored(FormedCluster formed) implements Command {}
 
         /// A node at `address` has sent a message from a cluster to which this node is not known to belong.
-        record HearCall(ClusterId cluster, String address) implements Command {}
+        record ForeignMessageReceived(ClusterId cluster, String address) implements Command {}
 
         /// A node with a valid certificate was refused because of its host.
-        record NoteRefusedCall() implements Command {}
+        record ConnectionRefused() implements Command {}
     }
 
     /// Parameters of the bootstrap.
     ///
-    /// @param asker the identity of this process
+    /// @param sender the identity of this process
     /// @param terms this node's configuration
     /// @param random generates cluster ids and round numbers. It is unpredictable in production, and only this
     ///     actor uses it
-    public record Plan(RequestSender asker, ClusterTerms terms, BootstrapLimits limits, RandomGenerator random) {
+    public record Parameters(RequestSender sender, ClusterTerms terms, BootstrapLimits limits, RandomGenerator random) {
 
         BootstrapDecider decider() {
-            return new BootstrapDecider(asker, terms, limits, random, Safeguards.ALL);
+            return new BootstrapDecider(sender, terms, limits, random, Safeguards.ALL);
         }
     }
 
@@ -82,7 +82,7 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     public record Dependencies(
             BootstrapFile file,
             Addresses addresses,
-            AddressSender greeter,
+            AddressSender addressSender,
             Consumer<BootstrapStatus> listener,
             Supplier<Now> clock) {}
 
@@ -93,14 +93,14 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     /// Starts the bootstrap at once.
     ///
     /// @throws IllegalArgumentException when a configured node has no address
-    public static Behavior<Command> create(Plan plan, Dependencies dependencies) {
-        dependencies.addresses().requireAll(plan.terms().nodes());
+    public static Behavior<Command> create(Parameters parameters, Dependencies dependencies) {
+        dependencies.addresses().requireAll(parameters.terms().nodes());
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            Duration tick = Duration.ofMillis(Math.max(1, plan.limits().roundMillisMin() / TICKS_PER_ROUND));
-            Introduction self = plan.asker().self();
+            Duration tick = Duration.ofMillis(Math.max(1, parameters.limits().roundMillisMin() / TICKS_PER_ROUND));
+            Introduction self = parameters.sender().self();
             BootstrapActor actor = new BootstrapActor(
                     context,
-                    plan,
+                    parameters,
                     dependencies,
                     dependencies.file().read(self.name(), self.node()),
                     new Ticks<>(timers, new TickDue(), tick));
@@ -109,21 +109,21 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     }
 
     private final BootstrapDecider decider;
-    private final Plan plan;
+    private final Parameters parameters;
     private final Dependencies dependencies;
     private final Ticks<Command> ticks;
     private BootstrapState state;
 
     private BootstrapActor(
             ActorContext<Command> context,
-            Plan plan,
+            Parameters parameters,
             Dependencies dependencies,
             BootstrapRecord record,
             Ticks<Command> ticks) {
         super(context);
-        this.plan = plan;
+        this.parameters = parameters;
         this.dependencies = dependencies;
-        this.decider = plan.decider();
+        this.decider = parameters.decider();
         this.state = BootstrapState.of(record);
         this.ticks = ticks;
     }
@@ -131,16 +131,16 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     @Override
     public Behavior<Command> onMessage(Command command) throws IOException {
         return switch (command) {
-            case Command.HearQuestion(var question) ->
-                decide(new BootstrapCommand.Asked(question.round(), question), question.replyTo());
-            case Command.HearAnswer(var answer) ->
-                decide(new BootstrapCommand.Answered(answer), ActorOutputs.NO_REPLY_ADDRESS);
-            case Command.HearEpoch(var formed) ->
+            case Command.RequestReceived(var request) ->
+                decide(new BootstrapCommand.RequestReceived(request.round(), request), request.replyTo());
+            case Command.ReplyReceived(var answer) ->
+                decide(new BootstrapCommand.ReplyReceived(answer), ActorOutputs.NO_REPLY_ADDRESS);
+            case Command.EpochReceived(var formed) ->
                 decide(new BootstrapCommand.Admitted(formed), ActorOutputs.NO_REPLY_ADDRESS);
-            case Command.HearCall(var cluster, var address) ->
+            case Command.ForeignMessageReceived(var cluster, var address) ->
                 decide(new BootstrapCommand.Called(cluster, address), ActorOutputs.NO_REPLY_ADDRESS);
-            case Command.NoteRefusedCall() -> decide(new BootstrapCommand.CallRefused(), ActorOutputs.NO_REPLY_ADDRESS);
-            case Command.FollowEpoch(var formed) -> {
+            case Command.ConnectionRefused() -> decide(new BootstrapCommand.CallRefused(), ActorOutputs.NO_REPLY_ADDRESS);
+            case Command.EpochStored(var formed) -> {
                 state = state.with(new BootstrapPhase.Member(formed));
                 yield this;
             }
@@ -154,24 +154,24 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
     private Behavior<Command> decide(BootstrapCommand command, String replyTo) throws IOException {
         Decision<BootstrapEvent, BootstrapMessage.Answer> decision =
                 decider.decide(state, command, dependencies.clock().get());
-        var outputs = new ActorOutputs(plan.terms(), dependencies, replyTo);
+        var outputs = new ActorOutputs(parameters.terms(), dependencies, replyTo);
         outputs.runAll(decision.sendNow());
         persist(decision);
         outputs.runAll(decision.afterDurable());
-        ticks.keep(decider.isForming(state));
+        ticks.scheduleIfNeeded(decider.isForming(state));
         return this;
     }
 
     /// Adopts the new state only after its record is durable.
     private void persist(Decision<BootstrapEvent, BootstrapMessage.Answer> decision) throws IOException {
-        BootstrapState next = state;
+        BootstrapState newState = state;
         for (BootstrapEvent event : decision.events()) {
-            next = decider.evolve(next, event);
+            newState = decider.evolve(newState, event);
         }
-        if (!next.record().equals(state.record())) {
-            dependencies.file().write(next.record());
+        if (!newState.record().equals(state.record())) {
+            dependencies.file().write(newState.record());
         }
-        state = next;
+        state = newState;
     }
 
     /// Executes the outputs of the bootstrap. Node ids are not known yet, so the receiver id of a `Send` is a
@@ -185,20 +185,20 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
         static final String NO_REPLY_ADDRESS = "";
 
         @Override
-        public void send(NodeId place, Message message, int waitsMillis) {
-            dependencies.greeter().greet(dependencies.addresses().of(terms.nameAt(place)), message);
+        public void send(NodeId placeholderId, Message message, int timeoutMillis) {
+            dependencies.addressSender().sendTo(dependencies.addresses().addressOf(terms.nameOfPlaceholder(placeholderId)), message);
         }
 
         @Override
         public void answer(long correlation, BootstrapMessage.Answer answer) {
             Invariant.check(!replyTo.equals(NO_REPLY_ADDRESS), "only requests can have a reply");
-            dependencies.greeter().greet(replyTo, answer);
+            dependencies.addressSender().sendTo(replyTo, answer);
         }
 
         @Override
         public void publish(Message event) {
-            if (event instanceof CallBack(var address, var question)) {
-                dependencies.greeter().greet(address, question);
+            if (event instanceof CallBack(var address, var request)) {
+                dependencies.addressSender().sendTo(address, request);
                 return;
             }
             Invariant.check(event instanceof BootstrapStatus, () -> "formation does not publish " + event);

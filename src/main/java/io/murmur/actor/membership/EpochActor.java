@@ -39,16 +39,16 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private static final int ORDERS_MAX = 64;
 
     /// The interval between two checks for a plan step that this node could propose.
-    private static final long STEP_MILLIS = 200;
+    private static final long STEP_CHECK_MILLIS = 200;
 
-    /// The minimum time between two steps while [Steps#awaitsMore] is true. Each epoch makes every member sync its
-    /// disk and check all partitions, so one epoch should contain many moves.
-    private static final long GATHER_MILLIS = 3_000;
+    /// The minimum time between two steps while [Steps#shouldDelayProposal] is true. Each epoch makes every member
+    /// sync its disk and check all partitions, so one epoch should contain many moves.
+    private static final long STEP_BATCHING_MILLIS = 3_000;
 
     public sealed interface Command {
 
         /// A message from a node. The sender is not a member if it asks to join.
-        record Hear(NodeId from, EpochMessage message) implements Command {}
+        record MessageReceived(NodeId from, EpochMessage message) implements Command {}
 
         /// Proposes the epoch that `change` computes from the latest epoch. The actor retries if another
         /// proposal wins.
@@ -66,7 +66,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
         Viewpoint viewpoint();
 
-        Steps.Facts facts();
+        Steps.NodeProgress progress();
 
         /// Returns whether another member has confirmed this process. Until then, the process may be running on
         /// an old copy of the data directory.
@@ -105,22 +105,22 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
 
     private record TickDue() implements Command {}
 
-    private record Waiting(Command.Order order, long untilNanos) {}
+    private record PendingOrder(Command.Order order, long deadlineNanos) {}
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final NodeId self;
     private final EpochAgreement agreement;
     private final Host host;
-    private final EpochStep step = new Step();
-    private final ArrayDeque<Waiting> orders = new ArrayDeque<>();
+    private final EpochStep effects = new Effects();
+    private final ArrayDeque<PendingOrder> orders = new ArrayDeque<>();
 
     /// Whether the current proposal was made for the first entry of `orders`.
-    private boolean proposesOrder;
+    private boolean isProposingOrder;
 
     private long proposedEpoch;
-    private long stepNanos = NodeClock.SYSTEM.now().nanos();
-    private long gatherNanos = stepNanos;
+    private long nextStepCheckNanos = NodeClock.SYSTEM.now().nanos();
+    private long batchingEndNanos = nextStepCheckNanos;
     private boolean ticksSlowly;
 
     public static Behavior<Command> create(NodeId self, EpochAgreement agreement, Host host) {
@@ -147,8 +147,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     @Override
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
-            case Command.Hear(var from, var message) -> onEpochMessage(from, message);
-            case Command.Order order -> take(order);
+            case Command.MessageReceived(var from, var message) -> onEpochMessage(from, message);
+            case Command.Order order -> enqueue(order);
             case TickDue _ -> tick();
         }
         proposeOrder();
@@ -161,7 +161,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     }
 
     private boolean isBusy() {
-        return agreement.isProposing() || Steps.isDue(agreement.formed());
+        return agreement.isProposing() || Steps.hasWork(agreement.formed());
     }
 
     private boolean isMember() {
@@ -173,13 +173,13 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             case EpochMessage.Ask ask -> {
                 // An unconfirmed process may run on an old copy of the disk that lacks promises, so it must not vote.
                 if (host.isConfirmed()) {
-                    agreement.answer(from, ask, step);
+                    agreement.onRequest(from, ask, effects);
                 }
             }
-            case EpochMessage.Said said -> agreement.onReply(from, said, step);
+            case EpochMessage.Said reply -> agreement.onReply(from, reply, effects);
             case EpochMessage.Decided(var formed) -> {
                 if (isMember()) {
-                    agreement.learn(formed, step);
+                    agreement.learn(formed, effects);
                 }
             }
             case EpochMessage.Known(var epoch, var address, _) -> {
@@ -211,19 +211,19 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             var applicant = new Orders.Applicant(
                     join.name(), node, join.address(), host.isJoinToken(join.token()), join.atOnce());
             CompletableFuture<FormedCluster> decided = new CompletableFuture<>();
-            var _ = decided.whenComplete((_, refused) -> {
-                if (refused != null && !node.equals(agreement.formed().idOf(join.name()))) {
-                    host.send(join.address(), new EpochMessage.Rejected(String.valueOf(refused.getMessage())));
+            var _ = decided.whenComplete((_, refusal) -> {
+                if (refusal != null && !node.equals(agreement.formed().idOf(join.name()))) {
+                    host.send(join.address(), new EpochMessage.Rejected(String.valueOf(refusal.getMessage())));
                 }
             });
-            take(new Command.Order((last, viewpoint) -> Orders.admit(last, viewpoint, applicant), decided));
+            enqueue(new Command.Order((lastEpoch, viewpoint) -> Orders.admit(lastEpoch, viewpoint, applicant), decided));
         }
     }
 
-    private void take(Command.Order order) {
+    private void enqueue(Command.Order order) {
         String obstacle = orders.size() < ORDERS_MAX ? host.obstacle() : "too many changes are pending on this node";
         if (obstacle == null) {
-            orders.add(new Waiting(order, step.now().nanosAfterMillis(ORDER_TIMEOUT_MILLIS)));
+            orders.add(new PendingOrder(order, effects.now().nanosAfterMillis(ORDER_TIMEOUT_MILLIS)));
         } else {
             order.decided().completeExceptionally(new PlanRefused(obstacle));
         }
@@ -232,13 +232,13 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private void proposeOrder() {
         while (!agreement.isProposing() && !orders.isEmpty()) {
             try {
-                FormedCluster next = orders.getFirst().order().change().apply(base(), host.viewpoint());
-                proposesOrder = true;
-                proposedEpoch = next.epoch();
-                agreement.propose(next, step);
-            } catch (PlanRefused refused) {
-                proposesOrder = false;
-                orders.removeFirst().order().decided().completeExceptionally(refused);
+                FormedCluster proposal = orders.getFirst().order().change().apply(baseEpoch(), host.viewpoint());
+                isProposingOrder = true;
+                proposedEpoch = proposal.epoch();
+                agreement.propose(proposal, effects);
+            } catch (PlanRefused refusal) {
+                isProposingOrder = false;
+                orders.removeFirst().order().decided().completeExceptionally(refusal);
             }
         }
     }
@@ -246,17 +246,17 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     /// Returns the epoch from which the next one is computed. The result contains the current addresses in the two
     /// cases in which nodes may have moved: after a recovery, which may follow a restore on other machines, and
     /// while a node is the only member.
-    private FormedCluster base() {
-        FormedCluster last = agreement.formed();
-        boolean isRecovery = host.recovery().number() > last.stewards().recovery();
-        return isRecovery || last.members().size() == 1 ? host.withAddressesInUse(last) : last;
+    private FormedCluster baseEpoch() {
+        FormedCluster lastEpoch = agreement.formed();
+        boolean isRecovery = host.recovery().number() > lastEpoch.stewards().recovery();
+        return isRecovery || lastEpoch.members().size() == 1 ? host.withAddressesInUse(lastEpoch) : lastEpoch;
     }
 
     private void tick() {
-        while (!orders.isEmpty() && step.now().hasReached(orders.getFirst().untilNanos())) {
+        while (!orders.isEmpty() && effects.now().hasReached(orders.getFirst().deadlineNanos())) {
             failAfterTimeout(orders.removeFirst().order());
         }
-        agreement.tick(step);
+        agreement.tick(effects);
         host.guardFounder();
         if (!agreement.isProposing() && orders.isEmpty() && isMember() && host.obstacle() == null) {
             proposeStep();
@@ -270,41 +270,41 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                 .completeExceptionally(new PlanRefused("no majority of the stewards (" + stewards
                         + ") has answered. Start them, and check with murmur plan whether the change was"
                         + " applied. If they are permanently lost, murmur recover chooses new stewards"));
-        if (proposesOrder) {
-            proposesOrder = false;
+        if (isProposingOrder) {
+            isProposingOrder = false;
             agreement.withdraw();
         }
     }
 
     private void proposeStep() {
-        Now now = step.now();
-        if (now.hasReached(stepNanos)) {
-            stepNanos = now.nanosAfterMillis(STEP_MILLIS);
-            FormedCluster last = base();
-            FormedCluster next = agreement.needsEpoch(host.recovery()) || Orders.lacksStewards(last, host.viewpoint())
-                    ? Orders.renew(last, host.viewpoint())
-                    : nextStep(last, now);
-            if (next != null) {
-                proposesOrder = false;
-                agreement.propose(next, step);
+        Now now = effects.now();
+        if (now.hasReached(nextStepCheckNanos)) {
+            nextStepCheckNanos = now.nanosAfterMillis(STEP_CHECK_MILLIS);
+            FormedCluster lastEpoch = baseEpoch();
+            FormedCluster proposal = agreement.needsEpoch(host.recovery()) || Orders.lacksStewards(lastEpoch, host.viewpoint())
+                    ? Orders.renewStewards(lastEpoch, host.viewpoint())
+                    : nextStep(lastEpoch, now);
+            if (proposal != null) {
+                isProposingOrder = false;
+                agreement.propose(proposal, effects);
             }
         }
     }
 
-    private @Nullable FormedCluster nextStep(FormedCluster last, Now now) {
-        if (!Steps.isDue(last)) {
+    private @Nullable FormedCluster nextStep(FormedCluster lastEpoch, Now now) {
+        if (!Steps.hasWork(lastEpoch)) {
             return null;
         }
-        Steps.Facts facts = host.facts();
-        if (!now.hasReached(gatherNanos) && Steps.awaitsMore(last, self, facts.done())) {
+        Steps.NodeProgress progress = host.progress();
+        if (!now.hasReached(batchingEndNanos) && Steps.shouldDelayProposal(lastEpoch, self, progress.done())) {
             return null;
         }
-        FormedCluster next = Steps.next(last, host.viewpoint(), self, facts);
-        gatherNanos = next == null ? gatherNanos : now.nanosAfterMillis(GATHER_MILLIS);
-        return next;
+        FormedCluster proposal = Steps.next(lastEpoch, host.viewpoint(), self, progress);
+        batchingEndNanos = proposal == null ? batchingEndNanos : now.nanosAfterMillis(STEP_BATCHING_MILLIS);
+        return proposal;
     }
 
-    private final class Step implements EpochStep {
+    private final class Effects implements EpochStep {
 
         @Override
         public Now now() {
@@ -322,7 +322,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             String address = Objects.requireNonNullElse(
                     host.addressOf(to.name()), agreement.formed().member(to.node()) == null ? to.address() : "");
             if (to.node().equals(self)) {
-                context.getSelf().tell(new Command.Hear(self, message));
+                context.getSelf().tell(new Command.MessageReceived(self, message));
             } else if (!address.isEmpty()) {
                 host.send(address, message);
             }
@@ -336,9 +336,9 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         @Override
         public void adopt(FormedCluster formed, boolean isOwn) {
             host.adopt(formed);
-            if (isOwn && proposesOrder) {
+            if (isOwn && isProposingOrder) {
                 orders.removeFirst().order().decided().complete(formed);
-            } else if (proposesOrder && formed.epoch() > proposedEpoch) {
+            } else if (isProposingOrder && formed.epoch() > proposedEpoch) {
                 // This node missed an epoch, which may have been its own proposal. Fail the order, because it must
                 // not be applied twice.
                 orders.removeFirst()
@@ -348,7 +348,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                                 "other changes were made at the same time; check with murmur plan whether this"
                                         + " change was applied"));
             }
-            proposesOrder = false;
+            isProposingOrder = false;
         }
     }
 }

@@ -40,24 +40,24 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         /// A heartbeat arrived.
         ///
         /// @param senderWallMillis the wall clock in the header of its frame
-        record HearHeartbeat(Heartbeat heartbeat, long senderWallMillis) implements Command {}
+        record HeartbeatReceived(Heartbeat heartbeat, long senderWallMillis) implements Command {}
 
         /// Frames from these nodes were accepted. One such command for each batch of frames is enough.
-        record HearFrames(List<NodeId> senders) implements Command {
-            public HearFrames {
+        record FramesReceived(List<NodeId> senders) implements Command {
+            public FramesReceived {
                 senders = List.copyOf(senders);
             }
         }
 
         /// A member's process with this boot number seems to have ended.
-        record NoteEnd(NodeId node, long boot) implements Command {}
+        record ProcessEnded(NodeId node, long boot) implements Command {}
 
         /// The cluster has a later epoch. If this node is not a member in it, the actor stops sending
         /// heartbeats.
-        record FollowEpoch(FormedCluster formed) implements Command {}
+        record EpochChanged(FormedCluster formed) implements Command {}
 
         /// This node has joined or left the Pekko cluster.
-        record NoteTransport(boolean joined) implements Command {}
+        record TransportChanged(boolean joined) implements Command {}
     }
 
     /// Parameters of the membership protocol.
@@ -66,7 +66,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     /// @param formed the node's cluster
     /// @param endpoints the addresses at which clients reach this node
     /// @param peerProgress the stored progress of the other nodes' data directories
-    public record Plan(
+    public record Parameters(
             Introduction self,
             FormedCluster formed,
             ClientEndpoints endpoints,
@@ -99,7 +99,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     /// @param mayBeAlone returns whether an operator has allowed this node to decide without any other member
     public record Dependencies(
             Addresses addresses,
-            AddressSender greeter,
+            AddressSender addressSender,
             Listeners listeners,
             Supplier<OwnProgress> dataDirectory,
             BooleanSupplier mayBeAlone,
@@ -108,12 +108,12 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     private record TickDue() implements Command {}
 
     /// Sends the first heartbeats at once.
-    public static Behavior<Command> create(Plan plan, Dependencies dependencies) {
+    public static Behavior<Command> create(Parameters parameters, Dependencies dependencies) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(
-                    new TickDue(), Duration.ofMillis(plan.limits().heartbeatMillis()));
-            return new MembershipActor(context, plan, dependencies)
-                    .advance(new MembershipInput.Started(
+                    new TickDue(), Duration.ofMillis(parameters.limits().heartbeatMillis()));
+            return new MembershipActor(context, parameters, dependencies)
+                    .runMachine(new MembershipInput.Started(
                             dependencies.dataDirectory().get()));
         }));
     }
@@ -124,37 +124,37 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     private Outputs<Void> outputs;
     private boolean hasLeft;
 
-    private MembershipActor(ActorContext<Command> context, Plan plan, Dependencies dependencies) {
+    private MembershipActor(ActorContext<Command> context, Parameters parameters, Dependencies dependencies) {
         super(context);
         this.dependencies = dependencies;
-        this.outputs = new ActorOutputs(plan.formed(), dependencies);
-        this.machine = plan.machine();
-        this.self = plan.self().node();
+        this.outputs = new ActorOutputs(parameters.formed(), dependencies);
+        this.machine = parameters.machine();
+        this.self = parameters.self().node();
     }
 
     @Override
     public Behavior<Command> onMessage(Command command) {
         return switch (command) {
-            case Command.HearHeartbeat(var heartbeat, var senderWallMillis) ->
-                advance(new MembershipInput.HeartbeatHeard(heartbeat, senderWallMillis));
-            case Command.HearFrames(var senders) -> advance(new MembershipInput.FramesHeard(senders));
-            case Command.NoteEnd(var node, var boot) -> advance(new MembershipInput.ProcessEnded(node, boot));
-            case Command.FollowEpoch(var formed) -> follow(formed);
-            case Command.NoteTransport(var joined) -> advance(new MembershipInput.TransportChanged(joined));
+            case Command.HeartbeatReceived(var heartbeat, var senderWallMillis) ->
+                runMachine(new MembershipInput.HeartbeatHeard(heartbeat, senderWallMillis));
+            case Command.FramesReceived(var senders) -> runMachine(new MembershipInput.FramesHeard(senders));
+            case Command.ProcessEnded(var node, var boot) -> runMachine(new MembershipInput.ProcessEnded(node, boot));
+            case Command.EpochChanged(var formed) -> onEpochChanged(formed);
+            case Command.TransportChanged(var joined) -> runMachine(new MembershipInput.TransportChanged(joined));
             case TickDue() ->
-                advance(new MembershipInput.Ticked(
+                runMachine(new MembershipInput.Ticked(
                         dependencies.dataDirectory().get(),
                         dependencies.mayBeAlone().getAsBoolean()));
         };
     }
 
-    private Behavior<Command> follow(FormedCluster formed) {
+    private Behavior<Command> onEpochChanged(FormedCluster formed) {
         hasLeft |= formed.nameOf(self) == null;
         outputs = new ActorOutputs(formed, dependencies);
-        return advance(new MembershipInput.EpochChanged(formed));
+        return runMachine(new MembershipInput.EpochChanged(formed));
     }
 
-    private Behavior<Command> advance(MembershipInput input) {
+    private Behavior<Command> runMachine(MembershipInput input) {
         if (!hasLeft) {
             machine.on(input, dependencies.clock().get(), outputs);
         }
@@ -165,14 +165,14 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     private record ActorOutputs(FormedCluster formed, Dependencies dependencies) implements Outputs<Void> {
 
         @Override
-        public void send(NodeId to, Message message, int waitsMillis) {
+        public void send(NodeId to, Message message, int timeoutMillis) {
             String name = formed.nameOf(to);
             if (name == null) {
                 throw new InvariantViolation("membership greets members, not " + to);
             }
             String address = dependencies.addresses().find(name);
             if (address != null) {
-                dependencies.greeter().greet(address, message);
+                dependencies.addressSender().sendTo(address, message);
             }
         }
 

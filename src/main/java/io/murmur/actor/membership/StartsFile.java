@@ -33,12 +33,12 @@ public final class StartsFile {
     ///
     /// @return all starts in the list
     public DataDirectoryStarts add(long incarnation, DataDirectoryStarts.Start start) throws IOException {
-        DataDirectoryStarts all = read(incarnation).with(start);
+        DataDirectoryStarts starts = read(incarnation).append(start);
         BytesWriter out = new BytesWriter(256);
         out.u8(FORMAT).i64(incarnation);
-        all.writeTo(out);
+        starts.writeTo(out);
         file.write(out.toByteArray());
-        return all;
+        return starts;
     }
 
     private DataDirectoryStarts read(long incarnation) throws IOException {
@@ -61,9 +61,9 @@ public final class StartsFile {
         if (format != FORMAT) {
             throw new MalformedBytes("starts of format " + format + " are not known to this version");
         }
-        long writtenAs = in.i64();
+        long storedIncarnation = in.i64();
         DataDirectoryStarts read = DataDirectoryStarts.readFrom(in);
         in.expectEnd();
-        return writtenAs == incarnation ? read : DataDirectoryStarts.NONE;
+        return storedIncarnation == incarnation ? read : DataDirectoryStarts.NONE;
     }
 }

@@ -31,7 +31,7 @@ final class BatchGatherer {
     private final LaneOutputs outputs;
     private final LookupTable<Key, StoredObject> loaded = new LookupTable<>();
     private List<Loaded> batch = new ArrayList<>();
-    private long bytes;
+    private long batchBytes;
 
     BatchGatherer(ObjectLoader objects, LaneOutputs outputs) {
         this.objects = objects;
@@ -48,9 +48,9 @@ final class BatchGatherer {
             addVote(from, vote);
             return;
         }
-        bytes += weightOf(request);
-        StoredObject object = request instanceof ReplicaRequest.KeyChange ofKey
-                ? load(request.routing().partition(), ofKey.key())
+        batchBytes += weightOf(request);
+        StoredObject object = request instanceof ReplicaRequest.KeyChange keyChange
+                ? load(request.routing().partition(), keyChange.key())
                 : StoredObject.ABSENT;
         // The stored object is damaged.
         if (object == null) {
@@ -63,7 +63,7 @@ final class BatchGatherer {
     /// Estimates the memory that the request's own data needs in the batch.
     private static long weightOf(ReplicaRequest.Change request) {
         if (request instanceof ReplicaRequest.Merge merge) {
-            return merge.object().weight();
+            return merge.object().memoryBytes();
         }
         return request instanceof ReplicaRequest.CreateEvent create
                         && create.mutation() instanceof Mutation.Set(var value, _)
@@ -73,7 +73,7 @@ final class BatchGatherer {
 
     /// Returns whether further requests should wait for the next batch.
     boolean isFull() {
-        return bytes >= BYTES_MAX;
+        return batchBytes >= BYTES_MAX;
     }
 
     private void addRestore(NodeId from, ReplicaRequest.Restore request) {
@@ -110,23 +110,23 @@ final class BatchGatherer {
     }
 
     private @Nullable StoredObject load(int partition, Key key) {
-        StoredObject known = loaded.get(key);
-        if (known == null) {
-            known = objects.load(partition, key);
-            if (known != null) {
-                loaded.put(key, known);
-                bytes += known.weight();
+        StoredObject object = loaded.get(key);
+        if (object == null) {
+            object = objects.load(partition, key);
+            if (object != null) {
+                loaded.put(key, object);
+                batchBytes += object.memoryBytes();
             }
         }
-        return known;
+        return object;
     }
 
     /// Returns the batch and starts a new one.
-    List<Loaded> take() {
-        List<Loaded> taken = batch;
+    List<Loaded> takeBatch() {
+        List<Loaded> completed = batch;
         batch = new ArrayList<>();
         loaded.clear();
-        bytes = 0;
-        return taken;
+        batchBytes = 0;
+        return completed;
     }
 }

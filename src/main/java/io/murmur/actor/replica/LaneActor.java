@@ -80,27 +80,27 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         /// Returns the size of the object to merge, or 0 if the command has none.
         default long objectBytes() {
             return this instanceof Change change && change.request() instanceof ReplicaRequest.Merge merge
-                    ? merge.object().weight()
+                    ? merge.object().memoryBytes()
                     : 0;
         }
     }
 
-    private record JournalReplayed() implements Private {}
+    private record JournalReplayed() implements InternalCommand {}
 
-    private sealed interface Private extends Command {}
+    private sealed interface InternalCommand extends Command {}
 
     /// The identity and start conditions of a lane.
     ///
     /// @param partitions the partitions that the lane owns
-    /// @param clean whether the node's last shutdown was clean
-    /// @param lost whether the data directory has lost data
+    /// @param wasShutDownCleanly whether the node's last shutdown was clean
+    /// @param hasLostData whether the data directory has lost data
     /// @param snapshotEvery the number of events between two snapshots. Recovery replays about twice this number
     /// @param ready called when the lane has recovered and is ready for requests
     public record Lane(
             int number,
             List<Integer> partitions,
-            boolean clean,
-            boolean lost,
+            boolean wasShutDownCleanly,
+            boolean hasLostData,
             int snapshotEvery,
             Consumer<Integer> ready) {
 
@@ -118,9 +118,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private final LaneTables tables;
     private final List<ReplicaEvent.TreeCorrected> corrections = new ArrayList<>();
     /// The operations that coordinators have looked up. It covers the whole process, so it survives a lane restart.
-    private final OperationWindow lookedUp;
+    private final OperationWindow lookedUpOperations;
 
-    private boolean started;
+    private boolean isStarted;
 
     public static Behavior<Command> create(ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
         return Behaviors.setup(context -> {
@@ -139,7 +139,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         this.dependencies = dependencies;
         this.lane = lane;
         this.inbox = inbox;
-        this.lookedUp = new OperationWindow(dependencies.limits().windowSize());
+        this.lookedUpOperations = new OperationWindow(dependencies.limits().windowSize());
         this.outputs = new LaneOutputs(dependencies);
         this.tables = new LaneTables(dependencies);
         this.gatherer = new BatchGatherer(
@@ -149,7 +149,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
 
     @Override
     public LaneState emptyState() {
-        return new LaneState(dependencies.self(), lane.partitions(), dependencies.limits(), lookedUp);
+        return new LaneState(dependencies.self(), lane.partitions(), dependencies.limits(), lookedUpOperations);
     }
 
     @Override
@@ -159,20 +159,20 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             // lane has started.
             case Command.Change _, Command.Survey _, Command.CorrectTree _ ->
                 Effect().unhandled();
-            case Command.Drain _ -> started ? decideNext(state) : Effect().none();
+            case Command.Drain _ -> isStarted ? processNextBatch(state) : Effect().none();
             case JournalReplayed _ -> start(state);
         };
     }
 
-    private Effect<LaneBatch, LaneState> decideNext(LaneState state) {
-        Now began = dependencies.clock().now();
-        outputs.begin(began.nanos());
-        long until = began.nanosAfterMillis(GATHERING_MILLIS_MAX);
+    private Effect<LaneBatch, LaneState> processNextBatch(LaneState state) {
+        Now startTime = dependencies.clock().now();
+        outputs.beginBatch(startTime.nanos());
+        long deadlineNanos = startTime.nanosAfterMillis(GATHERING_MILLIS_MAX);
         // The inbox does not wake the lane again until the batch has ended and calls `release`.
         inbox.drainAndHold(BATCH_MAX, command -> {
             Now now = dependencies.clock().now();
             gather(command, state, now);
-            return !now.hasReached(until) && !gatherer.isFull();
+            return !now.hasReached(deadlineNanos) && !gatherer.isFull();
         });
         return decide(state);
     }
@@ -197,7 +197,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// Starts the lane after recovery, before it creates any event. After a crash, other nodes may have received
     /// event counters that are missing from the journal. The lane must not use those counters again.
     private Effect<LaneBatch, LaneState> start(LaneState state) {
-        started = true;
+        isStarted = true;
         tables.buildMissingTrees(state);
         ClusterState cluster = dependencies.cluster().get();
         var decision = dependencies
@@ -205,13 +205,13 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 .decide(
                         state,
                         new LaneCommand.Start(
-                                lane.clean(),
-                                lane.lost(),
-                                cluster.partitionMap().foreignTo(cluster.self())),
+                                lane.wasShutDownCleanly(),
+                                lane.hasLostData(),
+                                cluster.partitionMap().partitionsWithout(cluster.self())),
                         dependencies.clock().now());
         return execute(decision).thenRun((LaneState ready) -> {
             ready.replicas().forEach(replica -> {
-                dependencies.statistics().livingKeys(replica.partition(), replica.livingKeys());
+                dependencies.statistics().livingKeys(replica.partition(), replica.liveKeyCounts());
                 outputs.publishProgress(replica);
             });
             lane.ready().accept(lane.number());
@@ -219,27 +219,27 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     }
 
     private Effect<LaneBatch, LaneState> decide(LaneState state) {
-        List<Loaded> batch = gatherer.take();
+        List<Loaded> batch = gatherer.takeBatch();
         if (batch.isEmpty() && corrections.isEmpty()) {
             outputs.flush();
             inbox.release();
             return Effect().none();
         }
-        dependencies.statistics().decided(batch.size());
-        var handle = new LaneCommand.Handle(
+        dependencies.statistics().recordBatch(batch.size());
+        var laneCommand = new LaneCommand.Handle(
                 dependencies.cluster().get(),
                 batch,
                 dependencies.gate().changeRefusals(),
                 corrections,
-                dependencies.gate().takesRemovals());
+                dependencies.gate().acceptsOnlyRemovals());
         corrections.clear();
         return execute(dependencies
                 .decider()
-                .decide(state, handle, dependencies.clock().now()));
+                .decide(state, laneCommand, dependencies.clock().now()));
     }
 
     private EffectBuilder<LaneBatch, LaneState> execute(Decision<Recorded, ReplicaReply> decision) {
-        outputs.run(decision.sendNow());
+        outputs.runAndFlush(decision.sendNow());
         if (decision.events().isEmpty()) {
             return Effect().none().thenRun(_ -> finish(decision));
         }
@@ -247,13 +247,13 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         long handedOverNanos = dependencies.clock().nanos();
         return Effect().persist(batch).thenRun((LaneState state) -> {
             outputs.waitedForDisk(batch.writeBeganNanos() - handedOverNanos);
-            outputs.durable(batch, state);
+            outputs.onBatchDurable(batch, state);
             finish(decision);
         });
     }
 
     private void finish(Decision<Recorded, ReplicaReply> decision) {
-        outputs.run(decision.afterDurable());
+        outputs.runAndFlush(decision.afterDurable());
         inbox.release();
     }
 
@@ -269,7 +269,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     public SignalHandler<LaneState> signalHandler() {
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), _ -> {
-                    started = false;
+                    isStarted = false;
                     context.getSelf().tell(new JournalReplayed());
                 })
                 .build();

@@ -37,7 +37,7 @@ public final class LaneBatch implements StorableEvent {
     }
 
     @Override
-    public void writeBegins(long nanos) {
+    public void onWriteBegins(long nanos) {
         writeBeganNanos = nanos;
     }
 
@@ -60,8 +60,8 @@ public final class LaneBatch implements StorableEvent {
 
     @Override
     public void writeRows(RowWriter rows) {
-        for (Recorded each : recorded) {
-            RowChange change = each.row();
+        for (Recorded entry : recorded) {
+            RowChange change = entry.row();
             if (change != null) {
                 writeRow(change, rows);
             }
@@ -76,22 +76,22 @@ public final class LaneBatch implements StorableEvent {
                     partition,
                     change.key(),
                     change.after().encoded(),
-                    IndexRow.of(change.after(), change.arrival()).encode());
+                    IndexRow.of(change.after(), change.provenance()).encode());
         } else {
             rows.deleteObject(partition, change.key());
         }
-        for (Dot gone : change.removedDots()) {
-            rows.deleteDot(partition, gone);
+        for (Dot removed : change.removedDots()) {
+            rows.deleteDot(partition, removed);
         }
-        for (Dot fresh : change.addedDots()) {
-            rows.putDot(partition, fresh, change.key());
+        for (Dot added : change.addedDots()) {
+            rows.putDot(partition, added, change.key());
         }
     }
 
     @Override
-    public boolean synced() {
-        for (Recorded each : recorded) {
-            if (each.synced()) {
+    public boolean requiresSync() {
+        for (Recorded entry : recorded) {
+            if (entry.synced()) {
                 return true;
             }
         }

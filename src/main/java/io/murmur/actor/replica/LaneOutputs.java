@@ -30,7 +30,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     /// The maximum number of keys that are remembered for the warning about siblings. Further keys cause no
     /// warning.
-    private static final int WARNED_MAX = 1_000;
+    private static final int WARNED_KEYS_MAX = 1_000;
 
     private final ReplicaDependencies dependencies;
     /// For each key, its number of siblings at the last warning, divided by ten.
@@ -38,7 +38,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     private final Outbox outbox;
     private final RequestTimes asked = new RequestTimes();
     /// The partitions that the current batch has changed. Used only by [#publishApplied].
-    private final BitSet touched = new BitSet();
+    private final BitSet changedPartitions = new BitSet();
 
     LaneOutputs(ReplicaDependencies dependencies) {
         this.dependencies = dependencies;
@@ -46,7 +46,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     }
 
     /// Starts a batch. The queueing time of its requests ends at `nanos`.
-    void begin(long nanos) {
+    void beginBatch(long nanos) {
         asked.begin(nanos);
     }
 
@@ -57,19 +57,19 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     /// Records how long the batch waited before its disk write began.
     void waitedForDisk(long nanos) {
-        asked.waitMore(nanos);
+        asked.addBatchWait(nanos);
     }
 
     /// Executes outputs and flushes the outbox. Any data that the outputs depend on must already be durable.
-    void run(List<Output<ReplicaReply>> outputs) {
+    void runAndFlush(List<Output<ReplicaReply>> outputs) {
         runAll(outputs);
         outbox.flush();
     }
 
     /// Handles a batch that has become durable. Must be called before the outputs that waited for the batch are
     /// executed.
-    void durable(LaneBatch batch, LaneState state) {
-        if (extendsALease(batch)) {
+    void onBatchDurable(LaneBatch batch, LaneState state) {
+        if (extendsLease(batch)) {
             raiseChainFloor();
         }
         batch.recorded().forEach(this::reportStored);
@@ -93,7 +93,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     /// Returns whether the batch extends a *lease*: the range of event counters that a replica has reserved on
     /// disk.
-    private static boolean extendsALease(LaneBatch batch) {
+    private static boolean extendsLease(LaneBatch batch) {
         for (Recorded recorded : batch.recorded()) {
             if (recorded.event() instanceof ReplicaEvent.LeaseExtended) {
                 return true;
@@ -107,9 +107,9 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     private void raiseChainFloor() {
         try {
             dependencies.dataDirectory().raiseChainFloor();
-        } catch (IOException failed) {
-            dependencies.stops().fatal().accept("the identity file cannot be written: " + failed.getMessage());
-            throw new UncheckedIOException(failed);
+        } catch (IOException failure) {
+            dependencies.stops().fatal().accept("the identity file cannot be written: " + failure.getMessage());
+            throw new UncheckedIOException(failure);
         }
     }
 
@@ -129,22 +129,22 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
             int partition = recorded.event().partition();
             ReplicaState replica = delta == 0 ? null : state.replica(partition);
             if (replica != null) {
-                dependencies.statistics().livingKeys(partition, replica.livingKeys());
+                dependencies.statistics().livingKeys(partition, replica.liveKeyCounts());
             }
         }
     }
 
     private void publishApplied(LaneBatch batch, LaneState state) {
         for (Recorded recorded : batch.recorded()) {
-            touched.set(recorded.event().partition());
+            changedPartitions.set(recorded.event().partition());
         }
-        for (int at = touched.nextSetBit(0); at >= 0; at = touched.nextSetBit(at + 1)) {
-            ReplicaState replica = state.replica(at);
+        for (int partition = changedPartitions.nextSetBit(0); partition >= 0; partition = changedPartitions.nextSetBit(partition + 1)) {
+            ReplicaState replica = state.replica(partition);
             if (replica != null) {
                 publishProgress(replica);
             }
         }
-        touched.clear();
+        changedPartitions.clear();
     }
 
     /// Publishes in the statistics which events a replica has applied. All these events must be durable.
@@ -163,13 +163,13 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     }
 
     @Override
-    public void send(NodeId to, Message message, int waitsMillis) {
+    public void send(NodeId to, Message message, int timeoutMillis) {
         Outbox.RequestTiming timing =
                 message instanceof ReplicaReply reply ? asked.find(to, reply.correlation()) : null;
         if (timing != null) {
             outbox.answer(to, message, timing);
         } else {
-            outbox.send(to, message, waitsMillis);
+            outbox.send(to, message, timeoutMillis);
         }
     }
 
@@ -196,7 +196,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                         .oldCopy()
                         .accept("another node knows write " + seen + " of this node in partition " + partition
                                 + ", but this data directory lacks it: it was rolled back");
-            case ReplicaNotice.ManySiblings many -> warn(many);
+            case ReplicaNotice.ManySiblings manySiblings -> warnOfSiblings(manySiblings);
             case ReplicaNotice.EventsLost lost -> {
                 LOG.error(
                         "Key \"{}\" (partition {}) was restored without {} of its events, which no other"
@@ -212,17 +212,17 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     /// Logs a warning when a key reaches 10 siblings, 20 siblings and so on. A warning for every write would fill
     /// the log.
-    private void warn(ReplicaNotice.ManySiblings many) {
-        int tens = many.siblings() / 10;
-        boolean isNewLevel = warnedAtTens.getOrDefault(many.key(), 0) < tens;
-        if (isNewLevel && warnedAtTens.size() < WARNED_MAX) {
-            warnedAtTens.put(many.key(), tens);
+    private void warnOfSiblings(ReplicaNotice.ManySiblings manySiblings) {
+        int tens = manySiblings.siblings() / 10;
+        boolean isNewLevel = warnedAtTens.getOrDefault(manySiblings.key(), 0) < tens;
+        if (isNewLevel && warnedAtTens.size() < WARNED_KEYS_MAX) {
+            warnedAtTens.put(manySiblings.key(), tens);
             LOG.warn(
                     "Key \"{}\" (partition {}) has {} siblings; at {} writes to it are refused. Write it with the"
                             + " context of a read (KV.GET, KV.SET ... CONTEXT), or with a plain SET",
-                    many.key(),
-                    many.partition(),
-                    many.siblings(),
+                    manySiblings.key(),
+                    manySiblings.partition(),
+                    manySiblings.siblings(),
                     dependencies.limits().siblingsMax());
         }
     }

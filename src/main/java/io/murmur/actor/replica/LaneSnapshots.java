@@ -9,11 +9,11 @@ import org.apache.pekko.persistence.typed.SnapshotAdapter;
 /// because it keeps changing while the snapshot is written.
 final class LaneSnapshots implements SnapshotAdapter<LaneState> {
 
-    private final Supplier<LaneState> empty;
+    private final Supplier<LaneState> emptyState;
     private final ReplicaLimits limits;
 
-    LaneSnapshots(Supplier<LaneState> empty, ReplicaLimits limits) {
-        this.empty = empty;
+    LaneSnapshots(Supplier<LaneState> emptyState, ReplicaLimits limits) {
+        this.emptyState = emptyState;
         this.limits = limits;
     }
 
@@ -25,7 +25,7 @@ final class LaneSnapshots implements SnapshotAdapter<LaneState> {
     @Override
     public LaneState fromJournal(Object stored) {
         if (stored instanceof byte[] bytes) {
-            LaneState state = empty.get();
+            LaneState state = emptyState.get();
             state.restore(bytes, limits);
             return state;
         }

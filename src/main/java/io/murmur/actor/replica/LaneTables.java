@@ -43,7 +43,7 @@ final class LaneTables {
         this.rows = new TableHoldings(table.uncached());
         this.statistics = dependencies.statistics();
         this.cluster = dependencies.cluster();
-        this.surveyor = new LaneSurveyor(this::living, this::sumOf, Safeguards.ALL);
+        this.surveyor = new LaneSurveyor(this::liveDots, this::segmentSumOf, Safeguards.ALL);
     }
 
     void answer(LaneState state, Survey survey, Consumer<SurveyAnswer> answer) {
@@ -52,12 +52,12 @@ final class LaneTables {
 
     /// Returns at most `max` events of `actor` in a range of counters that still have a row, or null if the index
     /// is damaged.
-    private @Nullable List<SurveyAnswer.LivingDot> living(int partition, ActorId actor, long from, long to, int max) {
+    private @Nullable List<SurveyAnswer.LiveDot> liveDots(int partition, ActorId actor, long from, long to, int max) {
         try {
-            List<SurveyAnswer.LivingDot> living = new ArrayList<>();
+            List<SurveyAnswer.LiveDot> liveDots = new ArrayList<>();
             table.dots(partition, actor, from, to, max)
-                    .forEach((counter, key) -> living.add(new SurveyAnswer.LivingDot(new Dot(actor, counter), key)));
-            return living;
+                    .forEach((counter, key) -> liveDots.add(new SurveyAnswer.LiveDot(new Dot(actor, counter), key)));
+            return liveDots;
         } catch (IOException corrupt) {
             statistics.damaged();
             LOG.error(
@@ -73,7 +73,7 @@ final class LaneTables {
     /// matches, or if its rows cannot be read.
     Optional<ReplicaEvent.TreeCorrected> correctionOf(LaneState state, int partition, int segment) {
         ReplicaState replica = state.replica(partition);
-        Long sum = sumOf(partition, segment);
+        Long sum = segmentSumOf(partition, segment);
         if (replica == null || sum == null) {
             return Optional.empty();
         }
@@ -84,21 +84,21 @@ final class LaneTables {
                 : Optional.of(new ReplicaEvent.TreeCorrected(partition, segment, correction));
     }
 
-    private @Nullable Long sumOf(int partition, int segment) {
-        Holdings.HeldSegment held = rows.segment(partition, segment);
-        return held.isWhole() ? held.sum() : null;
+    private @Nullable Long segmentSumOf(int partition, int segment) {
+        Holdings.StoredSegment segmentRows = rows.segment(partition, segment);
+        return segmentRows.isComplete() ? segmentRows.sum() : null;
     }
 
     /// Builds the Merkle trees of replicas whose journal was written by a version without trees.
     void buildMissingTrees(LaneState state) {
         for (ReplicaState replica : state.replicas()) {
-            if (!replica.isTreeWhole()) {
-                replica.replaceTree(treeOf(replica.partition()));
+            if (!replica.isTreeComplete()) {
+                replica.replaceTree(buildTree(replica.partition()));
             }
         }
     }
 
-    private MerkleTree treeOf(int partition) {
+    private MerkleTree buildTree(int partition) {
         MerkleTree tree = new MerkleTree();
         try {
             table.scan(partition, 0, (key, row) -> {

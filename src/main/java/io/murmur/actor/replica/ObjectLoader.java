@@ -70,7 +70,7 @@ final class ObjectLoader {
     /// @throws IOException if the dot index cannot be read
     Loaded.@Nullable Damage damageOf(int partition, Key key) throws IOException {
         IndexRow index = indexRow(table, partition, key);
-        if (isObjectOf(index, partition, key)) {
+        if (objectMatchesIndex(index, partition, key)) {
             return null;
         }
         // Evict the cached object. A restore is safe only if this replica acknowledges nothing based on the row in
@@ -88,13 +88,13 @@ final class ObjectLoader {
     ///
     /// @throws IOException if the dot index cannot be read
     Loaded.@Nullable Damage firstLiveEvent(ReplicaRequest.VoidVote request) throws IOException {
-        var living = table.dots(request.routing().partition(), request.actor(), request.from(), request.to(), 1);
-        return living.isEmpty()
+        var liveDots = table.dots(request.routing().partition(), request.actor(), request.from(), request.to(), 1);
+        return liveDots.isEmpty()
                 ? null
-                : new Loaded.Damage(0, false, List.of(new Dot(request.actor(), living.firstKey())));
+                : new Loaded.Damage(0, false, List.of(new Dot(request.actor(), liveDots.firstKey())));
     }
 
-    private boolean isObjectOf(@Nullable IndexRow index, int partition, Key key) {
+    private boolean objectMatchesIndex(@Nullable IndexRow index, int partition, Key key) {
         try {
             byte[] row = table.uncached().object(partition, key);
             if (row == null || index == null) {

@@ -38,13 +38,13 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     /// process the objects, and to pause further reads.
     private static final int BATCH_BYTES_MAX = 4 << 20;
     private static final long WAIT_MILLIS_MAX = 1_000;
-    private static final long WAIT_NANOS = 100_000;
+    private static final long POLL_INTERVAL_NANOS = 100_000;
 
     public sealed interface Command {
         /// A read request from a node, which may be this node.
         ///
         /// @param arrivedNanos the arrival time on the monotonic clock
-        record Look(NodeId from, ReplicaRequest.Query request, Deadline deadline, long arrivedNanos)
+        record ReadRequest(NodeId from, ReplicaRequest.Query request, Deadline deadline, long arrivedNanos)
                 implements Command {}
 
         /// Requests are waiting in the inbox.
@@ -82,7 +82,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     @Override
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
-            case Command.Look look -> answer(look);
+            case Command.ReadRequest query -> answer(query);
             case Command.Drain _ -> {
                 awaitCoordinators();
                 loadedBytes = 0;
@@ -101,41 +101,41 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     /// Waits while the coordinators have a backlog of objects. Readers have their own threads, and could otherwise
     /// fill the memory.
     private void awaitCoordinators() {
-        long untilNanos = dependencies.clock().now().nanosAfterMillis(WAIT_MILLIS_MAX);
+        long deadlineNanos = dependencies.clock().now().nanosAfterMillis(WAIT_MILLIS_MAX);
         while (dependencies.routes().local().isBehind()
-                && !dependencies.clock().now().hasReached(untilNanos)) {
-            LockSupport.parkNanos(WAIT_NANOS);
+                && !dependencies.clock().now().hasReached(deadlineNanos)) {
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 
-    private void answer(Command.Look look) {
+    private void answer(Command.ReadRequest query) {
         Now now = dependencies.clock().now();
-        if (look.deadline().hasPassed(now)) {
+        if (query.deadline().hasPassed(now)) {
             dependencies.statistics().expired();
             return;
         }
-        ReplicaReply reply = objectionTo(look.request());
+        ReplicaReply reply = refusalOf(query.request());
         if (reply == null) {
-            reply = look(look.request(), look.request().routing());
+            reply = query(query.request(), query.request().routing());
             // Check again: a new epoch may have dropped the rows while they were being read.
-            reply = Objects.requireNonNullElse(objectionTo(look.request()), reply);
+            reply = Objects.requireNonNullElse(refusalOf(query.request()), reply);
         }
 
-        var timing = new Outbox.RequestTiming(look.arrivedNanos(), now.nanos() - look.arrivedNanos());
-        outbox.answer(look.from(), reply, timing);
+        var timing = new Outbox.RequestTiming(query.arrivedNanos(), now.nanos() - query.arrivedNanos());
+        outbox.answer(query.from(), reply, timing);
     }
 
-    private @Nullable ReplicaReply objectionTo(ReplicaRequest.Query request) {
-        ReplicaReply objection = dependencies
+    private @Nullable ReplicaReply refusalOf(ReplicaRequest.Query request) {
+        ReplicaReply refusal = dependencies
                 .decider()
                 .refusalOfRead(request, dependencies.cluster().get());
-        Refusal closed = dependencies.gate().readRefusal();
-        return objection == null && closed != null
-                ? new ReplicaReply.Refused(request.routing().correlation(), closed)
-                : objection;
+        Refusal gateRefusal = dependencies.gate().readRefusal();
+        return refusal == null && gateRefusal != null
+                ? new ReplicaReply.Refused(request.routing().correlation(), gateRefusal)
+                : refusal;
     }
 
-    private ReplicaReply look(ReplicaRequest.Query request, Routing routing) {
+    private ReplicaReply query(ReplicaRequest.Query request, Routing routing) {
         return switch (request) {
             case ReplicaRequest.Read(_, var key, var fullBytesMax) -> read(routing, key, fullBytesMax);
             case ReplicaRequest.ReadAfter after -> readAfter(after, routing);
@@ -147,15 +147,15 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     }
 
     private ReplicaReply read(Routing routing, Key key, int fullBytesMax) {
-        dependencies.statistics().read();
+        dependencies.statistics().recordRead();
         StoredObject object = objects.load(routing.partition(), key);
         if (object == null) {
             return new ReplicaReply.Refused(routing.correlation(), Refusal.ROTTEN);
         }
         // An absent object is small, and its bytes are not needed.
-        boolean whole = !object.isKnown() || object.encoded().length <= fullBytesMax;
-        loadedBytes += object.weight();
-        return whole
+        boolean sendsWholeObject = !object.isKnown() || object.encoded().length <= fullBytesMax;
+        loadedBytes += object.memoryBytes();
+        return sendsWholeObject
                 ? new ReplicaReply.Held(routing.correlation(), object)
                 : new ReplicaReply.HeldDigest(routing.correlation(), ObjectDigest.of(object));
     }
@@ -181,14 +181,14 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         // of other databases.
         KeyCounts keys = dependencies.statistics().livingKeys(list.routing().partition());
         if (keys.in(list.database()) == 0 && (list.database() != 0 || keys.total() > 0)) {
-            return page.listed();
+            return page.toReply();
         }
         try {
             table.scan(
                     list.routing().partition(),
                     list.fromHash(),
-                    (key, indexRow) -> page.take(key, IndexRow.decode(indexRow)));
-            return page.listed();
+                    (key, indexRow) -> page.add(key, IndexRow.decode(indexRow)));
+            return page.toReply();
         } catch (IOException | MalformedBytes corrupt) {
             return damaged(list.routing(), corrupt);
         }

@@ -17,12 +17,12 @@ public final class ReplicaGate {
     private final BooleanSupplier hasDiskSpace;
     private final BooleanSupplier hasReserve;
     private final BooleanSupplier mayServe;
-    private final BooleanSupplier isClockOff;
-    private final BooleanSupplier recovers;
+    private final BooleanSupplier isClockSkewed;
+    private final BooleanSupplier isRecovering;
 
     /// Creates a gate for a cluster in which no data directory was declared lost.
-    public ReplicaGate(BooleanSupplier hasDiskSpace, BooleanSupplier mayServe, BooleanSupplier isClockOff) {
-        this(hasDiskSpace, () -> false, mayServe, isClockOff, () -> false);
+    public ReplicaGate(BooleanSupplier hasDiskSpace, BooleanSupplier mayServe, BooleanSupplier isClockSkewed) {
+        this(hasDiskSpace, () -> false, mayServe, isClockSkewed, () -> false);
     }
 
     /// Creates a gate.
@@ -30,56 +30,56 @@ public final class ReplicaGate {
     /// @param hasReserve returns whether a full disk still has enough reserved space for removals
     /// @param mayServe returns false while the data directory is incomplete, or while no other node has confirmed
     ///     this node's start
-    /// @param recovers returns whether this node is being refilled after data directories were declared lost
+    /// @param isRecovering returns whether this node is being refilled after data directories were declared lost
     public ReplicaGate(
             BooleanSupplier hasDiskSpace,
             BooleanSupplier hasReserve,
             BooleanSupplier mayServe,
-            BooleanSupplier isClockOff,
-            BooleanSupplier recovers) {
+            BooleanSupplier isClockSkewed,
+            BooleanSupplier isRecovering) {
         this.hasReserve = hasReserve;
-        this.recovers = recovers;
+        this.isRecovering = isRecovering;
         this.hasDiskSpace = hasDiskSpace;
         this.mayServe = mayServe;
-        this.isClockOff = isClockOff;
+        this.isClockSkewed = isClockSkewed;
     }
 
     /// Returns all reasons to reject changes. The set is empty if changes are allowed.
     Set<Refusal> changeRefusals() {
-        boolean full = !hasDiskSpace.getAsBoolean();
-        boolean lacking = !mayServe.getAsBoolean();
-        boolean off = isClockOff.getAsBoolean();
-        if (!full && !lacking && !off) {
+        boolean isDiskFull = !hasDiskSpace.getAsBoolean();
+        boolean isIncomplete = !mayServe.getAsBoolean();
+        boolean isSkewed = isClockSkewed.getAsBoolean();
+        if (!isDiskFull && !isIncomplete && !isSkewed) {
             return Set.of();
         }
         Set<Refusal> reasons = EnumSet.noneOf(Refusal.class);
-        addIf(full, Refusal.DISK_FULL, reasons);
-        addIf(lacking, Refusal.BOOTSTRAPPING, reasons);
-        addIf(off, Refusal.CLOCK_AHEAD, reasons);
+        addIf(isDiskFull, Refusal.DISK_FULL, reasons);
+        addIf(isIncomplete, Refusal.BOOTSTRAPPING, reasons);
+        addIf(isSkewed, Refusal.CLOCK_AHEAD, reasons);
         return reasons;
     }
 
     /// Returns whether the disk is full but still accepts changes that delete keys or elements.
-    boolean takesRemovals() {
+    boolean acceptsOnlyRemovals() {
         return !hasDiskSpace.getAsBoolean() && hasReserve.getAsBoolean();
     }
 
-    private static void addIf(boolean holds, Refusal reason, Set<Refusal> reasons) {
-        if (holds) {
+    private static void addIf(boolean condition, Refusal reason, Set<Refusal> reasons) {
+        if (condition) {
             reasons.add(reason);
         }
     }
 
     /// Returns whether this node's data is complete, and this process is confirmed as the only one with its node
     /// name.
-    public boolean isSource() {
+    public boolean hasCompleteData() {
         return mayServe.getAsBoolean();
     }
 
     /// Returns whether other nodes may copy data from this node. After data directories were declared lost, the
     /// remaining nodes copy from each other although none of them is complete.
     public boolean mayServeCopies() {
-        return isSource() || recovers.getAsBoolean();
+        return hasCompleteData() || isRecovering.getAsBoolean();
     }
 
     /// Returns the reason to reject reads, or null if reads are allowed.

@@ -19,9 +19,9 @@ public final class ReplicaStatistics {
     private final LongAdder expired = new LongAdder();
     private final LongAdder damaged = new LongAdder();
 
-    public ReplicaStatistics(int partitions) {
-        this.livingKeys = new AtomicReferenceArray<>(partitions);
-        this.applied = new AtomicReferenceArray<>(partitions);
+    public ReplicaStatistics(int partitionCount) {
+        this.livingKeys = new AtomicReferenceArray<>(partitionCount);
+        this.applied = new AtomicReferenceArray<>(partitionCount);
     }
 
     void livingKeys(int partition, KeyCounts keys) {
@@ -37,7 +37,7 @@ public final class ReplicaStatistics {
         newest.accumulateAndGet(hybridTime, Math::max);
     }
 
-    void decided(int requests) {
+    void recordBatch(int requests) {
         batches.increment();
         changes.add(requests);
     }
@@ -46,7 +46,7 @@ public final class ReplicaStatistics {
         eventCreated.increment();
     }
 
-    void read() {
+    void recordRead() {
         reads.increment();
     }
 
@@ -61,15 +61,15 @@ public final class ReplicaStatistics {
     /// Returns the number of keys in `partition` that have a visible value. The counts are 0 if this node has no
     /// replica of the partition.
     public KeyCounts livingKeys(int partition) {
-        KeyCounts known = livingKeys.get(partition);
-        return known == null ? KeyCounts.NONE : known;
+        KeyCounts value = livingKeys.get(partition);
+        return value == null ? KeyCounts.EMPTY : value;
     }
 
     /// Returns, for each writer, the counter up to which all events of `partition` are applied and durable on this
     /// node. The result is empty until the partition's lane has started.
     VersionVector applied(int partition) {
-        VersionVector known = applied.get(partition);
-        return known == null ? VersionVector.EMPTY : known;
+        VersionVector value = applied.get(partition);
+        return value == null ? VersionVector.EMPTY : value;
     }
 
     /// Returns the hybrid time of the newest write on this node, or 0 if there is none.

@@ -13,46 +13,46 @@ final class RequestTimes {
 
     private @Nullable NodeId[] senders = new @Nullable NodeId[64];
     private long[] correlations = new long[64];
-    private long[] arrivals = new long[64];
+    private long[] arrivalNanos = new long[64];
     private int count;
-    private int next;
+    private int searchStart;
     private long beganNanos;
-    private long waitedMoreNanos;
+    private long batchWaitNanos;
 
     /// Starts a new batch.
     void begin(long nanos) {
         count = 0;
-        next = 0;
+        searchStart = 0;
         beganNanos = nanos;
-        waitedMoreNanos = 0;
+        batchWaitNanos = 0;
     }
 
     void add(NodeId from, long correlation, long arrivedNanos) {
-        if (count == arrivals.length) {
+        if (count == arrivalNanos.length) {
             senders = Arrays.copyOf(senders, 2 * count);
             correlations = Arrays.copyOf(correlations, 2 * count);
-            arrivals = Arrays.copyOf(arrivals, 2 * count);
+            arrivalNanos = Arrays.copyOf(arrivalNanos, 2 * count);
         }
         senders[count] = from;
         correlations[count] = correlation;
-        arrivals[count] = arrivedNanos;
+        arrivalNanos[count] = arrivedNanos;
         count++;
     }
 
     /// Adds time that the whole batch has waited.
-    void waitMore(long nanos) {
-        waitedMoreNanos += Math.max(0, nanos);
+    void addBatchWait(long nanos) {
+        batchWaitNanos += Math.max(0, nanos);
     }
 
     /// Returns the timing of a request, or null if the request is not in the batch.
     Outbox.@Nullable RequestTiming find(NodeId from, long correlation) {
         for (int i = 0; i < count; i++) {
             // Wrap around at the end of the batch.
-            int index = next + i < count ? next + i : next + i - count;
+            int index = searchStart + i < count ? searchStart + i : searchStart + i - count;
             if (correlations[index] == correlation && from.equals(senders[index])) {
-                next = index + 1;
+                searchStart = index + 1;
                 return new Outbox.RequestTiming(
-                        arrivals[index], Math.max(0, beganNanos - arrivals[index]) + waitedMoreNanos);
+                        arrivalNanos[index], Math.max(0, beganNanos - arrivalNanos[index]) + batchWaitNanos);
             }
         }
         return null;

@@ -41,28 +41,28 @@ public final class TableHoldings implements Holdings {
     }
 
     @Override
-    public HeldSegment segment(int partition, int segment) {
-        List<HeldKey> held = new ArrayList<>();
-        AtomicInteger next = new AtomicInteger(MerkleTree.SEGMENTS);
+    public StoredSegment segment(int partition, int segment) {
+        List<IndexedKey> keys = new ArrayList<>();
+        AtomicInteger nextSegment = new AtomicInteger(MerkleTree.SEGMENTS);
         try {
             table.scan(partition, MerkleTree.firstHashOf(segment), (key, row) -> {
-                int here = MerkleTree.segmentOf(key.hash());
-                if (here != segment) {
+                int keySegment = MerkleTree.segmentOf(key.hash());
+                if (keySegment != segment) {
                     // The scan has passed the segment. Report where the next key is, so that callers can skip empty
                     // segments.
-                    next.set(here);
+                    nextSegment.set(keySegment);
                     return false;
                 }
                 IndexRow index = IndexRow.decode(row);
-                held.add(new HeldKey(key, index.digest().content(), index.expiresAt()));
+                keys.add(new IndexedKey(key, index.digest().content(), index.expiresAt()));
                 return true;
             });
         } catch (IOException | MalformedBytes corrupt) {
             LOG.warn("The index of partition {} cannot be read: {}", partition, corrupt.getMessage());
             // `false` marks the list as incomplete.
-            return new HeldSegment(held, segment + 1, false);
+            return new StoredSegment(keys, segment + 1, false);
         }
-        return new HeldSegment(held, next.get(), true);
+        return new StoredSegment(keys, nextSegment.get(), true);
     }
 
     @Override
@@ -72,8 +72,8 @@ public final class TableHoldings implements Holdings {
     }
 
     @Override
-    public @Nullable Provenance arrival(int partition, Key key) {
+    public @Nullable Provenance provenance(int partition, Key key) {
         IndexRow row = ObjectLoader.indexRow(table, partition, key);
-        return row == null ? null : row.arrival();
+        return row == null ? null : row.provenance();
     }
 }

@@ -17,7 +17,7 @@ public final class FrameActor extends AbstractMatchingBehavior<FrameActor.Comman
 
     public sealed interface Command {
         /// A frame from another node.
-        record TakeFrame(Frame frame) implements Command {}
+        record FrameReceived(Frame frame) implements Command {}
     }
 
     private final FrameIntake intake;
@@ -27,7 +27,7 @@ public final class FrameActor extends AbstractMatchingBehavior<FrameActor.Comman
     public static Behavior<Frame> create(FrameIntake intake) {
         Behavior<Command> behavior = Behaviors.setup(context -> new FrameActor(context, intake));
         return Behaviors.transformMessages(
-                Frame.class, behavior, frames -> frames.match(Frame.class, Command.TakeFrame::new));
+                Frame.class, behavior, frames -> frames.match(Frame.class, Command.FrameReceived::new));
     }
 
     private FrameActor(ActorContext<Command> context, FrameIntake intake) {
@@ -38,7 +38,7 @@ public final class FrameActor extends AbstractMatchingBehavior<FrameActor.Comman
     @Override
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
-            case Command.TakeFrame(var frame) -> intake.take(frame);
+            case Command.FrameReceived(var frame) -> intake.receive(frame);
         }
         return this;
     }

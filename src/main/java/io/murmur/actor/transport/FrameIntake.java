@@ -24,14 +24,14 @@ public final class FrameIntake {
 
     /// The receivers of messages and notices, and the identity of this node.
     public record Routes(
-            LocalIdentity localIdentity, LocalActors local, MembershipMessages greetings, FrameStatistics statistics) {}
+            LocalIdentity localIdentity, LocalActors local, MembershipMessages membership, FrameStatistics statistics) {}
 
     private final Routes routes;
     private final Outbox outbox;
     private final FrameLimits limits;
-    private final EnvelopeCheck check;
+    private final EnvelopeCheck envelopeCheck;
     private FrameDecoder decoder;
-    private ClusterId decodesFor;
+    private ClusterId decoderCluster;
 
     /// Creates an intake.
     ///
@@ -40,21 +40,21 @@ public final class FrameIntake {
         this.routes = routes;
         this.outbox = outbox;
         this.limits = limits;
-        this.check = new EnvelopeCheck(routes.localIdentity().self(), Safeguards.ALL);
-        this.decodesFor = routes.localIdentity().cluster();
-        this.decoder = new FrameDecoder(limits, decodesFor, check);
+        this.envelopeCheck = new EnvelopeCheck(routes.localIdentity().self(), Safeguards.ALL);
+        this.decoderCluster = routes.localIdentity().cluster();
+        this.decoder = new FrameDecoder(limits, decoderCluster, envelopeCheck);
     }
 
     /// Checks and delivers a frame. Never throws, whatever bytes the frame contains.
-    public void take(Frame frame) {
+    public void receive(Frame frame) {
         switch (currentDecoder().decode(frame)) {
             case FrameDecoder.Decoded decoded -> {
-                routes.statistics().received(frame.length(), decoded.messages().size());
-                forward(decoded);
+                routes.statistics().recordReceived(frame.length(), decoded.messages().size());
+                dispatch(decoded);
             }
             case FrameDecoder.Dropped dropped -> {
                 routes.statistics().dropped(dropped.reason());
-                routes.greetings().dropped(dropped.header(), dropped.detail());
+                routes.membership().onFrameDropped(dropped.header(), dropped.detail());
             }
         }
     }
@@ -62,28 +62,28 @@ public final class FrameIntake {
     /// Returns the decoder for the node's current cluster. The node may have joined a cluster since the last frame.
     private FrameDecoder currentDecoder() {
         ClusterId cluster = routes.localIdentity().cluster();
-        if (!cluster.equals(decodesFor)) {
-            decodesFor = cluster;
-            decoder = new FrameDecoder(limits, cluster, check);
+        if (!cluster.equals(decoderCluster)) {
+            decoderCluster = cluster;
+            decoder = new FrameDecoder(limits, cluster, envelopeCheck);
         }
         return decoder;
     }
 
-    private void forward(FrameDecoder.Decoded decoded) {
+    private void dispatch(FrameDecoder.Decoded decoded) {
         NodeId sender = decoded.header().sender().node();
         // A greeting is a frame for whichever node listens at this address, such as a heartbeat. Its sender is not
         // verified yet, so only other frames prove that a member is alive.
         if (!decoded.header().isGreeting()) {
-            routes.greetings().heard(sender);
+            routes.membership().onFrameAccepted(sender);
         } else if (decoded.messages().size() > 1
                 && decoded.messages().getLast().message() instanceof LevelAnnouncement level) {
             // The sender's feature level is the last message of the frame. Deliver it first, because it decides
             // whether the sender's heartbeat or join request is accepted.
-            routes.greetings().greeted(decoded.header(), level);
+            routes.membership().onGreeting(decoded.header(), level);
         }
         for (FramedMessage framed : decoded.messages()) {
             if (MessageKind.of(framed.message()).audience() == Audience.ANYONE) {
-                routes.greetings().greeted(decoded.header(), framed.message());
+                routes.membership().onGreeting(decoded.header(), framed.message());
             } else if (framed.timing().remainingMillis() == 0) {
                 routes.statistics().expired();
             } else {

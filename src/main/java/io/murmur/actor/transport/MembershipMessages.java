@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 public interface MembershipMessages {
 
     /// Receives a message that is addressed to whichever node listens at this address.
-    void greeted(FrameHeader header, Message message);
+    void onGreeting(FrameHeader header, Message message);
 
     /// Reports that a frame from another member was accepted.
-    void heard(NodeId sender);
+    void onFrameAccepted(NodeId sender);
 
     /// Reports that a frame was dropped.
     ///
     /// @param header the header of the frame, or null if it could not be decoded
     /// @param detail a message for the log
-    void dropped(@Nullable FrameHeader header, String detail);
+    void onFrameDropped(@Nullable FrameHeader header, String detail);
 }

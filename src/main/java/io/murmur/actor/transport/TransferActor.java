@@ -32,15 +32,15 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
         record Offer(NodeId to, FramedMessage message) implements Command {}
 
         /// A message from another node that belongs to the transfer of a large message.
-        record TakeChunk(NodeId from, ChunkMessage message) implements Command {}
+        record ChunkReceived(NodeId from, ChunkMessage message) implements Command {}
 
         /// Commands are waiting in the inbox.
         record Drain() implements Command {}
     }
 
-    private record TickDue() implements Private {}
+    private record TickDue() implements InternalCommand {}
 
-    private sealed interface Private extends Command {}
+    private sealed interface InternalCommand extends Command {}
 
     /// The dependencies of the actor.
     ///
@@ -84,23 +84,23 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
     public Behavior<Command> onMessage(Command command) {
         now = dependencies.clock().now();
         switch (command) {
-            case Command.Drain _ -> inbox.drain(BATCH_MAX, this::step);
+            case Command.Drain _ -> inbox.drain(BATCH_MAX, this::handle);
             case TickDue _ -> {
                 ticks.onTick();
                 dependencies.messages().tick(now, outputs);
             }
-            case Command.Offer _, Command.TakeChunk _ -> step(command);
+            case Command.Offer _, Command.ChunkReceived _ -> handle(command);
         }
         dependencies.outbox().flush();
-        ticks.keep(dependencies.messages().hasWork());
+        ticks.scheduleIfNeeded(dependencies.messages().hasWork());
         return this;
     }
 
-    private void step(Command command) {
+    private void handle(Command command) {
         switch (command) {
             case Command.Offer(var to, var message) -> offer(to, message);
-            case Command.TakeChunk(var from, var message) ->
-                dependencies.messages().on(from, message, now, outputs);
+            case Command.ChunkReceived(var from, var message) ->
+                dependencies.messages().receive(from, message, now, outputs);
             case Command.Drain _, TickDue _ -> {}
         }
     }
@@ -109,7 +109,7 @@ public final class TransferActor extends AbstractMatchingBehavior<TransferActor.
         PeerDirectory.Entry entry = dependencies.peers().find(to);
         // Like any other message, it is dropped if the receiver has not introduced itself yet.
         if (entry != null) {
-            dependencies.messages().offer(entry.peer(), message, now, outputs);
+            dependencies.messages().send(entry.peer(), message, now, outputs);
         }
     }
 }

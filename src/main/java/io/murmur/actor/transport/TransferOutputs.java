@@ -34,22 +34,22 @@ final class TransferOutputs implements Outputs<TransferResult> {
     }
 
     @Override
-    public void send(NodeId to, Message message, int waitsMillis) {
-        outbox.send(to, message, waitsMillis);
+    public void send(NodeId to, Message message, int timeoutMillis) {
+        outbox.send(to, message, timeoutMillis);
     }
 
     @Override
     public void answer(long correlation, TransferResult result) {
         switch (result) {
-            case TransferResult.Arrived arrived -> arrive(arrived);
+            case TransferResult.Arrived arrived -> deliverArrived(arrived);
             case TransferResult.GivenUp givenUp -> notifySender(givenUp);
         }
     }
 
-    private void arrive(TransferResult.Arrived arrived) {
+    private void deliverArrived(TransferResult.Arrived arrived) {
         FramedMessage framed;
         try {
-            framed = LargeMessages.read(arrived);
+            framed = LargeMessages.decode(arrived);
         } catch (MalformedBytes malformed) {
             LOG.warn("Dropped: a large message of {} is malformed: {}", arrived.from(), malformed.getMessage());
             return;

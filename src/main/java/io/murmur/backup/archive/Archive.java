@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// backup has one *manifest*, which lists its chunks. One *descriptor* marks the target as an archive.
 public final class Archive implements AutoCloseable {
 
-    private static final String MANIFESTS = "backups/";
+    private static final String MANIFEST_PREFIX = "backups/";
     /// Matches the name of a backup, such as `20260131T120000Z-3fa9`.
-    private static final Pattern NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{4}");
-    private static final DateTimeFormatter TIME =
+    private static final Pattern BACKUP_NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{4}");
+    private static final DateTimeFormatter NAME_TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /// The maximum number of manifests that a new backup reads to find the previous backup of its cluster.
@@ -51,11 +51,11 @@ public final class Archive implements AutoCloseable {
     /// @param create whether to create an archive if the store is empty
     public static Archive open(Store store, @Nullable ArchiveKey key, boolean create) throws IOException {
         Archive archive = new Archive(store, key);
-        if (!Descriptor.check(store, key)) {
+        if (!Descriptor.existsAndIsUsable(store, key)) {
             // There is no descriptor. If there are backups, it was lost. Otherwise the target is not an archive yet.
-            if (!archive.names().isEmpty()) {
+            if (!archive.backupNames().isEmpty()) {
                 throw new DamagedFile(
-                        store.locate(Descriptor.NAME),
+                        store.locate(Descriptor.FILE_NAME),
                         "is missing. To replace it, make a backup to a new target with the same key, if any,"
                                 + " and copy the file of the same name from there");
             } else if (!create) {
@@ -71,8 +71,8 @@ public final class Archive implements AutoCloseable {
     }
 
     /// Returns whether a directory contains an archive, even one that has lost its descriptor file.
-    public static boolean isIn(Path directory) {
-        return Files.exists(directory.resolve(Descriptor.NAME)) || Files.exists(directory.resolve(SealedFiles.CHUNKS));
+    public static boolean existsIn(Path directory) {
+        return Files.exists(directory.resolve(Descriptor.FILE_NAME)) || Files.exists(directory.resolve(SealedFiles.CHUNK_PREFIX));
     }
 
     /// Returns whether [#open] created this archive, because the target was empty or missing.
@@ -92,8 +92,8 @@ public final class Archive implements AutoCloseable {
 
     /// Starts a backup. If a prune is running, this method first waits for it to end. No prune deletes chunks until
     /// the returned writer is closed.
-    public BackupWriter begin(String clusterId) throws IOException {
-        Lease lease = new Lease(store, Lease.BACKUP);
+    public BackupWriter beginBackup(String clusterId) throws IOException {
+        Lease lease = new Lease(store, Lease.BACKUP_PREFIX);
         try {
             awaitPrunes(lease);
             lease.deleteExpired();
@@ -108,7 +108,7 @@ public final class Archive implements AutoCloseable {
     void awaitPrunes(Lease lease) throws IOException {
         long deadline = System.nanoTime() + PRUNE_WAIT_MAX.toNanos();
         try {
-            while (lease.existsOfKind(Lease.PRUNE)) {
+            while (lease.isAnyHeld(Lease.PRUNE_PREFIX)) {
                 if (System.nanoTime() - deadline > 0) {
                     throw new IOException("a prune of " + location() + " is still running; retry when it has ended");
                 }
@@ -121,25 +121,25 @@ public final class Archive implements AutoCloseable {
     }
 
     /// Returns the names of the complete backups, oldest first.
-    public List<String> names() throws IOException {
-        List<String> names = new ArrayList<>();
-        store.list(MANIFESTS, file -> names.add(file.name().substring(MANIFESTS.length())));
-        return names.stream().filter(NAME.asMatchPredicate()).sorted().toList();
+    public List<String> backupNames() throws IOException {
+        List<String> backupNames = new ArrayList<>();
+        store.list(MANIFEST_PREFIX, file -> backupNames.add(file.name().substring(MANIFEST_PREFIX.length())));
+        return backupNames.stream().filter(BACKUP_NAME.asMatchPredicate()).sorted().toList();
     }
 
     /// Returns the backup with the given name, or the newest backup if `name` is null.
     public Manifest find(@Nullable String name) throws IOException {
-        List<String> names = names();
-        if (names.isEmpty()) {
+        List<String> backupNames = backupNames();
+        if (backupNames.isEmpty()) {
             throw new IOException(location() + " has no complete backup");
-        } else if (name != null && !names.contains(name)) {
+        } else if (name != null && !backupNames.contains(name)) {
             throw new IOException(
                     location() + " has no backup named " + name + "; bin/murmur backup list shows the names");
         }
-        return manifest(name == null ? names.getLast() : name);
+        return manifest(name == null ? backupNames.getLast() : name);
     }
 
-    /// Reads the manifest of a backup whose name came from [#names].
+    /// Reads the manifest of a backup whose name came from [#backupNames].
     public Manifest manifest(String name) throws IOException {
         Manifest manifest = ManifestFormat.read(files, manifestFile(name));
         if (!manifest.name().equals(name)) {
@@ -176,16 +176,16 @@ public final class Archive implements AutoCloseable {
 
     /// Deletes all but the newest `keep` backups of each cluster, and the chunks that no backup needs.
     public Pruning.Result prune(int keep) throws IOException {
-        try (Lease lease = new Lease(store, Lease.PRUNE)) {
+        try (Lease lease = new Lease(store, Lease.PRUNE_PREFIX)) {
             return new Pruning(this, store, lease).run(keep);
         }
     }
 
     /// Returns the newest backup of a cluster whose manifest is intact, or null if none is found.
     @Nullable
-    Manifest newestOf(String clusterId) throws IOException {
+    Manifest findNewestBackup(String clusterId) throws IOException {
         for (String name :
-                names().reversed().stream().limit(MANIFESTS_SEARCHED_MAX).toList()) {
+                backupNames().reversed().stream().limit(MANIFESTS_SEARCHED_MAX).toList()) {
             try {
                 Manifest manifest = manifest(name);
                 if (manifest.clusterId().equals(clusterId)) {
@@ -201,20 +201,20 @@ public final class Archive implements AutoCloseable {
     /// Returns the name for a new backup: its start time and a random suffix. Names must sort in the order of
     /// creation, so the time in the name is at least one second after that of the newest backup, even if the clock
     /// is behind.
-    String nameFor(Instant startedAt) throws IOException {
+    String newBackupName(Instant startedAt) throws IOException {
         Instant time = startedAt;
-        List<String> names = names();
-        if (!names.isEmpty()) {
-            Instant next = TIME.parse(
-                            names.getLast().substring(0, names.getLast().indexOf('-')), Instant::from)
+        List<String> backupNames = backupNames();
+        if (!backupNames.isEmpty()) {
+            Instant earliestAllowed = NAME_TIME_FORMAT.parse(
+                            backupNames.getLast().substring(0, backupNames.getLast().indexOf('-')), Instant::from)
                     .plusSeconds(1);
-            time = next.isAfter(time) ? next : time;
+            time = earliestAllowed.isAfter(time) ? earliestAllowed : time;
         }
-        return TIME.format(time) + "-" + UUID.randomUUID().toString().substring(0, 4);
+        return NAME_TIME_FORMAT.format(time) + "-" + UUID.randomUUID().toString().substring(0, 4);
     }
 
     public static String manifestFile(String name) {
-        return MANIFESTS + name;
+        return MANIFEST_PREFIX + name;
     }
 
     @Override

@@ -37,9 +37,9 @@ final class ArchiveKey {
     private final SecureRandom random = new SecureRandom();
 
     private ArchiveKey(byte[] secret) {
-        this.contentKey = new SecretKeySpec(derive(secret, "contents"), "AES");
-        this.nameKey = new SecretKeySpec(derive(secret, "names"), "HmacSHA256");
-        this.checkValue = HexFormat.of().formatHex(derive(secret, "check"));
+        this.contentKey = new SecretKeySpec(deriveKey(secret, "contents"), "AES");
+        this.nameKey = new SecretKeySpec(deriveKey(secret, "names"), "HmacSHA256");
+        this.checkValue = HexFormat.of().formatHex(deriveKey(secret, "check"));
     }
 
     /// Reads a key file. Trailing line breaks are ignored, because editors add and remove them.
@@ -47,17 +47,17 @@ final class ArchiveKey {
         if (Files.isDirectory(file)) {
             throw new IOException("the key file " + file + " is a directory");
         }
-        byte[] stored;
+        byte[] fileBytes;
         try (InputStream in = Files.newInputStream(file)) {
             // The extra byte reveals a file that is too long.
-            stored = in.readNBytes(SECRET_BYTES_MAX + 1);
+            fileBytes = in.readNBytes(SECRET_BYTES_MAX + 1);
         }
-        byte[] secret = normalized(stored);
+        byte[] secret = normalize(fileBytes);
         int length = secret.length;
         while (length > 0 && (secret[length - 1] == '\n' || secret[length - 1] == '\r')) {
             length--;
         }
-        if (length < SECRET_BYTES_MIN || stored.length > SECRET_BYTES_MAX) {
+        if (length < SECRET_BYTES_MIN || fileBytes.length > SECRET_BYTES_MAX) {
             throw new IOException("the key file " + file + " must have " + SECRET_BYTES_MIN + " to " + SECRET_BYTES_MAX
                     + " random characters; create one with: openssl rand -base64 32");
         }
@@ -66,19 +66,19 @@ final class ArchiveKey {
 
     /// Normalizes a key that consists of ASCII text, so that the encoding of the file, its line endings and
     /// surrounding spaces do not matter. Returns any other key unchanged.
-    private static byte[] normalized(byte[] stored) {
+    private static byte[] normalize(byte[] fileBytes) {
         // Try each encoding, and use the first one that yields printable ASCII.
         return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)
-                .map(charset -> ByteOrderMark.removeAll(new String(stored, charset))
+                .map(charset -> ByteOrderMark.removeAll(new String(fileBytes, charset))
                         .replace("\r\n", "\n")
                         .strip())
                 .filter(text -> text.matches("[\\p{Print}\n]+"))
                 .findFirst()
                 .map(text -> text.getBytes(StandardCharsets.US_ASCII))
-                .orElse(stored);
+                .orElse(fileBytes);
     }
 
-    private static byte[] derive(byte[] secret, String purpose) {
+    private static byte[] deriveKey(byte[] secret, String purpose) {
         byte[] label = ("murmur backup " + purpose).getBytes(StandardCharsets.UTF_8);
         try {
             return KDF.getInstance("HKDF-SHA256")
@@ -103,13 +103,13 @@ final class ArchiveKey {
     }
 
     /// Encrypts the content of a file. The file name is authenticated too, so swapped files fail to decrypt.
-    byte[] encrypt(String name, byte[] plain) {
+    byte[] encrypt(String fileName, byte[] plaintext) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         // The result consists of the nonce, the ciphertext and the authentication tag. Start with the nonce.
-        byte[] sealed = Arrays.copyOf(nonce, NONCE_BYTES + plain.length + TAG_BYTES);
+        byte[] sealed = Arrays.copyOf(nonce, NONCE_BYTES + plaintext.length + TAG_BYTES);
         try {
-            cipher(Cipher.ENCRYPT_MODE, name, sealed).doFinal(plain, 0, plain.length, sealed, NONCE_BYTES);
+            newCipher(Cipher.ENCRYPT_MODE, fileName, sealed).doFinal(plaintext, 0, plaintext.length, sealed, NONCE_BYTES);
             return sealed;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has AES-GCM", impossible);
@@ -118,13 +118,13 @@ final class ArchiveKey {
 
     /// Decrypts the content of a file. Returns null if the bytes were not encrypted with this key and this file
     /// name.
-    byte @Nullable [] decrypt(String name, byte[] sealed) {
+    byte @Nullable [] decrypt(String fileName, byte[] sealed) {
         if (sealed.length < NONCE_BYTES + TAG_BYTES) {
             return null;
         }
         try {
-            return cipher(Cipher.DECRYPT_MODE, name, sealed).doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
-        } catch (AEADBadTagException changed) {
+            return newCipher(Cipher.DECRYPT_MODE, fileName, sealed).doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
+        } catch (AEADBadTagException tampered) {
             return null;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has AES-GCM", impossible);
@@ -132,10 +132,10 @@ final class ArchiveKey {
     }
 
     /// Returns a cipher that takes its nonce from the first bytes of `sealed`.
-    private Cipher cipher(int mode, String name, byte[] sealed) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, contentKey, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, sealed, 0, NONCE_BYTES));
-        cipher.updateAAD(name.getBytes(StandardCharsets.UTF_8));
-        return cipher;
+    private Cipher newCipher(int mode, String fileName, byte[] sealed) throws GeneralSecurityException {
+        Cipher newCipher = Cipher.getInstance("AES/GCM/NoPadding");
+        newCipher.init(mode, contentKey, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, sealed, 0, NONCE_BYTES));
+        newCipher.updateAAD(fileName.getBytes(StandardCharsets.UTF_8));
+        return newCipher;
     }
 }

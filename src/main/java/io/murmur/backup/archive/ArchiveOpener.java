@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class ArchiveOpener {
 
     /// Matches a URL or a remote path of the form `user@host:path`. Neither may be mistaken for a local directory.
-    private static final Pattern URL = Pattern.compile("[A-Za-z][A-Za-z0-9+]*:/.*|[^/@]+@[^/:]+:.*");
+    private static final Pattern REMOTE_LOCATION = Pattern.compile("[A-Za-z][A-Za-z0-9+]*:/.*|[^/@]+@[^/:]+:.*");
 
     private final ArchiveSettings settings;
     private final Map<String, String> environment;
@@ -41,7 +41,7 @@ public final class ArchiveOpener {
     public static @Nullable Path directoryOf(String target) throws CommandFailed {
         if (target.startsWith(S3Location.SCHEME)) {
             return null;
-        } else if (target.isBlank() || URL.matcher(target).matches()) {
+        } else if (target.isBlank() || REMOTE_LOCATION.matcher(target).matches()) {
             throw new CommandFailed(
                     ExitCode.USAGE, "a backup target is a directory or s3://BUCKET/PREFIX, not '" + target + "'");
         }
@@ -69,7 +69,7 @@ public final class ArchiveOpener {
         Path keyFile = settings.keyFile();
         ArchiveKey key = keyFile == null ? null : ArchiveKey.read(keyFile);
         Path directory = directoryOf(target);
-        Store store = directory == null ? bucket(target) : directory(directory);
+        Store store = directory == null ? openBucketStore(target) : directory(directory);
         try {
             return Archive.open(store, key, create);
         } catch (IOException failure) {
@@ -93,32 +93,32 @@ public final class ArchiveOpener {
         return new DirectoryStore(directory);
     }
 
-    private Store bucket(String target) throws IOException, CommandFailed {
-        String chosenRegion =
-                setting(settings.region(), "AWS_REGION", "AWS_DEFAULT_REGION").orElse("us-east-1");
-        if (!chosenRegion.matches("[A-Za-z0-9_-]+")) {
-            throw new CommandFailed(ExitCode.USAGE, "'" + chosenRegion + "' is not the name of an S3 region");
+    private Store openBucketStore(String target) throws IOException, CommandFailed {
+        String region =
+                optionOrEnvironment(settings.region(), "AWS_REGION", "AWS_DEFAULT_REGION").orElse("us-east-1");
+        if (!region.matches("[A-Za-z0-9_-]+")) {
+            throw new CommandFailed(ExitCode.USAGE, "'" + region + "' is not the name of an S3 region");
         }
-        String server = setting(settings.endpoint(), "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
-                .orElse("https://s3." + chosenRegion + ".amazonaws.com");
+        String endpoint = optionOrEnvironment(settings.endpoint(), "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
+                .orElse("https://s3." + region + ".amazonaws.com");
         S3Location location;
         try {
-            location = S3Location.of(target, server, settings.pathStyle());
+            location = S3Location.parse(target, endpoint, settings.pathStyle());
         } catch (IllegalArgumentException malformed) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(malformed.getMessage()));
         }
-        Path authorities = settings.authorities();
-        SSLContext tls = authorities == null
+        Path caFile = settings.caFile();
+        SSLContext tls = caFile == null
                 ? null
                 // The client only verifies the server, so it has no certificate or private key of its own.
-                : Certificates.read(new TlsFiles(null, null, authorities)).context();
+                : Certificates.read(new TlsFiles(null, null, caFile)).context();
         S3Credentials credentials = S3Credentials.find(settings.credentialsFile(), environment);
-        return new S3Store(location, chosenRegion, credentials, tls, S3Store.Retries.DEFAULT);
+        return new S3Store(location, region, credentials, tls, S3Store.Retries.DEFAULT);
     }
 
     /// Returns the value of the option if it is given, and otherwise the first of the environment variables that is
     /// set.
-    private Optional<String> setting(@Nullable String option, String... variables) {
+    private Optional<String> optionOrEnvironment(@Nullable String option, String... variables) {
         return Optional.ofNullable(option)
                 .or(() -> Stream.of(variables)
                         .map(name -> environment.getOrDefault(name, ""))

@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// @param endpoint the URL of the S3 server; null to take it from the environment
 /// @param region the region of the bucket; null to take it from the environment
 /// @param pathStyle whether requests name the bucket in the path instead of the host name
-/// @param authorities the CA certificates for the S3 server; null for those of the JVM
+/// @param caFile the CA certificates for the S3 server; null for those of the JVM
 /// @param credentialsFile the file with the S3 credentials; null to take them from the environment
 public record ArchiveSettings(
         @Nullable Path keyFile,
         @Nullable String endpoint,
         @Nullable String region,
         boolean pathStyle,
-        @Nullable Path authorities,
+        @Nullable Path caFile,
         @Nullable Path credentialsFile) {
 
     /// Returns whether any setting is given that applies only to a bucket.
     boolean hasS3Settings() {
         return pathStyle
-                || Stream.of(endpoint, region, authorities, credentialsFile).anyMatch(Objects::nonNull);
+                || Stream.of(endpoint, region, caFile, credentialsFile).anyMatch(Objects::nonNull);
     }
 }

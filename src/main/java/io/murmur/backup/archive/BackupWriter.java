@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class BackupWriter implements AutoCloseable {
 
     /// The name of the file that holds the saved progress, in the format of a manifest.
-    static final String UNFINISHED = "unfinished";
+    static final String PROGRESS_FILE = "unfinished";
 
     private static final Duration PROGRESS_SAVE_INTERVAL = Duration.ofSeconds(10);
 
@@ -47,7 +47,7 @@ public final class BackupWriter implements AutoCloseable {
     private final Map<PartId, Manifest.Part> previousParts = new LinkedHashMap<>();
     private final Map<PartId, Manifest.Part> finishedParts = new LinkedHashMap<>();
     private final Set<PartId> startedParts = new HashSet<>();
-    private @Nullable Part open;
+    private @Nullable Part openPart;
     private long progressSavedNanos = System.nanoTime();
     private boolean isCommitted;
 
@@ -57,7 +57,7 @@ public final class BackupWriter implements AutoCloseable {
         this.lease = lease;
         this.clusterId = clusterId;
         this.uploads = new Uploads(files);
-        Manifest previous = archive.newestOf(clusterId);
+        Manifest previous = archive.findNewestBackup(clusterId);
         this.sequence = previous == null ? 1 : previous.sequence() + 1;
         // The saved progress comes second, so its parts replace those of the previous backup.
         Stream.of(previous, readSavedProgress())
@@ -69,7 +69,7 @@ public final class BackupWriter implements AutoCloseable {
 
     private @Nullable Manifest readSavedProgress() throws IOException {
         try {
-            return ManifestFormat.read(files, UNFINISHED);
+            return ManifestFormat.read(files, PROGRESS_FILE);
         } catch (DamagedFile missingOrDamaged) {
             return null;
         }
@@ -83,29 +83,29 @@ public final class BackupWriter implements AutoCloseable {
 
         private Part(PartId partId) {
             this.partId = partId;
-            this.writer = new PartWriter(files, uploads, layersBelow(partId));
+            this.writer = new PartWriter(files, uploads, baseLayersFor(partId));
         }
 
         /// Adds a key. Keys must be added in strictly ascending order.
         public void add(DumpedKey key) throws IOException {
             checkOpen();
-            // If the next call fails, the layer may end in the middle of an entry. Clearing `open` keeps such a layer
-            // out of the saved progress.
-            open = null;
+            // If the next call fails, the layer may end in the middle of an entry. Clearing `openPart` keeps such a
+            // layer out of the saved progress.
+            openPart = null;
             writer.add(key);
-            open = this;
+            openPart = this;
             saveProgressIfDue();
         }
 
         public void finish() throws IOException {
             checkOpen();
-            open = null;
+            openPart = null;
             finishedParts.put(partId, writer.finish(partId.namespace(), partId.partition()));
             saveProgressIfDue();
         }
 
         private void checkOpen() {
-            if (!equals(open)) {
+            if (!equals(openPart)) {
                 throw new IllegalStateException(partId + " is finished, or another part has begun");
             }
         }
@@ -116,13 +116,13 @@ public final class BackupWriter implements AutoCloseable {
         PartId partId = new PartId(namespace, partition);
         startedParts.add(partId);
         finishedParts.remove(partId);
-        open = new Part(partId);
-        return open;
+        openPart = new Part(partId);
+        return openPart;
     }
 
     /// Returns the existing layers on which to write the differences, or an empty list if the part should be
     /// rewritten in full.
-    private List<Manifest.Layer> layersBelow(PartId partId) {
+    private List<Manifest.Layer> baseLayersFor(PartId partId) {
         Manifest.Part part = previousParts.get(partId);
         if (part == null) {
             return List.of();
@@ -130,15 +130,15 @@ public final class BackupWriter implements AutoCloseable {
         List<Manifest.Layer> layers = part.layers();
         long currentBytes = part.bytes() + part.keys() * LayerEntry.OVERHEAD_BYTES;
         long outdatedBytes = layers.stream().mapToLong(Manifest.Layer::bytes).sum() - currentBytes;
-        boolean isDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + partId.partition()) % REWRITE_CYCLE == 0;
+        boolean isRewriteDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + partId.partition()) % REWRITE_CYCLE == 0;
         // Interrupted backups add layers without advancing the sequence, so a part's turn may never come.
-        boolean isDeep = layers.size() > LAYERS_ALWAYS_KEPT + REWRITE_CYCLE;
-        return isDue || isDeep || outdatedBytes > currentBytes / 2 ? List.of() : layers;
+        boolean hasTooManyLayers = layers.size() > LAYERS_ALWAYS_KEPT + REWRITE_CYCLE;
+        return isRewriteDue || hasTooManyLayers || outdatedBytes > currentBytes / 2 ? List.of() : layers;
     }
 
     /// Returns the number of bytes uploaded so far, after compression.
     public long uploadedBytes() {
-        return uploads.bytes();
+        return uploads.uploadedBytes();
     }
 
     /// Completes the backup by writing its manifest. Every part that was started must be finished.
@@ -147,12 +147,12 @@ public final class BackupWriter implements AutoCloseable {
             throw new IllegalStateException("the backup is complete already, or has an unfinished part");
         }
         uploads.awaitAll();
-        String name = archive.nameFor(state.startedAt());
+        String name = archive.newBackupName(state.startedAt());
         String file = Archive.manifestFile(name);
         Manifest draft = manifest(name, state, 0);
         // If this process was suspended for minutes, a prune may have treated its lease as expired and started to
         // delete chunks.
-        if (!lease.isUnbroken()) {
+        if (!lease.wasRenewedInTime()) {
             archive.awaitPrunes(lease);
         }
         checkChunksExist(draft);
@@ -161,26 +161,26 @@ public final class BackupWriter implements AutoCloseable {
         }
         // The uploaded bytes include the manifest itself. The draft is sealed only to measure that size.
         Manifest manifest =
-                manifest(name, state, uploads.bytes() + files.seal(file, ManifestFormat.encode(draft)).length);
-        files.store().delete(UNFINISHED);
+                manifest(name, state, uploads.uploadedBytes() + files.seal(file, ManifestFormat.encode(draft)).length);
+        files.store().delete(PROGRESS_FILE);
         lease.whileHeld(() -> files.write(file, ManifestFormat.encode(manifest)));
         isCommitted = true;
         return manifest;
     }
 
     private void checkChunksExist(Manifest manifest) throws IOException {
-        Set<String> missing = manifest.files().collect(Collectors.toCollection(HashSet::new));
-        files.store().list(SealedFiles.CHUNKS, file -> missing.remove(file.name()));
-        if (!missing.isEmpty()) {
-            throw files.damaged(missing.iterator().next(), "was deleted while the backup ran; run it again");
+        Set<String> missingChunks = manifest.chunkFiles().collect(Collectors.toCollection(HashSet::new));
+        files.store().list(SealedFiles.CHUNK_PREFIX, file -> missingChunks.remove(file.name()));
+        if (!missingChunks.isEmpty()) {
+            throw files.damaged(missingChunks.iterator().next(), "was deleted while the backup ran; run it again");
         }
     }
 
     private Manifest manifest(String name, ClusterState state, long uploadedBytes) {
-        return new Manifest(name, clusterId, sequence, state, uploadedBytes, withKeys(finishedParts));
+        return new Manifest(name, clusterId, sequence, state, uploadedBytes, nonEmptyParts(finishedParts));
     }
 
-    private static List<Manifest.Part> withKeys(Map<PartId, Manifest.Part> parts) {
+    private static List<Manifest.Part> nonEmptyParts(Map<PartId, Manifest.Part> parts) {
         return parts.values().stream().filter(part -> !part.layers().isEmpty()).toList();
     }
 
@@ -193,15 +193,15 @@ public final class BackupWriter implements AutoCloseable {
     private void saveProgress() throws IOException {
         Map<PartId, Manifest.Part> parts = new LinkedHashMap<>(previousParts);
         parts.putAll(finishedParts);
-        if (open != null) {
-            Manifest.Part partial = open.writer.soFar(open.partId.namespace(), open.partId.partition());
-            parts.put(open.partId, partial);
+        if (openPart != null) {
+            Manifest.Part partialPart = openPart.writer.writtenSoFar(openPart.partId.namespace(), openPart.partId.partition());
+            parts.put(openPart.partId, partialPart);
         }
         uploads.awaitAll();
-        ClusterState none = new ClusterState(Instant.EPOCH, List.of(), List.of(), List.of(), Map.of());
+        ClusterState emptyState = new ClusterState(Instant.EPOCH, List.of(), List.of(), List.of(), Map.of());
         files.write(
-                UNFINISHED,
-                ManifestFormat.encode(new Manifest(UNFINISHED, clusterId, sequence, none, 0, withKeys(parts))));
+                PROGRESS_FILE,
+                ManifestFormat.encode(new Manifest(PROGRESS_FILE, clusterId, sequence, emptyState, 0, nonEmptyParts(parts))));
         progressSavedNanos = System.nanoTime();
     }
 

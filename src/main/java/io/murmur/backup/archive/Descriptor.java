@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// ```
 final class Descriptor {
 
-    static final String NAME = "murmur-backups";
+    static final String FILE_NAME = "murmur-backups";
 
-    private static final Pattern FORMAT = Pattern.compile("Murmur backups, format (\\d{1,6})\n(.*)", Pattern.DOTALL);
-    private static final String PLAIN = "not encrypted\n";
-    private static final String ENCRYPTED = "encrypted, key check ";
+    private static final Pattern CONTENT_PATTERN = Pattern.compile("Murmur backups, format (\\d{1,6})\n(.*)", Pattern.DOTALL);
+    private static final String UNENCRYPTED_LINE = "not encrypted\n";
+    private static final String ENCRYPTED_PREFIX = "encrypted, key check ";
 
     /// The format version of an archive in which a backup has fences (the highest fencing token that each key has
     /// seen). Earlier releases reject this version, which keeps them from restoring such a backup without its
@@ -31,48 +31,48 @@ final class Descriptor {
     private Descriptor() {}
 
     static void create(Store store, @Nullable ArchiveKey key) throws IOException {
-        store.write(NAME, contentOf(key, SealedFiles.FORMAT));
+        store.write(FILE_NAME, contentOf(key, SealedFiles.FORMAT_VERSION));
     }
 
     /// Raises the format version to [#FORMAT_WITH_FENCES]. Must be called before the manifest of a backup with fences
     /// is written.
     static void allowFences(Store store, @Nullable ArchiveKey key) throws IOException {
-        if (!Arrays.equals(store.read(NAME), contentOf(key, FORMAT_WITH_FENCES))) {
-            store.write(NAME, contentOf(key, FORMAT_WITH_FENCES));
+        if (!Arrays.equals(store.read(FILE_NAME), contentOf(key, FORMAT_WITH_FENCES))) {
+            store.write(FILE_NAME, contentOf(key, FORMAT_WITH_FENCES));
         }
     }
 
     private static byte[] contentOf(@Nullable ArchiveKey key, int format) {
-        String text = "Murmur backups, format " + format + "\n" + encryption(key);
+        String text = "Murmur backups, format " + format + "\n" + encryptionLine(key);
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /// Returns whether the store contains an archive.
     ///
     /// @throws IOException if the archive cannot be used with this version of Murmur or with this key
-    static boolean check(Store store, @Nullable ArchiveKey key) throws IOException {
-        byte[] stored = store.read(NAME);
+    static boolean existsAndIsUsable(Store store, @Nullable ArchiveKey key) throws IOException {
+        byte[] stored = store.read(FILE_NAME);
         if (stored == null) {
             return false;
         }
-        Matcher text = FORMAT.matcher(new String(stored, StandardCharsets.UTF_8));
+        Matcher text = CONTENT_PATTERN.matcher(new String(stored, StandardCharsets.UTF_8));
         if (!text.matches()) {
-            throw new DamagedFile(store.locate(NAME), "is not a file of a Murmur backup");
+            throw new DamagedFile(store.locate(FILE_NAME), "is not a file of a Murmur backup");
         }
         int format = Integer.parseInt(text.group(1));
-        if (format != SealedFiles.FORMAT && format != FORMAT_WITH_FENCES) {
+        if (format != SealedFiles.FORMAT_VERSION && format != FORMAT_WITH_FENCES) {
             throw new IOException(
                     store.locate("") + " has backup format " + format + ", but this version reads only formats up to "
                             + FORMAT_WITH_FENCES + "; use a newer version of Murmur");
         }
-        String found = text.group(2);
-        if (found.equals(encryption(key))) {
+        String storedEncryptionLine = text.group(2);
+        if (storedEncryptionLine.equals(encryptionLine(key))) {
             return true;
-        } else if (found.equals(PLAIN)) {
+        } else if (storedEncryptionLine.equals(UNENCRYPTED_LINE)) {
             throw new IOException(store.locate("")
                     + " is not encrypted; leave out --key-file, or use a new target for encrypted backups");
-        } else if (!found.matches(ENCRYPTED + "[0-9a-f]{64}\n")) {
-            throw new DamagedFile(store.locate(NAME), "is truncated or was changed");
+        } else if (!storedEncryptionLine.matches(ENCRYPTED_PREFIX + "[0-9a-f]{64}\n")) {
+            throw new DamagedFile(store.locate(FILE_NAME), "is truncated or was changed");
         }
         // The archive is encrypted, and the key is missing or wrong.
         throw new IOException(store.locate("")
@@ -81,7 +81,7 @@ final class Descriptor {
                         : " is encrypted with another key than that of --key-file"));
     }
 
-    private static String encryption(@Nullable ArchiveKey key) {
-        return key == null ? PLAIN : ENCRYPTED + key.checkValue() + "\n";
+    private static String encryptionLine(@Nullable ArchiveKey key) {
+        return key == null ? UNENCRYPTED_LINE : ENCRYPTED_PREFIX + key.checkValue() + "\n";
     }
 }

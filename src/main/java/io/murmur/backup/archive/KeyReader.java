@@ -17,7 +17,7 @@ public final class KeyReader {
     private final String manifestFile;
     private final List<Manifest.Part> parts;
     private final Deque<PartReader> openParts = new ArrayDeque<>();
-    private int finishedParts;
+    private int finishedPartCount;
     private long keysReadFromPart;
 
     KeyReader(SealedFiles files, String manifestFile, List<Manifest.Part> parts) {
@@ -30,22 +30,22 @@ public final class KeyReader {
     ///
     /// @throws DamagedFile if a chunk is missing or damaged
     public @Nullable DumpedKey next() throws IOException {
-        while (finishedParts < parts.size()) {
+        while (finishedPartCount < parts.size()) {
             // Open the next few parts. A new reader immediately starts to download its first chunks.
-            while (openParts.size() < Math.min(OPEN_PARTS_MAX, parts.size() - finishedParts)) {
+            while (openParts.size() < Math.min(OPEN_PARTS_MAX, parts.size() - finishedPartCount)) {
                 openParts.add(new PartReader(
-                        files, parts.get(finishedParts + openParts.size()).layers()));
+                        files, parts.get(finishedPartCount + openParts.size()).layers()));
             }
             DumpedKey key = openParts.getFirst().next();
             if (key != null) {
                 keysReadFromPart++;
                 return key;
-            } else if (keysReadFromPart != parts.get(finishedParts).keys()) {
+            } else if (keysReadFromPart != parts.get(finishedPartCount).keys()) {
                 throw files.damaged(manifestFile, "has a key count that does not match its chunks");
             }
             // The first open part is exhausted. Continue with the next part.
             openParts.removeFirst();
-            finishedParts++;
+            finishedPartCount++;
             keysReadFromPart = 0;
         }
         return null;

@@ -25,13 +25,13 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
 
     void writeTo(DataOutputStream out) throws IOException {
         out.writeByte(content == null ? DELETED : PRESENT);
-        write(out, key.bytes());
+        writeLengthPrefixed(out, key.bytes());
         if (content != null) {
             out.writeLong(content.expiresAt());
-            write(out, content.payload().bytes());
+            writeLengthPrefixed(out, content.payload().bytes());
             out.writeInt(content.siblings().size());
             for (Value sibling : content.siblings()) {
-                write(out, sibling.bytes());
+                writeLengthPrefixed(out, sibling.bytes());
             }
         }
     }
@@ -46,25 +46,25 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
         } else if (kind > PRESENT) {
             throw new EOFException();
         }
-        Key key = Key.ofOwned(read(in));
+        Key key = Key.ofOwned(readLengthPrefixed(in));
         if (kind == DELETED) {
             return new LayerEntry(key, null);
         }
         long expiresAt = in.readLong();
-        Value payload = Value.ofOwned(read(in));
+        Value payload = Value.ofOwned(readLengthPrefixed(in));
         List<Value> siblings = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            siblings.add(Value.ofOwned(read(in)));
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
+            siblings.add(Value.ofOwned(readLengthPrefixed(in)));
         }
         return new LayerEntry(key, new DumpedKey(key, expiresAt, payload, siblings));
     }
 
-    private static void write(DataOutputStream out, byte[] bytes) throws IOException {
+    private static void writeLengthPrefixed(DataOutputStream out, byte[] bytes) throws IOException {
         out.writeInt(bytes.length);
         out.write(bytes);
     }
 
-    private static byte[] read(DataInputStream in) throws IOException {
+    private static byte[] readLengthPrefixed(DataInputStream in) throws IOException {
         int length = in.readInt();
         // A negative length reads nothing, and then fails the comparison below.
         byte[] bytes = in.readNBytes(Math.max(0, length));

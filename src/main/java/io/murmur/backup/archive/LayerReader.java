@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
 final class LayerReader {
 
     private final SealedFiles files;
-    private final List<String> chunks;
+    private final List<String> chunkHashes;
     private final DataInputStream entries = new DataInputStream(new ChunkInputStream());
     private ByteBuffer chunk = ByteBuffer.allocate(0);
-    private int openedChunks;
+    private int openedChunkCount;
     private @Nullable Transfer<byte[]> nextChunk;
     private @Nullable LayerEntry current;
 
     LayerReader(SealedFiles files, Manifest.Layer layer) {
         this.files = files;
-        this.chunks = layer.chunks();
-        this.nextChunk = fetch(0);
+        this.chunkHashes = layer.chunks();
+        this.nextChunk = prefetch(0);
     }
 
     /// Returns the current entry. Returns null before the first call of [#advance], and after the last entry.
@@ -45,19 +45,19 @@ final class LayerReader {
     }
 
     private DamagedFile damaged(String problem) {
-        return files.damaged(SealedFiles.chunkFile(chunks.get(openedChunks - 1)), problem);
+        return files.damaged(SealedFiles.chunkFile(chunkHashes.get(openedChunkCount - 1)), problem);
     }
 
     /// Starts to download the chunk at `index`. Returns null if the layer has no such chunk.
-    private @Nullable Transfer<byte[]> fetch(int index) {
-        return index < chunks.size() ? new Transfer<>(() -> files.readChunk(chunks.get(index))) : null;
+    private @Nullable Transfer<byte[]> prefetch(int index) {
+        return index < chunkHashes.size() ? new Transfer<>(() -> files.readChunk(chunkHashes.get(index))) : null;
     }
 
     /// Moves to the next chunk if the current chunk is exhausted. Returns false at the end of the layer.
-    private boolean hasBytes() throws IOException {
+    private boolean ensureBytesAvailable() throws IOException {
         while (!chunk.hasRemaining() && nextChunk != null) {
             chunk = ByteBuffer.wrap(nextChunk.await());
-            nextChunk = fetch(++openedChunks);
+            nextChunk = prefetch(++openedChunkCount);
         }
         return chunk.hasRemaining();
     }
@@ -67,19 +67,19 @@ final class LayerReader {
 
         @Override
         public int read() throws IOException {
-            return hasBytes() ? Byte.toUnsignedInt(chunk.get()) : -1;
+            return ensureBytesAvailable() ? Byte.toUnsignedInt(chunk.get()) : -1;
         }
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
             if (length == 0) {
                 return 0;
-            } else if (!hasBytes()) {
+            } else if (!ensureBytesAvailable()) {
                 return -1;
             }
-            int piece = Math.min(length, chunk.remaining());
-            chunk.get(target, offset, piece);
-            return piece;
+            int count = Math.min(length, chunk.remaining());
+            chunk.get(target, offset, count);
+            return count;
         }
     }
 }

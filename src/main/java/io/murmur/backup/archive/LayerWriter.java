@@ -15,10 +15,10 @@ final class LayerWriter {
     private static final int CHUNK_BYTES = 1 << 20;
 
     private final Uploads uploads;
-    private final List<String> chunks = new ArrayList<>();
-    private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+    private final List<String> chunkHashes = new ArrayList<>();
+    private final ByteArrayOutputStream chunkBuffer = new ByteArrayOutputStream();
     private final DataOutputStream entries = new DataOutputStream(new ChunkOutputStream());
-    private long bytes;
+    private long totalBytes;
 
     LayerWriter(Uploads uploads) {
         this.uploads = uploads;
@@ -30,20 +30,20 @@ final class LayerWriter {
 
     /// Uploads the current chunk, and returns `baseLayers` followed by a layer with all entries added so far. If no
     /// entry was added, returns only `baseLayers`.
-    List<Manifest.Layer> flushOnto(List<Manifest.Layer> below) throws IOException {
-        if (chunk.size() > 0) {
+    List<Manifest.Layer> flushOnto(List<Manifest.Layer> baseLayers) throws IOException {
+        if (chunkBuffer.size() > 0) {
             uploadChunk();
         }
-        return chunks.isEmpty()
-                ? below
-                : Stream.concat(below.stream(), Stream.of(new Manifest.Layer(bytes, chunks)))
+        return chunkHashes.isEmpty()
+                ? baseLayers
+                : Stream.concat(baseLayers.stream(), Stream.of(new Manifest.Layer(totalBytes, chunkHashes)))
                         .toList();
     }
 
     private void uploadChunk() throws IOException {
-        chunks.add(uploads.add(chunk.toByteArray()));
-        bytes += chunk.size();
-        chunk.reset();
+        chunkHashes.add(uploads.add(chunkBuffer.toByteArray()));
+        totalBytes += chunkBuffer.size();
+        chunkBuffer.reset();
     }
 
     /// Collects bytes in the current chunk, and uploads the chunk whenever it is full.
@@ -56,11 +56,11 @@ final class LayerWriter {
 
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
-            for (int done = 0; done < length; ) {
-                int piece = Math.min(length - done, CHUNK_BYTES - chunk.size());
-                chunk.write(source, offset + done, piece);
-                done += piece;
-                if (chunk.size() == CHUNK_BYTES) {
+            for (int written = 0; written < length; ) {
+                int count = Math.min(length - written, CHUNK_BYTES - chunkBuffer.size());
+                chunkBuffer.write(source, offset + written, count);
+                written += count;
+                if (chunkBuffer.size() == CHUNK_BYTES) {
                     uploadChunk();
                 }
             }

@@ -23,8 +23,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /// must therefore go through [#whileHeld].
 final class Lease implements AutoCloseable {
 
-    static final String BACKUP = "running/backup-";
-    static final String PRUNE = "running/prune-";
+    static final String BACKUP_PREFIX = "running/backup-";
+    static final String PRUNE_PREFIX = "running/prune-";
 
     /// The time after which a lease that was not renewed expires. Its process is then assumed to be dead.
     static final Duration LIFETIME = Duration.ofMinutes(5);
@@ -35,12 +35,12 @@ final class Lease implements AutoCloseable {
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
 
     /// An action that sends requests to the store.
-    interface Requests {
+    interface StoreAction {
         void run() throws IOException;
     }
 
     private final Store store;
-    private final String name;
+    private final String fileName;
     private final Thread renewer;
     private final Thread shutdownHook = new Thread(this::releaseWithTimeout, "backup-lease-release");
     /// Actions hold the read lock, and the release takes the write lock. The lock also guards [#isReleased].
@@ -50,38 +50,38 @@ final class Lease implements AutoCloseable {
 
     /// Acquires a lease.
     ///
-    /// @param kind [#BACKUP] or [#PRUNE]
+    /// @param kind [#BACKUP_PREFIX] or [#PRUNE_PREFIX]
     Lease(Store store, String kind) throws IOException {
         this.store = store;
-        this.name = kind + UUID.randomUUID() + LeaseHolder.own();
+        this.fileName = kind + UUID.randomUUID() + LeaseHolder.currentProcessSuffix();
         this.renewer = Thread.ofVirtual().name("backup-lease").unstarted(this::renewUntilClosed);
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         try {
-            write();
+            writeFile();
         } catch (IOException failure) {
-            removeHook();
+            removeShutdownHook();
             throw failure;
         }
         renewer.start();
     }
 
-    /// Runs `requests`, and delays any release of the lease until they have completed. Fails if the lease is
+    /// Runs `action`, and delays any release of the lease until they have completed. Fails if the lease is
     /// already released.
-    void whileHeld(Requests requests) throws IOException {
+    void whileHeld(StoreAction action) throws IOException {
         releaseLock.readLock().lock();
         try {
             if (isReleased) {
                 throw new InterruptedIOException("the command was interrupted; run it again");
             }
-            requests.run();
+            action.run();
         } finally {
             releaseLock.readLock().unlock();
         }
     }
 
     /// Creates or renews the lease file. The file is empty, so that a prune also works on a full disk.
-    private void write() throws IOException {
-        whileHeld(() -> store.write(name, new byte[0]));
+    private void writeFile() throws IOException {
+        whileHeld(() -> store.write(fileName, new byte[0]));
     }
 
     private void renewUntilClosed() {
@@ -96,50 +96,50 @@ final class Lease implements AutoCloseable {
     }
 
     private void renew() {
-        Instant began = Instant.now();
+        Instant startedAt = Instant.now();
         try {
-            write();
+            writeFile();
             // A late renewal does not count, because a prune may have run in the gap.
-            if (isUnbroken()) {
-                renewedAt = began;
+            if (wasRenewedInTime()) {
+                renewedAt = startedAt;
             }
         } catch (IOException failure) {
-            // The next renewal may succeed. If all renewals fail, `isUnbroken` starts to return false.
+            // The next renewal may succeed. If all renewals fail, `wasRenewedInTime` starts to return false.
         }
     }
 
     /// Returns whether the lease was always renewed in time, so that no other process can have considered it
     /// expired. The check includes a margin for a slow request.
-    boolean isUnbroken() {
+    boolean wasRenewedInTime() {
         return Instant.now().isBefore(renewedAt.plus(LIFETIME.dividedBy(2)));
     }
 
     /// Returns whether any process holds an unexpired lease of the given kind.
-    boolean existsOfKind(String kind) throws IOException {
-        return leases(false).stream().anyMatch(other -> other.startsWith(kind));
+    boolean isAnyHeld(String kind) throws IOException {
+        return listLeases(false).stream().anyMatch(other -> other.startsWith(kind));
     }
 
     void deleteExpired() throws IOException {
-        for (String expired : leases(true)) {
+        for (String expired : listLeases(true)) {
             store.delete(expired);
         }
     }
 
     /// Returns the names of either the expired or the unexpired leases. The modification time of this process's own
     /// lease serves as the store's current time.
-    private List<String> leases(boolean expired) throws IOException {
-        List<Store.FileInfo> all = new ArrayList<>();
-        whileHeld(() -> store.list(DIRECTORY, all::add));
-        Instant oldest = all.stream()
-                .filter(file -> file.name().equals(name))
+    private List<String> listLeases(boolean expired) throws IOException {
+        List<Store.FileInfo> leaseFiles = new ArrayList<>();
+        whileHeld(() -> store.list(DIRECTORY, leaseFiles::add));
+        Instant expiryCutoff = leaseFiles.stream()
+                .filter(file -> file.name().equals(fileName))
                 .findAny()
                 .orElseThrow(() ->
-                        new IOException(store.locate(name) + " was just written, but the target does not list it"))
+                        new IOException(store.locate(fileName) + " was just written, but the target does not list it"))
                 .modified()
                 .minus(LIFETIME);
-        return all.stream()
+        return leaseFiles.stream()
                 // A lease has expired if it is too old, or if its process is known to have exited.
-                .filter(file -> (file.modified().isBefore(oldest) || LeaseHolder.hasEnded(file.name())) == expired)
+                .filter(file -> (file.modified().isBefore(expiryCutoff) || LeaseHolder.hasExited(file.name())) == expired)
                 .map(Store.FileInfo::name)
                 .toList();
     }
@@ -147,10 +147,10 @@ final class Lease implements AutoCloseable {
     @Override
     public void close() {
         release();
-        removeHook();
+        removeShutdownHook();
     }
 
-    private void removeHook() {
+    private void removeShutdownHook() {
         try {
             Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException shuttingDown) {
@@ -173,7 +173,7 @@ final class Lease implements AutoCloseable {
             if (!isReleased) {
                 isReleased = true;
                 renewer.interrupt();
-                store.delete(name);
+                store.delete(fileName);
             }
         } catch (IOException failure) {
             // The lease will expire even though its file remains.

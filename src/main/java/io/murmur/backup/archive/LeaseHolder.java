@@ -18,24 +18,24 @@ final class LeaseHolder {
     /// they see each other under the same process ids.
     private static final UUID SCOPE = scope();
 
-    private static final Pattern IN_SCOPE = Pattern.compile("_" + SCOPE + "_(\\d{1,18})");
+    private static final Pattern SUFFIX_IN_SCOPE = Pattern.compile("_" + SCOPE + "_(\\d{1,18})");
 
     private LeaseHolder() {}
 
-    static String own() {
-        return of(OWN_PID);
+    static String currentProcessSuffix() {
+        return suffixFor(OWN_PID);
     }
 
-    static String of(long pid) {
+    static String suffixFor(long pid) {
         return "_" + SCOPE + "_" + pid;
     }
 
     /// Returns whether the holder of the named lease has exited. Returns false if that is unknown, for example
     /// because the holder runs on another machine or in another container.
-    static boolean hasEnded(String lease) {
-        Matcher holder = IN_SCOPE.matcher(lease);
-        return holder.find()
-                && ProcessHandle.of(Long.parseLong(holder.group(1))).isEmpty();
+    static boolean hasExited(String leaseName) {
+        Matcher matcher = SUFFIX_IN_SCOPE.matcher(leaseName);
+        return matcher.find()
+                && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty();
     }
 
     /// Derives the scope from the boot id, the host name, the PID namespace and the user. The user is included

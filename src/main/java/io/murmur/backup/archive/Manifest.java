@@ -33,11 +33,11 @@ public record Manifest(
         }
 
         /// Returns whether this part holds keys or fences of the named namespace.
-        public boolean isOf(String name) {
-            return namespace.equals(name) || namespace.equals(fencesOf(name));
+        public boolean belongsTo(String name) {
+            return namespace.equals(name) || namespace.equals(fencesName(name));
         }
 
-        boolean hasFences() {
+        boolean holdsFences() {
             return namespace.endsWith(FENCES_SUFFIX);
         }
     }
@@ -63,19 +63,19 @@ public record Manifest(
     }
 
     /// Returns the name under which the fences of a namespace are stored, in place of the namespace's name.
-    public static String fencesOf(String namespace) {
+    public static String fencesName(String namespace) {
         return namespace + FENCES_SUFFIX;
     }
 
     public long keys() {
         return parts.stream()
-                .filter(part -> !part.hasFences())
+                .filter(part -> !part.holdsFences())
                 .mapToLong(Part::keys)
                 .sum();
     }
 
     public long fences() {
-        return parts.stream().filter(Part::hasFences).mapToLong(Part::keys).sum();
+        return parts.stream().filter(Part::holdsFences).mapToLong(Part::keys).sum();
     }
 
     /// Returns the size of all keys and values, before compression.
@@ -84,7 +84,7 @@ public record Manifest(
     }
 
     /// Returns the names of all chunk files that this backup needs.
-    public Stream<String> files() {
+    public Stream<String> chunkFiles() {
         return parts.stream()
                 .flatMap(part -> part.layers().stream())
                 .flatMap(layer -> layer.chunks().stream())

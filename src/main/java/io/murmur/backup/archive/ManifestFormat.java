@@ -38,13 +38,13 @@ final class ManifestFormat {
     static Manifest read(SealedFiles files, String name) throws IOException {
         BytesReader in = new BytesReader(files.read(name));
         try {
-            String backup = text(in);
+            String backupName = text(in);
             String clusterId = text(in);
             long sequence = in.varint();
             long uploadedBytes = in.i64();
             // Java evaluates arguments from left to right, so each call reads the next field.
             Manifest manifest =
-                    new Manifest(backup, clusterId, sequence, state(in), uploadedBytes, list(in, ManifestFormat::part));
+                    new Manifest(backupName, clusterId, sequence, state(in), uploadedBytes, list(in, ManifestFormat::part));
             in.expectEnd();
             return manifest;
         } catch (MalformedBytes | IllegalArgumentException malformed) {
@@ -57,7 +57,7 @@ final class ManifestFormat {
         list(out, state.namespaces(), namespace -> {
             text(out, namespace.name());
             text(out, namespace.protocol());
-            list(out, namespace.planArguments(), word -> text(out, word));
+            list(out, namespace.planArguments(), argument -> text(out, argument));
         });
         list(out, state.users(), user -> text(out, user));
         list(out, state.scripts(), script -> text(out, script));
@@ -112,7 +112,7 @@ final class ManifestFormat {
     private static <T> List<T> list(BytesReader in, Function<BytesReader, T> reader) {
         List<T> elements = new ArrayList<>();
         // Each element takes at least one byte, so a valid count cannot exceed the remaining bytes.
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
             elements.add(reader.apply(in));
         }
         return elements;

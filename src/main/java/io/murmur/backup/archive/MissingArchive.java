@@ -9,6 +9,6 @@ public final class MissingArchive extends IOException {
 
     /// @param target the path or URL of the target
     MissingArchive(String target) {
-        super(target + " holds no online backups: it has no file " + Descriptor.NAME);
+        super(target + " holds no online backups: it has no file " + Descriptor.FILE_NAME);
     }
 }

@@ -17,13 +17,13 @@ final class PartReader {
     private final List<LayerReader> layers;
 
     /// The layers whose current entry has been consumed. The next call advances them.
-    private final List<LayerReader> consumed;
+    private final List<LayerReader> consumedLayers;
 
     PartReader(SealedFiles files, List<Manifest.Layer> layers) {
         this.layers = layers.reversed().stream()
                 .map(layer -> new LayerReader(files, layer))
                 .toList();
-        this.consumed = new ArrayList<>(this.layers);
+        this.consumedLayers = new ArrayList<>(this.layers);
     }
 
     /// Returns the next key, or null after the last key.
@@ -41,10 +41,10 @@ final class PartReader {
 
     /// Returns the entry with the lowest key among all layers, which may be a deletion. Returns null at the end.
     private @Nullable LayerEntry nextEntry() throws IOException {
-        for (LayerReader layer : consumed) {
+        for (LayerReader layer : consumedLayers) {
             layer.advance();
         }
-        consumed.clear();
+        consumedLayers.clear();
         LayerEntry lowest = null;
         for (LayerReader layer : layers) {
             LayerEntry entry = layer.current();
@@ -54,11 +54,11 @@ final class PartReader {
             int order = lowest == null ? -1 : entry.key().compareTo(lowest.key());
             if (order < 0) {
                 lowest = entry;
-                consumed.clear();
+                consumedLayers.clear();
             }
             // For an equal key, the newer layer came first and stays the winner. The older entry is consumed with it.
             if (order <= 0) {
-                consumed.add(layer);
+                consumedLayers.add(layer);
             }
         }
         return lowest;

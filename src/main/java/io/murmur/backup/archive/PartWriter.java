@@ -19,14 +19,14 @@ final class PartWriter {
     private final Uploads uploads;
     private List<Manifest.Layer> baseLayers;
     private PartReader previousKeys;
-    private LayerWriter layer;
+    private LayerWriter layerWriter;
 
     /// A key of the previous backup that was read but not yet compared, because it is greater than [#lastKey].
     private @Nullable DumpedKey lookahead;
 
     private @Nullable Key lastKey;
-    private long keys;
-    private long bytes;
+    private long keyCount;
+    private long totalBytes;
 
     /// @param baseLayers the layers of the previous backup; empty to write all keys
     PartWriter(SealedFiles files, Uploads uploads, List<Manifest.Layer> baseLayers) {
@@ -34,57 +34,57 @@ final class PartWriter {
         this.uploads = uploads;
         this.baseLayers = baseLayers;
         this.previousKeys = new PartReader(files, baseLayers);
-        this.layer = new LayerWriter(uploads);
+        this.layerWriter = new LayerWriter(uploads);
     }
 
     /// Adds a key. Keys must be added in strictly ascending order.
-    void add(DumpedKey dumped) throws IOException {
-        Key key = dumped.key();
+    void add(DumpedKey dumpedKey) throws IOException {
+        Key key = dumpedKey.key();
         if (lastKey != null && lastKey.compareTo(key) >= 0) {
             throw new IllegalArgumentException("the keys of a part must ascend, but " + key + " follows " + lastKey);
         }
         // Write the key only if it is new or differs from the previous backup.
-        if (!dumped.equals(skipTo(key))) {
-            layer.add(new LayerEntry(key, dumped));
+        if (!dumpedKey.equals(deleteUpTo(key))) {
+            layerWriter.add(new LayerEntry(key, dumpedKey));
         }
         lastKey = key;
-        keys++;
-        bytes += key.length() + dumped.payload().length();
-        for (Value sibling : dumped.siblings()) {
-            bytes += sibling.length();
+        keyCount++;
+        totalBytes += key.length() + dumpedKey.payload().length();
+        for (Value sibling : dumpedKey.siblings()) {
+            totalBytes += sibling.length();
         }
     }
 
     /// Returns a part with the keys added so far, followed by the remaining keys of the previous backup. The result
     /// must not be restored. It serves only as the base for the next attempt after an interruption.
-    Manifest.Part soFar(String namespace, int partition) throws IOException {
-        List<Manifest.Layer> layers = layer.flushOnto(baseLayers);
+    Manifest.Part writtenSoFar(String namespace, int partition) throws IOException {
+        List<Manifest.Layer> layers = layerWriter.flushOnto(baseLayers);
         // Report all stored bytes as current data, so that the next attempt does not discard these layers as
         // outdated.
         return new Manifest.Part(
                 namespace,
                 partition,
-                keys,
+                keyCount,
                 layers.stream().mapToLong(Manifest.Layer::bytes).sum(),
                 layers);
     }
 
     Manifest.Part finish(String namespace, int partition) throws IOException {
-        if (keys == 0) {
+        if (keyCount == 0) {
             // An empty part needs no layers at all, so there is no need to write deletions.
             return new Manifest.Part(namespace, partition, 0, 0, List.of());
         }
-        skipTo(null);
-        return new Manifest.Part(namespace, partition, keys, bytes, layer.flushOnto(baseLayers));
+        deleteUpTo(null);
+        return new Manifest.Part(namespace, partition, keyCount, totalBytes, layerWriter.flushOnto(baseLayers));
     }
 
     /// Writes a deletion for each previous key that sorts before `key`, or for all remaining previous keys if `key`
     /// is null. Returns the previous content of `key`, or null if there is none.
-    private @Nullable DumpedKey skipTo(@Nullable Key key) throws IOException {
+    private @Nullable DumpedKey deleteUpTo(@Nullable Key key) throws IOException {
         try {
             DumpedKey next = lookahead == null ? previousKeys.next() : lookahead;
             while (next != null && (key == null || next.key().compareTo(key) < 0)) {
-                layer.add(new LayerEntry(next.key(), null));
+                layerWriter.add(new LayerEntry(next.key(), null));
                 next = previousKeys.next();
             }
             boolean isSameKey = next != null && key != null && next.key().equals(key);
@@ -99,17 +99,17 @@ final class PartWriter {
     /// Drops the previous backup's layers, and copies the keys added so far into a new base layer. The chunks that
     /// hold these keys were already read successfully.
     private void rewriteInFull() throws IOException {
-        List<Manifest.Layer> soFar = layer.flushOnto(baseLayers);
+        List<Manifest.Layer> writtenSoFar = layerWriter.flushOnto(baseLayers);
         // The keys are read back from the target below, so their chunks must have arrived.
         uploads.awaitAll();
         baseLayers = List.of();
         previousKeys = new PartReader(files, baseLayers);
         lookahead = null;
-        layer = new LayerWriter(uploads);
-        PartReader added = new PartReader(files, soFar);
-        for (long copied = 0; copied < keys; copied++) {
-            DumpedKey dumped = Objects.requireNonNull(added.next());
-            layer.add(new LayerEntry(dumped.key(), dumped));
+        layerWriter = new LayerWriter(uploads);
+        PartReader addedKeys = new PartReader(files, writtenSoFar);
+        for (long copied = 0; copied < keyCount; copied++) {
+            DumpedKey dumpedKey = Objects.requireNonNull(addedKeys.next());
+            layerWriter.add(new LayerEntry(dumpedKey.key(), dumpedKey));
         }
     }
 }

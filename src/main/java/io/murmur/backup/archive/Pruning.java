@@ -27,7 +27,7 @@ public final class Pruning {
     }
 
     /// Matches the name of a chunk file, or of a chunk's temporary file.
-    private static final Pattern CHUNK = Pattern.compile(SealedFiles.CHUNKS + "[0-9a-f]{2}/[0-9a-f]{64}(\\..*\\.tmp)?");
+    private static final Pattern CHUNK_FILE = Pattern.compile(SealedFiles.CHUNK_PREFIX + "[0-9a-f]{2}/[0-9a-f]{64}(\\..*\\.tmp)?");
 
     private static final int PARALLEL_DELETES = 16;
 
@@ -45,11 +45,11 @@ public final class Pruning {
     Result run(int keep) throws IOException {
         // Check the leases before listing the backups. In the opposite order, a backup could complete between the two
         // steps, and neither step would see it.
-        boolean isBackupRunning = lease.existsOfKind(Lease.BACKUP);
-        List<String> names = archive.names();
-        List<String> old = new ArrayList<>();
-        Set<String> needed = new HashSet<>();
-        Map<String, Integer> seenByCluster = new HashMap<>();
+        boolean isBackupRunning = lease.isAnyHeld(Lease.BACKUP_PREFIX);
+        List<String> names = archive.backupNames();
+        List<String> obsoleteBackups = new ArrayList<>();
+        Set<String> neededChunks = new HashSet<>();
+        Map<String, Integer> backupCountByCluster = new HashMap<>();
         // Each cluster's newest backup with keys is always kept, so that empty backups after a FLUSHALL cannot
         // displace it.
         Map<String, Manifest> newestWithKeys = new HashMap<>();
@@ -59,27 +59,27 @@ public final class Pruning {
             boolean isNewestWithKeys =
                     manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
             // The loop goes from new to old, so the count is this backup's rank in its cluster: 1 for the newest.
-            if (seenByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !isNewestWithKeys) {
-                old.addFirst(name);
+            if (backupCountByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !isNewestWithKeys) {
+                obsoleteBackups.addFirst(name);
                 prunedClusters.add(manifest.clusterId());
             } else {
-                manifest.files().forEach(needed::add);
+                manifest.chunkFiles().forEach(neededChunks::add);
             }
         }
-        List<Store.FileInfo> unused = findUnusedChunks(needed);
+        List<Store.FileInfo> unusedChunks = findUnusedChunks(neededChunks);
         // Before a cluster loses a backup, check that its newest backup with keys can be restored.
         newestWithKeys.keySet().retainAll(prunedClusters);
         for (Manifest newest : newestWithKeys.values()) {
             requireIntact(newest);
         }
-        delete(old.stream().map(Archive::manifestFile).toList());
+        delete(obsoleteBackups.stream().map(Archive::manifestFile).toList());
         lease.deleteExpired();
         if (isBackupRunning) {
-            return new Result(old, names.size() - old.size(), 0, true);
+            return new Result(obsoleteBackups, names.size() - obsoleteBackups.size(), 0, true);
         }
-        delete(unused.stream().map(Store.FileInfo::name).toList());
-        long freedBytes = unused.stream().mapToLong(Store.FileInfo::bytes).sum();
-        return new Result(old, names.size() - old.size(), freedBytes, false);
+        delete(unusedChunks.stream().map(Store.FileInfo::name).toList());
+        long freedBytes = unusedChunks.stream().mapToLong(Store.FileInfo::bytes).sum();
+        return new Result(obsoleteBackups, names.size() - obsoleteBackups.size(), freedBytes, false);
     }
 
     private Manifest manifest(String name) throws IOException {
@@ -102,28 +102,28 @@ public final class Pruning {
         }
     }
 
-    /// Returns the chunk files that are not in `needed`. Fails if a needed chunk is missing, because an older
+    /// Returns the chunk files that are not in `neededChunks`. Fails if a needed chunk is missing, because an older
     /// backup may then be the last intact one.
-    private List<Store.FileInfo> findUnusedChunks(Set<String> needed) throws IOException {
-        List<Store.FileInfo> unused = new ArrayList<>();
-        Set<String> missing = new HashSet<>(needed);
-        store.list(SealedFiles.CHUNKS, file -> {
-            missing.remove(file.name());
-            if (!needed.contains(file.name()) && CHUNK.matcher(file.name()).matches()) {
-                unused.add(file);
+    private List<Store.FileInfo> findUnusedChunks(Set<String> neededChunks) throws IOException {
+        List<Store.FileInfo> unusedChunks = new ArrayList<>();
+        Set<String> missingChunks = new HashSet<>(neededChunks);
+        store.list(SealedFiles.CHUNK_PREFIX, file -> {
+            missingChunks.remove(file.name());
+            if (!neededChunks.contains(file.name()) && CHUNK_FILE.matcher(file.name()).matches()) {
+                unusedChunks.add(file);
             }
         });
-        if (!missing.isEmpty()) {
+        if (!missingChunks.isEmpty()) {
             throw new DamagedFile(
-                    store.locate(missing.iterator().next()),
+                    store.locate(missingChunks.iterator().next()),
                     "is missing. Nothing was pruned; bin/murmur backup verify shows which backups need it");
         }
-        return unused;
+        return unusedChunks;
     }
 
     private void delete(List<String> names) throws IOException {
         for (int from = 0; from < names.size(); from += PARALLEL_DELETES) {
-            if (!lease.isUnbroken()) {
+            if (!lease.wasRenewedInTime()) {
                 throw new IOException(
                         "the prune stalled for minutes, so a backup may have started; run the prune again");
             }

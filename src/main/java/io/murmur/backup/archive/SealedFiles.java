@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param key the encryption key; null if the archive is not encrypted
 record SealedFiles(Store store, @Nullable ArchiveKey key) {
 
-    static final int FORMAT = 1;
-    static final String CHUNKS = "chunks/";
+    static final int FORMAT_VERSION = 1;
+    static final String CHUNK_PREFIX = "chunks/";
 
     private static final byte[] MAGIC = "MURMURAR".getBytes(StandardCharsets.US_ASCII);
     /// The size of the header: the magic bytes, the format version, the length of the body, and its CRC32C.
@@ -36,7 +36,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
 
     /// Returns the file name of a chunk, such as `chunks/3f/3fa9...`.
     static String chunkFile(String hash) {
-        return CHUNKS + hash.substring(0, 2) + "/" + hash;
+        return CHUNK_PREFIX + hash.substring(0, 2) + "/" + hash;
     }
 
     /// Returns the hash that names a chunk with this content.
@@ -74,7 +74,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         byte[] body = key == null ? compressed.toByteArray() : key.encrypt(name, compressed.toByteArray());
         return ByteBuffer.allocate(HEADER_BYTES + body.length)
                 .put(MAGIC)
-                .put((byte) FORMAT)
+                .put((byte) FORMAT_VERSION)
                 .putInt(body.length)
                 .putInt(checksum(body))
                 .put(body)
@@ -89,7 +89,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         if (file == null) {
             throw damaged(name, "is missing");
         }
-        byte[] body = bodyOf(name, file);
+        byte[] body = checkAndExtractBody(name, file);
         byte[] compressed = key == null ? body : key.decrypt(name, body);
         if (compressed == null) {
             throw damaged(name, "was changed, renamed, or encrypted with another key");
@@ -103,10 +103,10 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         }
     }
 
-    private byte[] bodyOf(String name, byte[] file) throws IOException {
+    private byte[] checkAndExtractBody(String name, byte[] file) throws IOException {
         // Compare only the bytes that exist, so that a file that ends inside the magic counts as truncated.
-        int compared = Math.min(file.length, MAGIC.length);
-        if (!Arrays.equals(file, 0, compared, MAGIC, 0, compared)) {
+        int comparedLength = Math.min(file.length, MAGIC.length);
+        if (!Arrays.equals(file, 0, comparedLength, MAGIC, 0, comparedLength)) {
             throw damaged(name, "is not a file of a Murmur backup");
         } else if (file.length < HEADER_BYTES) {
             throw damaged(name, "is truncated");
@@ -114,7 +114,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
         ByteBuffer header = ByteBuffer.wrap(file).position(MAGIC.length);
         int format = Byte.toUnsignedInt(header.get());
         // An unknown format means damage, because a newer version of Murmur would have changed the descriptor first.
-        if (format != FORMAT) {
+        if (format != FORMAT_VERSION) {
             throw damaged(name, "has the unknown format " + format);
         }
         byte[] body = Arrays.copyOfRange(file, HEADER_BYTES, file.length);

@@ -8,11 +8,11 @@ import java.util.Deque;
 /// is skipped.
 final class Uploads {
 
-    private static final int RUNNING_MAX = 8;
+    private static final int IN_FLIGHT_MAX = 8;
 
     private final SealedFiles files;
-    private final Deque<Transfer<Integer>> running = new ArrayDeque<>();
-    private long bytes;
+    private final Deque<Transfer<Integer>> inFlight = new ArrayDeque<>();
+    private long uploadedBytes;
 
     Uploads(SealedFiles files) {
         this.files = files;
@@ -20,14 +20,14 @@ final class Uploads {
 
     /// Starts to upload a chunk, and returns its hash. Blocks while the maximum number of uploads is in flight.
     String add(byte[] content) throws IOException {
-        awaitAllBut(RUNNING_MAX - 1);
+        awaitAtMostInFlight(IN_FLIGHT_MAX - 1);
         String hash = files.hashOf(content);
-        running.add(new Transfer<>(() -> store(hash, content)));
+        inFlight.add(new Transfer<>(() -> uploadIfMissing(hash, content)));
         return hash;
     }
 
     /// Uploads a chunk unless the target has an intact copy. Returns the number of bytes uploaded.
-    private int store(String hash, byte[] content) throws IOException {
+    private int uploadIfMissing(String hash, byte[] content) throws IOException {
         try {
             // The content is not needed. The read only tests for an intact copy, and throws if there is none.
             files.readChunk(hash);
@@ -38,20 +38,20 @@ final class Uploads {
     }
 
     void awaitAll() throws IOException {
-        awaitAllBut(0);
+        awaitAtMostInFlight(0);
     }
 
     /// Waits until at most `count` uploads are in flight. A failed upload stays in the queue, so that every later
     /// call fails too.
-    private void awaitAllBut(int count) throws IOException {
-        while (running.size() > count) {
-            bytes += running.getFirst().await();
-            running.removeFirst();
+    private void awaitAtMostInFlight(int count) throws IOException {
+        while (inFlight.size() > count) {
+            uploadedBytes += inFlight.getFirst().await();
+            inFlight.removeFirst();
         }
     }
 
     /// Returns the total size of the files whose upload is known to be complete.
-    long bytes() {
-        return bytes;
+    long uploadedBytes() {
+        return uploadedBytes;
     }
 }

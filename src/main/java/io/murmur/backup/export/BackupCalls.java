@@ -6,7 +6,7 @@ import io.murmur.consensus.group.message.CutStep;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,8 +22,8 @@ record BackupCalls(TargetSession session) {
     /// Sends a subcommand and returns its reply. Retries after temporary errors, on other nodes if necessary.
     ///
     /// @throws CutLost if a leader no longer has the cut that the subcommand refers to
-    Reply send(Object... words) throws CommandFailed, InterruptedException {
-        Reply reply = session.send(commandOf(words));
+    Reply send(Object... arguments) throws CommandFailed, InterruptedException {
+        Reply reply = session.send(buildCommand(arguments));
         if (!(reply instanceof Reply.Failure failure)) {
             return reply;
         } else if (failure.code().equals(CutStep.LOST)) {
@@ -39,16 +39,16 @@ record BackupCalls(TargetSession session) {
     }
 
     /// Sends a subcommand once, without retries. An error is returned as a reply.
-    Reply attempt(Object... words) throws CommandFailed {
-        return session.attempt(List.of(commandOf(words))).getFirst();
+    Reply sendOnce(Object... arguments) throws CommandFailed {
+        return session.sendWithoutRetry(List.of(buildCommand(arguments))).getFirst();
     }
 
-    private static TargetCommand commandOf(Object... words) {
+    private static TargetCommand buildCommand(Object... arguments) {
         // The 0 is the database number.
         return new TargetCommand(
                 0,
-                Words.requestOf(
-                        Stream.concat(Stream.of("KV.BACKUP"), Stream.of(words)).toList()));
+                Resp.requestOf(
+                        Stream.concat(Stream.of("KV.BACKUP"), Stream.of(arguments)).toList()));
     }
 
     static byte[] bytesOf(Reply reply) {

@@ -6,7 +6,7 @@ import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,25 +26,25 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterReader implements AutoCloseable {
 
     private static final int CUT_ATTEMPTS_MAX = 10;
-    private static final long PAUSE_MILLIS_PER_CUT = 1_000;
+    private static final long BACKOFF_STEP_MILLIS = 1_000;
 
     private final TargetCluster cluster;
     private final TargetSession session;
     private final BackupCalls calls;
     private final ReadThrottle throttle;
     private final Layout layout;
-    private final Map<String, Long> tokens = new TreeMap<>();
+    private final Map<String, Long> lastTokens = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
     /// The reader for fences; null if only keys are read.
-    private @Nullable FenceReader fences;
+    private @Nullable FenceReader fenceReader;
 
     public ClusterReader(TargetCluster cluster, ReadThrottle throttle) throws CommandFailed, InterruptedException {
         this.cluster = cluster;
         this.session = cluster.session();
         this.calls = new BackupCalls(session);
         this.throttle = throttle;
-        this.layout = Layout.of(calls.send("LAYOUT"));
+        this.layout = Layout.parse(calls.send("LAYOUT"));
     }
 
     public Layout layout() {
@@ -54,7 +54,7 @@ public final class ClusterReader implements AutoCloseable {
     /// Returns the highest fencing token of each namespace that was read. If fences were not read, only `raft`
     /// namespaces have an entry.
     public Map<String, Long> fencingTokens() {
-        return Map.copyOf(tokens);
+        return Map.copyOf(lastTokens);
     }
 
     /// Returns warnings for the user about the data that was read.
@@ -65,10 +65,10 @@ public final class ClusterReader implements AutoCloseable {
     /// Reads all keys into `sink`, and all fences into `fenceSink`. The fence sink is never rewound, so it must
     /// discard the earlier attempt when a part is started again.
     public void read(KeySink sink, KeySink fenceSink) throws IOException, CommandFailed, InterruptedException {
-        if (layout.hasFenceBackups()) {
-            fences = new FenceReader(calls, throttle, fenceSink);
+        if (layout.supportsFenceBackups()) {
+            fenceReader = new FenceReader(calls, throttle, fenceSink);
         } else if (layout.namespaces().stream()
-                .anyMatch(space -> !space.groups().isEmpty())) {
+                .anyMatch(namespace -> !namespace.groups().isEmpty())) {
             warnings.add("This backup has no fences, because a member of the cluster runs an earlier release.");
         }
         read(sink);
@@ -79,25 +79,25 @@ public final class ClusterReader implements AutoCloseable {
         // Drain all namespaces before reading any: wait until their acknowledged transactions are applied. If this
         // happened later, the wait would include transactions that started during the backup, and a failed
         // coordinator could block it.
-        for (Layout.Namespace space : layout.namespaces()) {
-            if (space.isRaft()) {
-                new CutReader(calls, space, space.groups(), throttle).drain();
+        for (Layout.Namespace namespace : layout.namespaces()) {
+            if (namespace.isRaft()) {
+                new CutReader(calls, namespace, namespace.groups(), throttle).drain();
             }
         }
         IncompleteKeyDetector detector = new IncompleteKeyDetector(sink);
-        for (Layout.Namespace space : layout.namespaces()) {
-            if (space.isRaft()) {
-                readRaft(space, detector);
+        for (Layout.Namespace namespace : layout.namespaces()) {
+            if (namespace.isRaft()) {
+                readRaft(namespace, detector);
             } else {
-                readPaged(space, detector);
+                readPaged(namespace, detector);
             }
         }
         Optional.ofNullable(detector.warning()).ifPresent(warnings::add);
-        if (fences != null) {
-            updateTokens(fences);
+        if (fenceReader != null) {
+            refreshTokenCounters(fenceReader);
         }
         // If a plan has changed the namespaces during the read, keys may have been missed.
-        if (!Layout.of(calls.send("LAYOUT")).namespaces().equals(layout.namespaces())) {
+        if (!Layout.parse(calls.send("LAYOUT")).namespaces().equals(layout.namespaces())) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
         }
@@ -108,24 +108,24 @@ public final class ClusterReader implements AutoCloseable {
     /// A lock can protect keys in a group that is read after the lock's own group. The fences of those keys can
     /// then exceed all counters in the backup. After a restore into a cluster whose clock is behind, such fences
     /// would lock out every client.
-    private void updateTokens(FenceReader reader) throws IOException, CommandFailed, InterruptedException {
-        for (Layout.Namespace space : layout.namespaces()) {
-            if (!space.groups().isEmpty()
-                    && tokens.values().stream().allMatch(token -> token < reader.highestFence())) {
-                tokens.merge(space.name(), reader.lastToken(space), Math::max);
+    private void refreshTokenCounters(FenceReader reader) throws IOException, CommandFailed, InterruptedException {
+        for (Layout.Namespace namespace : layout.namespaces()) {
+            if (!namespace.groups().isEmpty()
+                    && lastTokens.values().stream().allMatch(token -> token < reader.highestFence())) {
+                lastTokens.merge(namespace.name(), reader.lastToken(namespace), Math::max);
             }
         }
     }
 
-    private void readPaged(Layout.Namespace space, KeySink sink)
+    private void readPaged(Layout.Namespace namespace, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
-        PagedReader reader = new PagedReader(calls, layout, space, throttle);
+        PagedReader reader = new PagedReader(calls, layout, namespace, throttle);
         reader.read(sink);
-        if (fences != null && !space.groups().isEmpty()) {
-            tokens.put(space.name(), fences.readPaxos(space));
+        if (fenceReader != null && !namespace.groups().isEmpty()) {
+            lastTokens.put(namespace.name(), fenceReader.readPaxosFences(namespace));
         }
         if (reader.hasMissedReplicas()) {
-            warnings.add("Not all replicas of namespace " + space.name()
+            warnings.add("Not all replicas of namespace " + namespace.name()
                     + " were reachable. Writes and deletes that only those replicas have are missing.");
         }
     }
@@ -133,40 +133,40 @@ public final class ClusterReader implements AutoCloseable {
     /// Reads a `raft` namespace as consistent cuts, which contain each transaction completely or not at all. If the
     /// namespace has no transactions across groups, each group gets its own cut, so that a change of leader causes
     /// only that group to be read again.
-    private void readRaft(Layout.Namespace space, KeySink sink)
+    private void readRaft(Layout.Namespace namespace, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
-        List<List<Long>> cuts = space.setting("commit").equals(CommitProtocol.OFF.word())
-                ? space.groups().stream().map(List::of).toList()
-                : List.of(space.groups());
+        List<List<Long>> cuts = namespace.setting("commit").equals(CommitProtocol.OFF.settingName())
+                ? namespace.groups().stream().map(List::of).toList()
+                : List.of(namespace.groups());
         for (List<Long> groups : cuts) {
-            tokens.merge(space.name(), readCut(space, groups, sink), Math::max);
+            lastTokens.merge(namespace.name(), readCut(namespace, groups, sink), Math::max);
         }
     }
 
     /// Reads a consistent cut of the groups, and starts over if the cut is lost. Returns the last fencing token
     /// that the groups have issued.
-    private long readCut(Layout.Namespace space, List<Long> groups, KeySink sink)
+    private long readCut(Layout.Namespace namespace, List<Long> groups, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
         sink.mark();
         for (int cuts = 0; cuts < CUT_ATTEMPTS_MAX; cuts++) {
             try {
-                return new CutReader(calls, space, groups, throttle).read(sink, fences);
+                return new CutReader(calls, namespace, groups, throttle).read(sink, fenceReader);
             } catch (BackupCalls.CutLost lost) {
                 sink.rewind();
                 // Back off, because leaders often change in bursts, for example during a restart or a plan.
-                Pause.millis(cuts * PAUSE_MILLIS_PER_CUT);
+                Pause.millis(cuts * BACKOFF_STEP_MILLIS);
             }
         }
         throw new CommandFailed(
                 ExitCode.FAILURE,
-                "the leaders of namespace " + space.name() + " have changed or stalled " + CUT_ATTEMPTS_MAX
+                "the leaders of namespace " + namespace.name() + " have changed or stalled " + CUT_ATTEMPTS_MAX
                         + " times while it was read; check murmur status, and run the command again");
     }
 
     /// Returns the users in the format of `ACL LIST`.
     public List<String> users() throws CommandFailed, InterruptedException {
-        return Words.elements(session.require(0, "ACL", "LIST")).stream()
-                .map(Words::text)
+        return Resp.elements(session.sendOrThrow(0, "ACL", "LIST")).stream()
+                .map(Resp::text)
                 .toList();
     }
 
@@ -174,10 +174,10 @@ public final class ClusterReader implements AutoCloseable {
     /// All groups of a namespace store the same scripts, so only the first group is asked.
     public List<String> scripts() throws CommandFailed, InterruptedException {
         Set<String> sources = new LinkedHashSet<>();
-        for (Layout.Namespace space : layout.namespaces()) {
-            if (!space.groups().isEmpty()) {
-                Words.elements(calls.send("SCRIPTS", space.groups().getFirst()))
-                        .forEach(one -> sources.add(new String(BackupCalls.bytesOf(one), StandardCharsets.ISO_8859_1)));
+        for (Layout.Namespace namespace : layout.namespaces()) {
+            if (!namespace.groups().isEmpty()) {
+                Resp.elements(calls.send("SCRIPTS", namespace.groups().getFirst()))
+                        .forEach(script -> sources.add(new String(BackupCalls.bytesOf(script), StandardCharsets.ISO_8859_1)));
             }
         }
         return List.copyOf(sources);
@@ -187,7 +187,7 @@ public final class ClusterReader implements AutoCloseable {
     public void reportBackup() {
         for (TargetSession node : cluster.sessionPerNode()) {
             try (node) {
-                var _ = new BackupCalls(node).attempt("DONE");
+                var _ = new BackupCalls(node).sendOnce("DONE");
             } catch (CommandFailed refused) {
                 warnings.add("A node could not be notified of this backup: " + refused.getMessage());
             }

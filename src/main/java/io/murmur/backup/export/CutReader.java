@@ -18,7 +18,7 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -36,73 +36,73 @@ import org.jspecify.annotations.Nullable;
 final class CutReader {
 
     /// The interval at which this reader asks the leaders to keep the cut.
-    private static final long KEEP_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long RENEWAL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int ROWS_PER_REQUEST = 256;
     private static final Engine ENGINE = new Engine(Integer.MAX_VALUE);
 
     private final BackupCalls calls;
-    private final Layout.Namespace space;
+    private final Layout.Namespace namespace;
     private final List<Long> groups;
     private final ReadThrottle throttle;
     private final String cutId = UUID.randomUUID().toString();
-    private long keptNanos = System.nanoTime();
+    private long lastRenewalNanos = System.nanoTime();
 
-    CutReader(BackupCalls calls, Layout.Namespace space, List<Long> groups, ReadThrottle throttle) {
+    CutReader(BackupCalls calls, Layout.Namespace namespace, List<Long> groups, ReadThrottle throttle) {
         this.calls = calls;
-        this.space = space;
+        this.namespace = namespace;
         this.groups = groups;
         this.throttle = throttle;
     }
 
     /// Waits until the groups have applied all transactions that were acknowledged so far.
     void drain() throws CommandFailed, InterruptedException {
-        ask(groups, CutStep.DRAIN);
+        sendStep(groups, CutStep.DRAIN);
     }
 
     /// Makes the cut and passes its keys to `sink`. Returns the last fencing token that the groups have issued.
     ///
-    /// @param fences the reader for the fences; null to skip fences
-    long read(KeySink sink, @Nullable FenceReader fences) throws IOException, CommandFailed, InterruptedException {
+    /// @param fenceReader the reader for the fences; null to skip fences
+    long read(KeySink sink, @Nullable FenceReader fenceReader) throws IOException, CommandFailed, InterruptedException {
         try {
             List<FrozenGroup> frozen = freeze();
             for (int i = 0; i < groups.size(); i++) {
                 long group = groups.get(i);
                 readGroup(group, frozen.get(i).wallMillis(), sink);
-                if (fences != null) {
-                    fences.readRaft(
-                            space,
-                            space.groups().indexOf(group),
-                            after -> after == null
-                                    ? ask(List.of(group), CutStep.FENCES).getFirst()
-                                    : askOne(group, CutStep.FENCES, after));
+                if (fenceReader != null) {
+                    fenceReader.readRaftFences(
+                            namespace,
+                            namespace.groups().indexOf(group),
+                            previousKey -> previousKey == null
+                                    ? sendStep(List.of(group), CutStep.FENCES).getFirst()
+                                    : sendStepWithArgument(group, CutStep.FENCES, previousKey));
                 }
             }
             return frozen.stream().mapToLong(FrozenGroup::lastToken).max().orElse(0);
         } finally {
             // If this request is lost, the leader releases the cut after a few minutes.
-            var _ = calls.attempt("CUT", joined(groups), CutStep.END, cutId);
+            var _ = calls.sendOnce("CUT", joinWithCommas(groups), CutStep.END, cutId);
         }
     }
 
     /// Freezes the state of all groups, and returns the frozen state of each group in the order of [#groups].
     private List<FrozenGroup> freeze() throws CommandFailed, InterruptedException {
         // Wait until every group has a leader. Otherwise HOLD would delay commits for the length of an election.
-        ask(groups, CutStep.KEEP);
+        sendStep(groups, CutStep.KEEP);
         // HOLD is sent only once, because each retry would delay the commits of the other groups again.
-        if (!(calls.attempt("CUT", joined(groups), CutStep.HOLD, cutId) instanceof Reply.Array(var marks))) {
+        if (!(calls.sendOnce("CUT", joinWithCommas(groups), CutStep.HOLD, cutId) instanceof Reply.Array(var heldMarks))) {
             throw new BackupCalls.CutLost();
         }
-        List<FrozenGroup> frozen = ask(groups, CutStep.FREEZE).stream()
+        List<FrozenGroup> frozen = sendStep(groups, CutStep.FREEZE).stream()
                 .map(reply -> FrozenGroup.of(BackupCalls.bytesOf(reply)))
                 .toList();
-        List<Value> commits = FrozenGroup.commitsOf(frozen);
+        List<Value> commits = FrozenGroup.commitArgumentsOf(frozen);
         for (int i = 0; i < groups.size(); i++) {
             // Each hold has a random mark. Another mark means that the hold did not last until the freeze.
-            if (!marks.get(i).equals(Reply.number(frozen.get(i).mark()))) {
+            if (!heldMarks.get(i).equals(Reply.number(frozen.get(i).mark()))) {
                 throw new BackupCalls.CutLost();
             } else if (commits.get(i).length() > 0) {
                 // Complete the transactions that are prepared in this group, but already committed in another group.
-                askOne(groups.get(i), CutStep.COMMIT, commits.get(i).bytes());
+                sendStepWithArgument(groups.get(i), CutStep.COMMIT, commits.get(i).bytes());
             }
         }
         return frozen;
@@ -110,15 +110,15 @@ final class CutReader {
 
     private void readGroup(long group, long wallMillis, KeySink sink)
             throws IOException, CommandFailed, InterruptedException {
-        int part = space.groups().indexOf(group);
-        sink.beginPart(space.name(), part);
-        Reply page = ask(List.of(group), CutStep.PAGE).getFirst();
+        int part = namespace.groups().indexOf(group);
+        sink.beginPart(namespace.name(), part);
+        Reply page = sendStep(List.of(group), CutStep.PAGE).getFirst();
         // A page consists of its last key and its encoded rows. After the last page, the reply is not an array.
         while (page instanceof Reply.Array(var fields)) {
             addRows(group, wallMillis, new BytesReader(BackupCalls.bytesOf(fields.get(1))), sink);
-            Key last = Key.ofOwned(BackupCalls.bytesOf(fields.getFirst()));
-            throttle.beforePage(space.name(), part, space.groups().size(), last.hash());
-            page = askOne(group, CutStep.PAGE, last.bytes());
+            Key lastKey = Key.ofOwned(BackupCalls.bytesOf(fields.getFirst()));
+            throttle.beforePage(namespace.name(), part, namespace.groups().size(), lastKey.hash());
+            page = sendStepWithArgument(group, CutStep.PAGE, lastKey.bytes());
         }
         sink.endPart();
     }
@@ -163,27 +163,27 @@ final class CutReader {
     /// Fetches the pages of a large value into `rows`, level by level.
     private void fetchPages(long group, Item item, Map<Key, Item> rows) throws CommandFailed, InterruptedException {
         List<Item> parents = List.of(item);
-        for (int levels = Pages.levelsBelow(item); levels > 0; levels--) {
-            List<Key> level = parents.stream()
+        for (int remainingLevels = Pages.levelsBelow(item); remainingLevels > 0; remainingLevels--) {
+            List<Key> keysOfLevel = parents.stream()
                     .flatMap(parent -> Pages.rowsBelow(parent).stream())
                     .toList();
-            for (int at = 0; at < level.size(); at++) {
-                if (!rows.containsKey(level.get(at))) {
+            for (int index = 0; index < keysOfLevel.size(); index++) {
+                if (!rows.containsKey(keysOfLevel.get(index))) {
                     // A reply may hold only some of the rows. The loop then sends another request at the first
                     // missing row.
-                    fetch(group, level.subList(at, Math.min(level.size(), at + ROWS_PER_REQUEST)), rows);
+                    fetchRows(group, keysOfLevel.subList(index, Math.min(keysOfLevel.size(), index + ROWS_PER_REQUEST)), rows);
                 }
             }
-            parents = level.stream()
+            parents = keysOfLevel.stream()
                     .map(key -> Objects.requireNonNull(rows.get(key)))
                     .toList();
         }
     }
 
-    private void fetch(long group, List<Key> keys, Map<Key, Item> rows) throws CommandFailed, InterruptedException {
-        BytesWriter wanted = new BytesWriter(0);
-        keys.forEach(key -> wanted.bytes(key.bytes()));
-        BytesReader in = new BytesReader(BackupCalls.bytesOf(askOne(group, CutStep.ROWS, wanted.toByteArray())));
+    private void fetchRows(long group, List<Key> keys, Map<Key, Item> rows) throws CommandFailed, InterruptedException {
+        BytesWriter encodedKeys = new BytesWriter(0);
+        keys.forEach(key -> encodedKeys.bytes(key.bytes()));
+        BytesReader in = new BytesReader(BackupCalls.bytesOf(sendStepWithArgument(group, CutStep.ROWS, encodedKeys.toByteArray())));
         while (!in.isAtEnd()) {
             rows.put(Key.ofOwned(in.bytes()), Item.readFrom(in));
         }
@@ -193,30 +193,30 @@ final class CutReader {
     /// collection would occupy the leader for too long. A hash whose fields have all expired yields nil, and is
     /// skipped.
     private void add(Key key, Item item, Workspace keys, KeySink sink) throws IOException, CommandFailed {
-        Reply reply = ENGINE.run(Words.request(KeyCommands.EXACT_DUMP, key.name()), keys, Client.in(key.database()));
+        Reply reply = ENGINE.run(Resp.request(KeyCommands.EXACT_DUMP, key.name()), keys, Client.forDatabase(key.database()));
         if (reply instanceof Reply.Failure failure) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster cannot be read: " + failure.text());
         } else if (reply instanceof Reply.Bulk payload) {
             DumpedKey dumped = new DumpedKey(key, item.expiresAt(), Value.ofOwned(payload.bytes()));
-            throttle.count(dumped);
+            throttle.countKey(dumped);
             sink.add(dumped);
         }
     }
 
-    /// Sends a step to one group. Also renews the cut in all groups when [#KEEP_INTERVAL_NANOS] has elapsed.
-    private Reply askOne(long group, CutStep step, byte[] argument) throws CommandFailed, InterruptedException {
-        if (System.nanoTime() - keptNanos > KEEP_INTERVAL_NANOS) {
-            keptNanos = System.nanoTime();
-            ask(groups, CutStep.KEEP);
+    /// Sends a step to one group. Also renews the cut in all groups when [#RENEWAL_INTERVAL_NANOS] has elapsed.
+    private Reply sendStepWithArgument(long group, CutStep step, byte[] argument) throws CommandFailed, InterruptedException {
+        if (System.nanoTime() - lastRenewalNanos > RENEWAL_INTERVAL_NANOS) {
+            lastRenewalNanos = System.nanoTime();
+            sendStep(groups, CutStep.KEEP);
         }
-        return Words.elements(calls.send("CUT", group, step, cutId, argument)).getFirst();
+        return Resp.elements(calls.send("CUT", group, step, cutId, argument)).getFirst();
     }
 
-    private List<Reply> ask(List<Long> recipients, CutStep step) throws CommandFailed, InterruptedException {
-        return Words.elements(calls.send("CUT", joined(recipients), step, cutId));
+    private List<Reply> sendStep(List<Long> recipients, CutStep step) throws CommandFailed, InterruptedException {
+        return Resp.elements(calls.send("CUT", joinWithCommas(recipients), step, cutId));
     }
 
-    private static String joined(List<Long> groups) {
+    private static String joinWithCommas(List<Long> groups) {
         return groups.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

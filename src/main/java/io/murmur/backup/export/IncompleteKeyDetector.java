@@ -10,56 +10,56 @@ import org.jspecify.annotations.Nullable;
 /// keys have a special expiry time in the distant future, the [LoadingMark]. Not thread-safe.
 final class IncompleteKeyDetector implements KeySink {
 
-    private final KeySink sink;
-    private long count;
-    private long countAtMark;
+    private final KeySink delegate;
+    private long incompleteCount;
+    private long incompleteCountAtMark;
 
-    /// The name of the first incomplete key. It is valid only if [#count] is above zero.
-    private String example = "";
+    /// The name of the first incomplete key. It is valid only if [#incompleteCount] is above zero.
+    private String firstIncompleteKey = "";
 
-    IncompleteKeyDetector(KeySink sink) {
-        this.sink = sink;
+    IncompleteKeyDetector(KeySink delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public void mark() throws IOException {
-        countAtMark = count;
-        sink.mark();
+        incompleteCountAtMark = incompleteCount;
+        delegate.mark();
     }
 
     @Override
     public void rewind() throws IOException {
-        count = countAtMark;
-        sink.rewind();
+        incompleteCount = incompleteCountAtMark;
+        delegate.rewind();
     }
 
     @Override
     public void beginPart(String namespace, int part) {
-        sink.beginPart(namespace, part);
+        delegate.beginPart(namespace, part);
     }
 
     @Override
     public void add(DumpedKey key) throws IOException {
         if (LoadingMark.isFarMark(key.expiresAt())) {
-            example = count == 0 ? key.key().toString() : example;
-            count++;
+            firstIncompleteKey = incompleteCount == 0 ? key.key().toString() : firstIncompleteKey;
+            incompleteCount++;
         }
-        sink.add(key);
+        delegate.add(key);
     }
 
     @Override
     public void endPart() throws IOException {
-        sink.endPart();
+        delegate.endPart();
     }
 
     /// Returns a warning for the user, or null if no key was incomplete.
     @Nullable
     String warning() {
-        if (count == 0) {
+        if (incompleteCount == 0) {
             return null;
         }
-        return "Warning: an unfinished restore or import has loaded only a part of " + KeyNames.count(count)
-                + ", for example " + KeyNames.printable(example)
+        return "Warning: an unfinished restore or import has loaded only a part of " + KeyNames.count(incompleteCount)
+                + ", for example " + KeyNames.printable(firstIncompleteKey)
                 + ". Run that restore or import again, and then run this command again.";
     }
 }

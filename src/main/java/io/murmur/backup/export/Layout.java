@@ -2,15 +2,15 @@ package io.murmur.backup.export;
 
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.resp.Reply;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.List;
 
 /// The partitions and namespaces of a cluster, parsed from the reply to `KV.BACKUP LAYOUT`.
 ///
 /// @param replicas the largest number of replicas that a partition has
-/// @param hasFenceBackups whether all members can list fences and raise token counters
+/// @param supportsFenceBackups whether all members can list fences and raise token counters
 public record Layout(
-        String clusterId, int partitions, int replicas, List<Namespace> namespaces, boolean hasFenceBackups) {
+        String clusterId, int partitions, int replicas, List<Namespace> namespaces, boolean supportsFenceBackups) {
 
     /// A namespace of the cluster.
     ///
@@ -21,37 +21,37 @@ public record Layout(
         /// Returns the value of a setting, or an empty string if the namespace has no such setting.
         public String setting(String key) {
             return settings.stream()
-                    .filter(word -> word.startsWith(key + "="))
-                    .map(word -> word.substring(key.length() + 1))
+                    .filter(setting -> setting.startsWith(key + "="))
+                    .map(setting -> setting.substring(key.length() + 1))
                     .findFirst()
                     .orElse("");
         }
 
         boolean isRaft() {
-            return setting("protocol").equals(ReplicationProtocol.RAFT.word());
+            return setting("protocol").equals(ReplicationProtocol.RAFT.settingName());
         }
     }
 
     /// Parses the reply. Its fields are in the order of this record's components, and so are the fields of each
     /// namespace.
-    public static Layout of(Reply reply) {
-        List<Reply> fields = Words.elements(reply);
+    public static Layout parse(Reply reply) {
+        List<Reply> fields = Resp.elements(reply);
         return new Layout(
-                Words.text(fields.get(0)),
-                (int) Words.number(fields.get(1), 0),
-                (int) Words.number(fields.get(2), 0),
-                Words.elements(fields.get(3)).stream()
-                        .map(Words::elements)
-                        .map(space -> new Namespace(
-                                Words.text(space.get(0)),
-                                Words.elements(space.get(1)).stream()
-                                        .map(Words::text)
+                Resp.text(fields.get(0)),
+                (int) Resp.number(fields.get(1), 0),
+                (int) Resp.number(fields.get(2), 0),
+                Resp.elements(fields.get(3)).stream()
+                        .map(Resp::elements)
+                        .map(namespaceFields -> new Namespace(
+                                Resp.text(namespaceFields.get(0)),
+                                Resp.elements(namespaceFields.get(1)).stream()
+                                        .map(Resp::text)
                                         .toList(),
-                                Words.elements(space.get(2)).stream()
-                                        .map(group -> Words.number(group, 0))
+                                Resp.elements(namespaceFields.get(2)).stream()
+                                        .map(group -> Resp.number(group, 0))
                                         .toList()))
                         .toList(),
                 // Nodes of earlier releases do not send the fifth field.
-                fields.size() > 4 && Words.number(fields.get(4), 0) == 1);
+                fields.size() > 4 && Resp.number(fields.get(4), 0) == 1);
     }
 }

@@ -8,7 +8,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.util.List;
 
@@ -24,11 +24,11 @@ final class PagedReader {
     /// The number of failed attempts after which a page is read from one replica fewer.
     private static final int ATTEMPTS_PER_QUORUM = 10;
 
-    private static final int PAUSE_MILLIS = 500;
+    private static final int RETRY_PAUSE_MILLIS = 500;
 
     private final BackupCalls calls;
     private final Layout layout;
-    private final Layout.Namespace space;
+    private final Layout.Namespace namespace;
     private final ReadThrottle throttle;
 
     /// The number of replicas that a read can skip and still see every acknowledged write. It is the write quorum
@@ -41,12 +41,12 @@ final class PagedReader {
     /// The highest value that [#skippedReplicas] was raised to so far.
     private int skippedReplicasMax;
 
-    PagedReader(BackupCalls calls, Layout layout, Layout.Namespace space, ReadThrottle throttle) {
+    PagedReader(BackupCalls calls, Layout layout, Layout.Namespace namespace, ReadThrottle throttle) {
         this.calls = calls;
         this.layout = layout;
-        this.space = space;
+        this.namespace = namespace;
         this.throttle = throttle;
-        String writeQuorum = space.setting("write-quorum");
+        String writeQuorum = namespace.setting("write-quorum");
         this.skippableReplicas = writeQuorum.isEmpty() ? 0 : Integer.parseInt(writeQuorum) - 1;
         this.skippedReplicas = skippableReplicas;
     }
@@ -57,37 +57,37 @@ final class PagedReader {
     }
 
     void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        int parts =
-                space.groups().isEmpty() ? layout.partitions() : space.groups().size();
-        for (int part = 0; part < parts; part++) {
-            sink.beginPart(space.name(), part);
+        int partCount =
+                namespace.groups().isEmpty() ? layout.partitions() : namespace.groups().size();
+        for (int part = 0; part < partCount; part++) {
+            sink.beginPart(namespace.name(), part);
             // Start each part with the full quorum. An unreachable node may have returned, or may have no replica of
             // this part.
             skippedReplicas = skippableReplicas;
             // The cursor is the key hash at which the next page starts. After the last page, it is not an integer.
-            for (Reply from = Replies.ZERO; from instanceof Reply.Int(var hash); ) {
-                throttle.beforePage(space.name(), part, parts, hash);
-                List<Reply> page = Words.elements(
-                        page(space.groups().isEmpty() ? part : space.groups().get(part), hash));
-                addAll(Words.elements(page.get(1)), sink);
-                from = page.getFirst();
+            for (Reply cursor = Replies.ZERO; cursor instanceof Reply.Int(var hash); ) {
+                throttle.beforePage(namespace.name(), part, partCount, hash);
+                List<Reply> page = Resp.elements(
+                        page(namespace.groups().isEmpty() ? part : namespace.groups().get(part), hash));
+                addAll(Resp.elements(page.get(1)), sink);
+                cursor = page.getFirst();
             }
             sink.endPart();
         }
     }
 
-    private void addAll(List<Reply> keys, KeySink sink) throws IOException {
-        for (Reply entry : keys) {
+    private void addAll(List<Reply> entries, KeySink sink) throws IOException {
+        for (Reply entry : entries) {
             // The fields are the key, its expiry time, its `DUMP` payload and its siblings.
-            List<Reply> fields = Words.elements(entry);
+            List<Reply> fields = Resp.elements(entry);
             DumpedKey key = new DumpedKey(
                     Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
-                    Words.number(fields.get(1), DumpedKey.NEVER),
+                    Resp.number(fields.get(1), DumpedKey.NEVER),
                     Value.ofOwned(BackupCalls.bytesOf(fields.get(2))),
-                    Words.elements(fields.get(3)).stream()
+                    Resp.elements(fields.get(3)).stream()
                             .map(sibling -> Value.ofOwned(BackupCalls.bytesOf(sibling)))
                             .toList());
-            throttle.count(key);
+            throttle.countKey(key);
             sink.add(key);
         }
     }
@@ -95,25 +95,25 @@ final class PagedReader {
     /// Reads one page, with retries. After repeated errors, the node is asked to read one key at a time, because
     /// the keys may be too large to be read together.
     private Reply page(long part, long hash) throws CommandFailed, InterruptedException {
-        Reply reply = calls.attempt("KEYS", space.name(), part, hash, skippedReplicas, CONCURRENT_READS);
-        for (int attempts = 1; reply instanceof Reply.Failure && asksMoreThanMajority(); attempts++) {
+        Reply reply = calls.sendOnce("KEYS", namespace.name(), part, hash, skippedReplicas, CONCURRENT_READS);
+        for (int attempts = 1; reply instanceof Reply.Failure && canSkipAnotherReplica(); attempts++) {
             // Skip another replica at once if an earlier page already had to. Otherwise retry for a while first.
             if (skippedReplicas < skippedReplicasMax || attempts % ATTEMPTS_PER_QUORUM == 0) {
                 skippedReplicasMax = Math.max(skippedReplicasMax, ++skippedReplicas);
             } else {
-                Pause.millis(PAUSE_MILLIS);
+                Pause.millis(RETRY_PAUSE_MILLIS);
             }
-            reply = calls.attempt(
-                    "KEYS", space.name(), part, hash, skippedReplicas, attempts == 1 ? CONCURRENT_READS : 1);
+            reply = calls.sendOnce(
+                    "KEYS", namespace.name(), part, hash, skippedReplicas, attempts == 1 ? CONCURRENT_READS : 1);
         }
         // No more replicas can be skipped. `send` keeps retrying, and throws if the page cannot be read.
         return reply instanceof Reply.Failure
-                ? calls.send("KEYS", space.name(), part, hash, skippedReplicas, 1)
+                ? calls.send("KEYS", namespace.name(), part, hash, skippedReplicas, 1)
                 : reply;
     }
 
-    private boolean asksMoreThanMajority() {
+    private boolean canSkipAnotherReplica() {
         // Only a leaderless namespace has no groups.
-        return space.groups().isEmpty() && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
+        return namespace.groups().isEmpty() && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
     }
 }

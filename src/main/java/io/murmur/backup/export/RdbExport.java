@@ -26,7 +26,7 @@ public record RdbExport(@Nullable String streamFormat) {
         cluster.read(sink);
         RdbFileSink.Counts counts = sink.finish();
         List<String> lines = new ArrayList<>();
-        lines.add(" has " + KeyNames.count(counts.keys()) + ". It needs " + serversFor(sink) + ".");
+        lines.add(" has " + KeyNames.count(counts.keys()) + ". It needs " + describeCompatibleServers(sink) + ".");
         if (counts.conflicts() > 0) {
             lines.add(KeyNames.count(counts.conflicts())
                     + " had concurrent values. The file has the one that GET returns.");
@@ -38,17 +38,17 @@ public record RdbExport(@Nullable String streamFormat) {
     /// Returns a description of the servers that can read the file.
     ///
     /// @throws CommandFailed if the file would crash some servers, and the user has not chosen a stream format
-    private String serversFor(RdbFileSink sink) throws CommandFailed {
-        String oldestRedis = "Redis " + REDIS_BY_VERSION.get(sink.version()) + " or later";
+    private String describeCompatibleServers(RdbFileSink sink) throws CommandFailed {
+        String oldestRedis = "Redis " + REDIS_BY_VERSION.get(sink.rdbVersion()) + " or later";
         // Most streams have the same encoding in all versions. The user must choose only if one does not.
-        Key stream = sink.versionedStream();
-        if (stream == null) {
+        Key streamKey = sink.versionDependentStream();
+        if (streamKey == null) {
             return oldestRedis;
         } else if (streamFormat == null) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "nothing was exported, because old and new servers encode an entry of the stream "
-                            + KeyNames.printable(stream.toString()) + " differently, and crash on the other form. Add"
+                            + KeyNames.printable(streamKey.toString()) + " differently, and crash on the other form. Add"
                             + " --stream-format new for Redis 8.8, Valkey 9.1 and later, or --stream-format old");
         }
         return streamFormat.equals("new")

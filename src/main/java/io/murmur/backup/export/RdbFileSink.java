@@ -27,14 +27,14 @@ final class RdbFileSink implements KeySink {
             long position,
             RdbFileWriter.Mark writer,
             Counts counts,
-            @Nullable Key versionedStream) {}
+            @Nullable Key versionDependentStream) {}
 
     private final FileChannel file;
     private final boolean usesNewStreamFormat;
     private final BytesWriter buffer = new BytesWriter(BUFFER_BYTES);
     private final RdbFileWriter writer = new RdbFileWriter(buffer::raw);
     private Counts counts = new Counts(0, 0);
-    private @Nullable Key versionedStream;
+    private @Nullable Key versionDependentStream;
     private @Nullable Mark mark;
 
     /// @param usesNewStreamFormat whether to write streams in the [encoding][BackLengths] of Redis 8.8 and Valkey 9.1
@@ -46,18 +46,18 @@ final class RdbFileSink implements KeySink {
     @Override
     public void mark() throws IOException {
         flush();
-        mark = new Mark(file.position(), writer.mark(), counts, versionedStream);
+        mark = new Mark(file.position(), writer.mark(), counts, versionDependentStream);
     }
 
     @Override
     public void rewind() throws IOException {
-        Mark last = Objects.requireNonNull(mark);
+        Mark savedMark = Objects.requireNonNull(mark);
         buffer.reset();
         // Truncating also moves the channel's position back.
-        file.truncate(last.position());
-        writer.rewind(last.writer());
-        counts = last.counts();
-        versionedStream = last.versionedStream();
+        file.truncate(savedMark.position());
+        writer.rewind(savedMark.writer());
+        counts = savedMark.counts();
+        versionDependentStream = savedMark.versionDependentStream();
     }
 
     @Override
@@ -68,7 +68,7 @@ final class RdbFileSink implements KeySink {
         byte[] payload = key.payload().bytes();
         // Old servers expect a padding byte in stream entries of certain sizes, and new servers expect none.
         boolean hasPadding = BackLengths.hasPadding(payload);
-        versionedStream = hasPadding ? key.key() : versionedStream;
+        versionDependentStream = hasPadding ? key.key() : versionDependentStream;
         writer.add(
                 hasPadding && usesNewStreamFormat
                         ? new DumpedKey(key.key(), key.expiresAt(), Value.ofOwned(BackLengths.withoutPadding(payload)))
@@ -108,11 +108,11 @@ final class RdbFileSink implements KeySink {
     /// Returns the key of one stream that old and new servers encode differently. Returns null if the file has no
     /// such stream.
     @Nullable
-    Key versionedStream() {
-        return versionedStream;
+    Key versionDependentStream() {
+        return versionDependentStream;
     }
 
-    int version() {
+    int rdbVersion() {
         return writer.version();
     }
 }

@@ -24,9 +24,9 @@ public final class ReadThrottle {
     private final double nanosPerByte;
     private final ProgressLine progress;
     /// The time at which the rate limit permits everything that was read so far.
-    private long dueNanos = System.nanoTime();
-    private long keys;
-    private long bytes;
+    private long nextReadAllowedNanos = System.nanoTime();
+    private long keysRead;
+    private long bytesRead;
 
     /// @param mebibytesPerSecond the rate limit; 0 for no limit
     public ReadThrottle(double mebibytesPerSecond, ProgressLine progress) {
@@ -35,38 +35,38 @@ public final class ReadThrottle {
     }
 
     /// Counts a key, and charges its size against the rate limit.
-    void count(DumpedKey key) {
-        keys++;
+    void countKey(DumpedKey key) {
+        keysRead++;
         charge(key);
     }
 
     /// Charges the size of an entry against the rate limit without counting it as a key. Used for fences.
     void charge(DumpedKey key) {
         long size = (long) key.key().length() + key.payload().length();
-        bytes += size;
-        dueNanos += (long) ((size + KEY_OVERHEAD_BYTES) * nanosPerByte);
+        bytesRead += size;
+        nextReadAllowedNanos += (long) ((size + KEY_OVERHEAD_BYTES) * nanosPerByte);
     }
 
     /// Updates the progress line, and waits until the rate limit allows the next page to be read.
     ///
     /// @param hash the key hash up to which the part has been read
-    void beforePage(String namespace, int part, int parts, long hash) throws InterruptedException {
+    void beforePage(String namespace, int part, int partCount, long hash) throws InterruptedException {
         // Keys are read in hash order. Scaling the unsigned hash to the range 0 to 1 gives the progress within the
         // part.
-        double fractionDone = (part + (hash >>> 1) * 0x1p-63) / parts;
+        double fractionDone = (part + (hash >>> 1) * 0x1p-63) / partCount;
         progress.show(() -> String.format(
                 Locale.ROOT,
                 "Reading namespace %s: %.0f %%. So far %,d keys, %.1f MiB",
                 namespace,
                 100 * fractionDone,
-                keys,
-                bytes / BYTES_PER_MIB));
-        long aheadNanos = dueNanos - System.nanoTime();
-        if (aheadNanos > 0) {
-            Pause.millis(Math.min(PAUSE_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(aheadNanos)));
-        } else if (aheadNanos < -BURST_NANOS) {
+                keysRead,
+                bytesRead / BYTES_PER_MIB));
+        long waitNanos = nextReadAllowedNanos - System.nanoTime();
+        if (waitNanos > 0) {
+            Pause.millis(Math.min(PAUSE_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(waitNanos)));
+        } else if (waitNanos < -BURST_NANOS) {
             // Reading is behind schedule. Limit the credit for catching up to BURST_NANOS.
-            dueNanos -= aheadNanos + BURST_NANOS;
+            nextReadAllowedNanos -= waitNanos + BURST_NANOS;
         }
     }
 }

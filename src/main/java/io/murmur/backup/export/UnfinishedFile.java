@@ -53,10 +53,10 @@ public final class UnfinishedFile implements AutoCloseable {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        try (FileChannel other = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        try (FileChannel candidate = FileChannel.open(file, StandardOpenOption.WRITE)) {
             // Keep an empty file. Another export may have just created it, and writes to it only after acquiring the
             // lock.
-            if (other.size() > 0 && other.tryLock() != null) {
+            if (candidate.size() > 0 && candidate.tryLock() != null) {
                 Files.delete(file);
             }
         } catch (IOException | OverlappingFileLockException _) {

@@ -22,7 +22,7 @@ public final class Findings {
             examples = List.copyOf(examples);
         }
 
-        public boolean isShortened() {
+        public boolean hasOmittedExamples() {
             return examples.size() == EXAMPLES_MAX && count > EXAMPLES_MAX;
         }
     }
@@ -31,13 +31,13 @@ public final class Findings {
 
     /// Counts one key. An empty `name` is counted, but not kept as an example.
     public void add(String reason, String name) {
-        Finding before = byReason.getOrDefault(reason, new Finding(reason, 0, List.of()));
-        List<String> examples = before.examples();
+        Finding previous = byReason.getOrDefault(reason, new Finding(reason, 0, List.of()));
+        List<String> examples = previous.examples();
         if (examples.size() < EXAMPLES_MAX && !name.isEmpty() && !examples.contains(name)) {
             examples = new ArrayList<>(examples);
             examples.add(name);
         }
-        byReason.put(reason, new Finding(reason, before.count() + 1, examples));
+        byReason.put(reason, new Finding(reason, previous.count() + 1, examples));
     }
 
     public List<Finding> all() {
@@ -61,7 +61,7 @@ public final class Findings {
         for (Finding finding : findings) {
             out.accept(String.format(Locale.ROOT, "  %,d x %s", finding.count(), finding.reason()));
             finding.examples().forEach(name -> out.accept("      " + KeyNames.printable(name)));
-            if (finding.isShortened()) {
+            if (finding.hasOmittedExamples()) {
                 out.accept(String.format(Locale.ROOT, "      and %,d more", finding.count() - EXAMPLES_MAX));
             }
         }

@@ -29,22 +29,22 @@ public final class Fit {
 
     /// The `source` argument for imported keys. For a restored key, `source` is the protocol of its original
     /// namespace.
-    public static final String REDIS = "redis";
+    public static final String SOURCE_REDIS = "redis";
 
     private static final int LEADERLESS_ELEMENTS_MAX = 10_000;
 
     private final PaxosSize paxosSize = new PaxosSize();
     private final TargetCluster cluster;
     private final TargetSession session;
-    private final boolean usesNamespaces;
-    private int longestAccepted = -1;
-    private int shortestRefused = Integer.MAX_VALUE;
+    private final boolean allowsNamespaces;
+    private int longestAcceptedKeyLength = -1;
+    private int shortestRejectedKeyLength = Integer.MAX_VALUE;
 
-    /// @param usesNamespaces whether keys may go to namespaces other than the default namespace
-    public Fit(TargetCluster cluster, TargetSession session, boolean usesNamespaces) {
+    /// @param allowsNamespaces whether keys may go to namespaces other than the default namespace
+    public Fit(TargetCluster cluster, TargetSession session, boolean allowsNamespaces) {
         this.cluster = cluster;
         this.session = session;
-        this.usesNamespaces = usesNamespaces;
+        this.allowsNamespaces = allowsNamespaces;
     }
 
     /// Returns the reason why no value can be stored under this key, or null if the key's name and database are
@@ -54,7 +54,7 @@ public final class Fit {
         if (key.database() >= cluster.databases()) {
             return "a database that is switched off; run murmur databases --on";
         // The first namespace is the default namespace.
-        } else if (!usesNamespaces && !namespace.equals(cluster.namespaces().getFirst())) {
+        } else if (!allowsNamespaces && !namespace.equals(cluster.namespaces().getFirst())) {
             return "a prefix that selects " + describe(namespace) + "; if that is intended, add --use-namespaces";
         }
         return isShortEnough(key) ? null : "a key that is longer than murmur.redis.key-bytes-max";
@@ -64,15 +64,15 @@ public final class Fit {
     /// probes with `EXISTS` whenever earlier probes do not decide the case.
     private boolean isShortEnough(Key key) throws CommandFailed, InterruptedException {
         // The limit applies to the name alone, without the prefix that encodes the database.
-        int length = key.length() - key.nameAt();
-        if (length > longestAccepted && length < shortestRefused) {
-            if (session.send(TargetCommand.on(key, "EXISTS")) instanceof Reply.Failure) {
-                shortestRefused = length;
+        int length = key.length() - key.nameOffset();
+        if (length > longestAcceptedKeyLength && length < shortestRejectedKeyLength) {
+            if (session.send(TargetCommand.forKey(key, "EXISTS")) instanceof Reply.Failure) {
+                shortestRejectedKeyLength = length;
             } else {
-                longestAccepted = length;
+                longestAcceptedKeyLength = length;
             }
         }
-        return length <= longestAccepted;
+        return length <= longestAcceptedKeyLength;
     }
 
     /// Returns the reason why the key or its value does not fit, or null if both fit.
@@ -91,30 +91,30 @@ public final class Fit {
         }
         try {
             return valueMisfitReason(key, Payloads.content(key.payload().bytes()), namespace);
-        } catch (MalformedBytes unusable) {
-            return unusable.getMessage();
+        } catch (MalformedBytes malformed) {
+            return malformed.getMessage();
         }
     }
 
     /// Returns the ways in which a key that fits will behave differently than in the source.
     List<String> differences(DumpedKey key, String source) {
         TargetNamespace namespace = cluster.namespaceOf(key.key());
-        boolean hadAllCommands = source.equals(REDIS) || source.equals("raft");
-        List<String> found = new ArrayList<>();
+        boolean hadAllCommands = source.equals(SOURCE_REDIS) || source.equals("raft");
+        List<String> differences = new ArrayList<>();
         if (namespace.isLeaderless() && (hadAllCommands || source.equals("paxos"))) {
-            found.add("a key for " + describe(namespace) + ", which has no locks, transactions, scripts, conditional"
+            differences.add("a key for " + describe(namespace) + ", which has no locks, transactions, scripts, conditional"
                     + " writes, or commands such as APPEND and SETBIT");
         } else if (!namespace.isRaft() && hadAllCommands) {
-            found.add("a key for " + describe(namespace) + ", which has no transactions, and no atomic commands on"
+            differences.add("a key for " + describe(namespace) + ", which has no transactions, and no atomic commands on"
                     + " several keys");
         }
         if (!namespace.isLeaderless() && !key.siblings().isEmpty()) {
-            found.add("a key with siblings, which keeps only the value that GET returned");
+            differences.add("a key with siblings, which keeps only the value that GET returned");
         }
-        if (source.equals(REDIS)) {
-            found.addAll(Payloads.losses(key.payload().bytes()));
+        if (source.equals(SOURCE_REDIS)) {
+            differences.addAll(Payloads.losses(key.payload().bytes()));
         }
-        return found;
+        return differences;
     }
 
     private @Nullable String valueMisfitReason(DumpedKey key, Content content, TargetNamespace namespace) {
@@ -143,8 +143,8 @@ public final class Fit {
             case Content.Items _ -> "a list";
             case StreamContent _ -> "a stream";
             case Content.ExpiringHash _ -> "a hash whose fields expire";
-            case Content.Elements(_, var held) ->
-                held.size() > LEADERLESS_ELEMENTS_MAX ? "a collection of more than 10,000 elements" : null;
+            case Content.Elements(_, var elements) ->
+                elements.size() > LEADERLESS_ELEMENTS_MAX ? "a collection of more than 10,000 elements" : null;
             case Content.Text _, Content.Unsupported _ -> null;
         };
     }
@@ -153,15 +153,15 @@ public final class Fit {
         return switch (content) {
             case Content.Text(var value) -> Stream.of(value);
             case Content.Items(var items) -> items.stream();
-            case Content.Elements(_, var held) -> stringsOf(held);
-            case Content.ExpiringHash(var held, _) -> stringsOf(held);
-            case StreamContent stream -> stream.entries().stream().flatMap(entry -> entry.words().stream());
+            case Content.Elements(_, var elements) -> stringsOf(elements);
+            case Content.ExpiringHash(var elements, _) -> stringsOf(elements);
+            case StreamContent stream -> stream.entries().stream().flatMap(entry -> entry.fieldsAndValues().stream());
             case Content.Unsupported _ -> Stream.empty();
         };
     }
 
-    private static Stream<Value> stringsOf(Map<Value, Value> held) {
-        return Stream.concat(held.keySet().stream(), held.values().stream());
+    private static Stream<Value> stringsOf(Map<Value, Value> elements) {
+        return Stream.concat(elements.keySet().stream(), elements.values().stream());
     }
 
     private static String describe(TargetNamespace namespace) {

@@ -16,7 +16,7 @@ public final class FitReport {
     private final Consumer<String> out;
     private final Findings unfit = new Findings();
     private final Findings different = new Findings();
-    private long expired;
+    private long expiredCount;
 
     /// @param out prints one line of the report
     public FitReport(Fit fit, FitSettings settings, Consumer<String> out) {
@@ -27,10 +27,10 @@ public final class FitReport {
 
     /// Checks a key, and returns whether it would be loaded.
     ///
-    /// @param source the protocol of the key's original namespace, or [Fit#REDIS]
-    public boolean add(DumpedKey key, String source) throws CommandFailed, InterruptedException {
+    /// @param source the protocol of the key's original namespace, or [Fit#SOURCE_REDIS]
+    public boolean check(DumpedKey key, String source) throws CommandFailed, InterruptedException {
         if (Payloads.hasExpired(key)) {
-            expired++;
+            expiredCount++;
             return false;
         }
         String reason = fit.misfitReason(key, source);
@@ -58,20 +58,20 @@ public final class FitReport {
     /// Prints a name at once if the user has asked for all names. The full list may not fit into memory, so it
     /// cannot wait for the end of the check.
     private void printName(String label, String reason, String name) {
-        if (settings.namesAll() && !name.isEmpty()) {
-            out.accept(label + KeyNames.masked(name) + ": " + reason);
+        if (settings.listsAllNames() && !name.isEmpty()) {
+            out.accept(label + KeyNames.maskControlCharacters(name) + ": " + reason);
         }
     }
 
-    /// Returns whether a key that was already [checked][#add] fits. The key is decoded again only if the check
+    /// Returns whether a key that was already [checked][#check] fits. The key is decoded again only if the check
     /// found any unfit key. Returns true for an expired key, so that the loader skips and counts it.
     public boolean fits(DumpedKey key, String source) throws CommandFailed, InterruptedException {
         // The order of the conditions matters: only the last one decodes the value.
         return unfit.isEmpty() || Payloads.hasExpired(key) || fit.misfitReason(key, source) == null;
     }
 
-    public long expired() {
-        return expired;
+    public long expiredCount() {
+        return expiredCount;
     }
 
     public Findings unfit() {
@@ -83,14 +83,14 @@ public final class FitReport {
     }
 
     public void print() {
-        if (expired > 0) {
-            out.accept("Left out as expired: " + KeyNames.count(expired) + ".");
+        if (expiredCount > 0) {
+            out.accept("Left out as expired: " + KeyNames.count(expiredCount) + ".");
         }
         Findings.print("This does not fit:", unfit.all(), out);
         Findings.print("This will work differently:", different.all(), out);
-        if (!settings.namesAll()
+        if (!settings.listsAllNames()
                 && Stream.concat(unfit.all().stream(), different.all().stream())
-                        .anyMatch(Findings.Finding::isShortened)) {
+                        .anyMatch(Findings.Finding::hasOmittedExamples)) {
             out.accept("Add --all-names to list every key.");
         }
     }

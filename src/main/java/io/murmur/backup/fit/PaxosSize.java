@@ -6,7 +6,7 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.IntSummaryStatistics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,27 +27,27 @@ final class PaxosSize {
     /// Returns whether the key is within the limit. The exact size is computed only if cheap bounds do not decide
     /// the case.
     ///
-    /// @param strings statistics on the lengths of all strings in the value
-    boolean fits(DumpedKey key, IntSummaryStatistics strings) {
+    /// @param stringLengths statistics on the lengths of all strings in the value
+    boolean fits(DumpedKey key, IntSummaryStatistics stringLengths) {
         long upperBound = COPIES_MAX
-                        * (strings.getSum() + key.payload().length() + key.key().length())
-                + STRING_OVERHEAD_MAX * strings.getCount();
+                        * (stringLengths.getSum() + key.payload().length() + key.key().length())
+                + STRING_OVERHEAD_MAX * stringLengths.getCount();
         // A value whose strings alone are far above the limit is rejected without being restored.
         return upperBound <= BYTES_MAX
-                || (strings.getSum() <= (long) COPIES_MAX * BYTES_MAX && storedBytes(key) <= BYTES_MAX);
+                || (stringLengths.getSum() <= (long) COPIES_MAX * BYTES_MAX && storedBytes(key) <= BYTES_MAX);
     }
 
     /// Returns the size of the key's rows. To measure it, this method restores the key in memory with the same code
     /// that a node uses.
     private long storedBytes(DumpedKey key) {
         // An empty workspace, in which no key exists. The `RESTORE` uses a TTL of 0, which means no expiry.
-        Workspace rows = new Workspace(_ -> null, System.currentTimeMillis());
+        Workspace workspace = new Workspace(_ -> null, System.currentTimeMillis());
         engine.run(
-                Words.request("RESTORE", key.key().name(), 0, key.payload()),
-                rows,
-                Client.in(key.key().database()));
+                Resp.request("RESTORE", key.key().name(), 0, key.payload()),
+                workspace,
+                Client.forDatabase(key.key().database()));
         long bytes = 0;
-        for (Map.Entry<Key, @Nullable Item> row : rows.changes().entrySet()) {
+        for (Map.Entry<Key, @Nullable Item> row : workspace.changes().entrySet()) {
             Item item = row.getValue();
             bytes += item == null ? 0 : row.getKey().length() + item.weight();
         }

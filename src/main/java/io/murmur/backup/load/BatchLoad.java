@@ -9,7 +9,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.leaderless.data.ContextToken;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// [LoadingMark].
 final class BatchLoad {
 
-    private static final Reply BUSY = new Reply.Failure("BUSYKEY", "");
+    private static final Reply BUSY_KEY = new Reply.Failure("BUSYKEY", "");
     private static final String UNFINISHED_AND_CHANGED =
             "an interrupted run has loaded a part of the key, and it also has other data; use --replace to overwrite"
                     + " it";
@@ -35,7 +35,7 @@ final class BatchLoad {
     private final LoadCounter counter;
 
     /// The keys that were not written because the cluster already has them.
-    private final List<DumpedKey> existing = new ArrayList<>();
+    private final List<DumpedKey> existingKeys = new ArrayList<>();
 
     BatchLoad(TargetCluster cluster, TargetSession session, boolean replaces, LoadCounter counter) {
         this.cluster = cluster;
@@ -45,45 +45,45 @@ final class BatchLoad {
     }
 
     void load(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        // Sort the keys by the cheapest way to write them. In a `together` namespace, one Raft group holds all keys,
-        // so one command or transaction can write many of them.
+        // Sort the keys by the cheapest way to write them. In a `transactionKeys` namespace, one Raft group holds all
+        // keys, so one command or transaction can write many of them.
         Map<StringGroup.Scope, StringGroup> groups = new LinkedHashMap<>();
         Map<TargetNamespace, List<DumpedKey>> transactions = new LinkedHashMap<>();
-        List<DumpedKey> single = new ArrayList<>();
+        List<DumpedKey> individualKeys = new ArrayList<>();
         List<DumpedKey> expired = new ArrayList<>();
         for (DumpedKey key : keys) {
             TargetNamespace namespace = cluster.namespaceOf(key.key());
-            Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? textForSet(key) : null;
+            Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? stringValueForSet(key) : null;
             if (Payloads.hasExpired(key)) {
                 expired.add(key);
             } else if (key.payload().length() > cluster.valueBytesMax()) {
-                count(key, loadInPieces(key), false);
+                recordOutcome(key, loadInPieces(key), false);
             } else if (!key.siblings().isEmpty() && namespace.isLeaderless()) {
-                count(key, loadWithSiblings(key), true);
+                recordOutcome(key, loadWithSiblings(key), true);
             } else if (text != null) {
                 var scope = new StringGroup.Scope(key.key().database(), namespace);
                 groups.computeIfAbsent(scope, _ -> new StringGroup(replaces)).add(key, text);
             } else if (namespace.together()) {
                 transactions.computeIfAbsent(namespace, _ -> new ArrayList<>()).add(key);
             } else {
-                single.add(key);
+                individualKeys.add(key);
             }
         }
         loadGroups(List.copyOf(groups.values()));
-        for (List<DumpedKey> together : transactions.values()) {
-            loadInTransaction(together);
+        for (List<DumpedKey> transactionKeys : transactions.values()) {
+            loadInTransaction(transactionKeys);
         }
-        loadEach(single, false);
+        loadEach(individualKeys, false);
         compareExisting();
-        removeUnfinished(expired);
+        handleExpired(expired);
     }
 
     /// Compares the keys that already exist with the source, and loads again those that an interrupted run left
     /// incomplete.
     private void compareExisting() throws CommandFailed, InterruptedException {
-        List<ExistingKeys.State> states = new ExistingKeys(cluster, session).compare(existing);
-        for (int i = 0; i < existing.size(); i++) {
-            DumpedKey key = existing.get(i);
+        List<ExistingKeys.State> states = new ExistingKeys(cluster, session).compare(existingKeys);
+        for (int i = 0; i < existingKeys.size(); i++) {
+            DumpedKey key = existingKeys.get(i);
             switch (states.get(i)) {
                 // The `true` replaces the incomplete value, even if the user has not asked to replace keys.
                 case UNFINISHED -> new BatchLoad(cluster, session, true, counter).load(List.of(key));
@@ -95,14 +95,14 @@ final class BatchLoad {
 
     /// Counts the expired keys, and deletes any incomplete value that an interrupted run left for them. Such a
     /// value has a [LoadingMark] instead of its real expiry time, so it would otherwise stay forever.
-    private void removeUnfinished(List<DumpedKey> expired) throws CommandFailed, InterruptedException {
+    private void handleExpired(List<DumpedKey> expired) throws CommandFailed, InterruptedException {
         ExistingKeys found = new ExistingKeys(cluster, session);
-        List<DumpedKey> marked = found.marked(expired);
+        List<DumpedKey> markedKeys = found.withLoadingMark(expired);
         for (DumpedKey key : expired) {
-            if (!marked.contains(key)) {
+            if (!markedKeys.contains(key)) {
                 counter.expired();
             } else if (replaces || found.compare(List.of(key)).contains(ExistingKeys.State.UNFINISHED)) {
-                session.require(key.key().database(), "DEL", key.key().name());
+                session.sendOrThrow(key.key().database(), "DEL", key.key().name());
                 counter.expired();
             } else {
                 counter.refused(key, UNFINISHED_AND_CHANGED);
@@ -113,10 +113,10 @@ final class BatchLoad {
     /// Loads keys in one transaction, or one by one if the transaction fails. A transaction is a single Raft log
     /// entry, which is cheaper than an entry for each key.
     private void loadInTransaction(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        if (session.transaction(keys.stream().map(this::writeCommandFor).toList())
+        if (session.sendTransaction(keys.stream().map(this::writeCommandFor).toList())
                 instanceof Reply.Array(var replies)) {
             for (int i = 0; i < keys.size(); i++) {
-                complete(keys.get(i), replies.get(i), false);
+                handleReply(keys.get(i), replies.get(i), false);
             }
         } else {
             loadEach(keys, false);
@@ -131,7 +131,7 @@ final class BatchLoad {
         for (int i = 0; i < groups.size(); i++) {
             Reply reply = results.get(i).reply();
             // `MSETNX` replies with 0 if any of the keys exists.
-            if (reply instanceof Reply.Failure || Words.number(reply, 1) == 0) {
+            if (reply instanceof Reply.Failure || Resp.number(reply, 1) == 0) {
                 loadEach(groups.get(i).keys(), results.get(i).isRetry());
             } else {
                 groups.get(i).keys().forEach(key -> counter.loaded(key, false));
@@ -146,16 +146,16 @@ final class BatchLoad {
         List<TargetSession.Result> results =
                 session.sendAll(keys.stream().map(this::writeCommandFor).toList());
         for (int i = 0; i < keys.size(); i++) {
-            complete(
+            handleReply(
                     keys.get(i),
                     results.get(i).reply(),
                     isRetry || results.get(i).isRetry());
         }
     }
 
-    private void complete(DumpedKey key, Reply received, boolean isRetry) throws CommandFailed, InterruptedException {
+    private void handleReply(DumpedKey key, Reply received, boolean isRetry) throws CommandFailed, InterruptedException {
         Reply reply = resolveRetry(key, received, isRetry);
-        count(key, mayFitInPieces(key, reply) ? loadInPieces(key) : reply, false);
+        recordOutcome(key, mayFitInPieces(key, reply) ? loadInPieces(key) : reply, false);
     }
 
     private boolean isLeaderless(DumpedKey key) {
@@ -164,25 +164,25 @@ final class BatchLoad {
 
     /// Returns the value if `SET` can write the key: it must be a string in a `raft` namespace, and fit into one
     /// argument. Otherwise returns null.
-    private @Nullable Value textForSet(DumpedKey key) {
+    private @Nullable Value stringValueForSet(DumpedKey key) {
         return cluster.namespaceOf(key.key()).isRaft()
                         && key.payload().length() <= cluster.valueBytesMax()
                         && DumpWriter.isText(key.payload().bytes())
-                        && Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var text)
+                        && Payloads.decodeOrNull(key.payload().bytes()) instanceof Content.Text(var text)
                         && text.length() <= cluster.valueBytesMax()
                 ? text
                 : null;
     }
 
     private TargetCommand writeCommandFor(DumpedKey key) {
-        Value text = textForSet(key);
+        Value text = stringValueForSet(key);
         if (text != null) {
             return setCommandFor(key, text);
         }
-        long end = key.expiresAt() == DumpedKey.NEVER ? 0 : key.expiresAt();
+        long expiresAtOrZero = key.expiresAt() == DumpedKey.NEVER ? 0 : key.expiresAt();
         return replaces
-                ? TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL", "REPLACE")
-                : TargetCommand.on(key.key(), "RESTORE", end, key.payload(), "ABSTTL");
+                ? TargetCommand.forKey(key.key(), "RESTORE", expiresAtOrZero, key.payload(), "ABSTTL", "REPLACE")
+                : TargetCommand.forKey(key.key(), "RESTORE", expiresAtOrZero, key.payload(), "ABSTTL");
     }
 
     /// Returns the `SET` command for a string. `SET` is cheaper for the leader than `RESTORE`. For an existing key,
@@ -195,7 +195,7 @@ final class BatchLoad {
         if (key.expiresAt() != DumpedKey.NEVER) {
             arguments.addAll(List.of("PXAT", key.expiresAt()));
         }
-        return TargetCommand.on(key.key(), "SET", arguments.toArray());
+        return TargetCommand.forKey(key.key(), "SET", arguments.toArray());
     }
 
     private Reply restore(DumpedKey key) throws CommandFailed, InterruptedException {
@@ -209,10 +209,10 @@ final class BatchLoad {
     /// to load.
     private Reply resolveRetry(DumpedKey key, Reply received, boolean isRetry)
             throws CommandFailed, InterruptedException {
-        Reply reply = received instanceof Reply.Null ? BUSY : received;
+        Reply reply = received instanceof Reply.Null ? BUSY_KEY : received;
         boolean isOwnWrite = isRetry
                 && hasCode(reply, "BUSYKEY")
-                && session.send(TargetCommand.on(key.key(), "DUMP")) instanceof Reply.Bulk found
+                && session.send(TargetCommand.forKey(key.key(), "DUMP")) instanceof Reply.Bulk found
                 && Payloads.haveSameContent(found.bytes(), key.payload().bytes());
         if (!isOwnWrite) {
             return reply;
@@ -225,12 +225,12 @@ final class BatchLoad {
     private Reply setExpiry(DumpedKey key) throws CommandFailed, InterruptedException {
         return session.send(
                 key.expiresAt() == DumpedKey.NEVER
-                        ? TargetCommand.on(key.key(), "PERSIST")
-                        : TargetCommand.on(key.key(), "PEXPIREAT", key.expiresAt()));
+                        ? TargetCommand.forKey(key.key(), "PERSIST")
+                        : TargetCommand.forKey(key.key(), "PEXPIREAT", key.expiresAt()));
     }
 
-    private long markOf(DumpedKey key) {
-        return LoadingMark.of(key, cluster.namespaceOf(key.key()));
+    private long loadingMarkOf(DumpedKey key) {
+        return LoadingMark.forKey(key, cluster.namespaceOf(key.key()));
     }
 
     private static boolean hasCode(Reply reply, String code) {
@@ -248,18 +248,18 @@ final class BatchLoad {
     /// Loads a string with concurrent values. Each value is written with an empty context, so that it replaces no
     /// other value. `GET` returns the newest value, so the value that the source showed is written last.
     private Reply loadWithSiblings(DumpedKey key) throws CommandFailed, InterruptedException {
-        if (!(Payloads.contentOrNull(key.payload().bytes()) instanceof Content.Text(var shown))) {
+        if (!(Payloads.decodeOrNull(key.payload().bytes()) instanceof Content.Text(var visibleValue))) {
             return restore(key);
         }
         List<Value> values = new ArrayList<>(key.siblings());
-        values.add(shown);
+        values.add(visibleValue);
         // The first value creates the key, which fails if the key exists. The loop adds the other values as siblings.
-        Reply reply = restore(new DumpedKey(key.key(), markOf(key), payloadOf(new Content.Text(values.getFirst()))));
+        Reply reply = restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(new Content.Text(values.getFirst()))));
         byte[] context = ContextToken.empty(key.key());
         for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
-            long millisLeft = Math.max(1, markOf(key) - System.currentTimeMillis());
+            long remainingMillis = Math.max(1, loadingMarkOf(key) - System.currentTimeMillis());
             reply = session.send(
-                    TargetCommand.on(key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", millisLeft));
+                    TargetCommand.forKey(key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", remainingMillis));
         }
         return reply instanceof Reply.Failure ? reply : setExpiry(key);
     }
@@ -278,21 +278,21 @@ final class BatchLoad {
             return Reply.error(String.valueOf(malformed.getMessage()));
         }
         Pieces pieces = new Pieces(key.key(), content, cluster.valueBytesMax());
-        Reply reply = restore(new DumpedKey(key.key(), markOf(key), payloadOf(pieces.first())));
+        Reply reply = restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(pieces.firstPiece())));
         if (reply instanceof Reply.Failure) {
             return reply;
         }
         boolean isRaft = cluster.namespaceOf(key.key()).isRaft();
         for (List<TargetCommand> piece = pieces.next(); !piece.isEmpty(); piece = pieces.next()) {
-            reply = isRaft ? session.transaction(piece) : sendEach(piece, isLeaderless(key));
+            reply = isRaft ? session.sendTransaction(piece) : sendEach(piece, isLeaderless(key));
             // The piece has failed if any of its commands has failed.
-            reply = Words.elements(reply).stream()
+            reply = Resp.elements(reply).stream()
                     .filter(Reply.Failure.class::isInstance)
                     .findFirst()
                     .orElse(reply);
             if (reply instanceof Reply.Failure) {
                 // Delete the key, so that clients do not mistake the partial value for the complete one.
-                session.send(TargetCommand.on(key.key(), "DEL"));
+                session.send(TargetCommand.forKey(key.key(), "DEL"));
                 return reply;
             }
         }
@@ -305,15 +305,15 @@ final class BatchLoad {
             throws CommandFailed, InterruptedException {
         List<Reply> replies = new ArrayList<>();
         for (TargetCommand command : commands) {
-            replies.add(isLeaderless ? session.send(command) : session.once(command));
+            replies.add(isLeaderless ? session.send(command) : session.sendExactlyOnce(command));
         }
         return new Reply.Array(replies);
     }
 
     /// Counts a key as loaded or rejected. A key that already exists is set aside for [#compareExisting].
-    private void count(DumpedKey key, Reply reply, boolean keepsSiblings) {
+    private void recordOutcome(DumpedKey key, Reply reply, boolean keepsSiblings) {
         if (hasCode(reply, "BUSYKEY")) {
-            existing.add(key);
+            existingKeys.add(key);
         } else if (reply instanceof Reply.Failure failure) {
             counter.refused(key, failure.text());
         } else {

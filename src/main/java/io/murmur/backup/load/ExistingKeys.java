@@ -7,7 +7,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,128 +38,128 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
 
     /// Returns the state of each key, in the order of `keys`.
     public List<State> compare(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        List<Long> times = expiryTimes(keys);
-        Set<Key> equal = withEqualValues(IntStream.range(0, keys.size())
-                .filter(i -> times.get(i) != NO_KEY)
+        List<Long> storedExpiries = fetchExpiryTimes(keys);
+        Set<Key> matchingKeys = withEqualValues(IntStream.range(0, keys.size())
+                .filter(i -> storedExpiries.get(i) != NO_KEY)
                 .mapToObj(keys::get)
                 .toList());
         List<State> states = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             states.add(stateOf(
-                    keys.get(i), times.get(i), equal.contains(keys.get(i).key())));
+                    keys.get(i), storedExpiries.get(i), matchingKeys.contains(keys.get(i).key())));
         }
         return states;
     }
 
     /// Returns the keys whose expiry time in the cluster is a [LoadingMark].
-    List<DumpedKey> marked(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        List<Long> times = expiryTimes(keys);
+    List<DumpedKey> withLoadingMark(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
+        List<Long> storedExpiries = fetchExpiryTimes(keys);
         return IntStream.range(0, keys.size())
-                .filter(i -> isMark(times.get(i), keys.get(i)))
+                .filter(i -> isLoadingMark(storedExpiries.get(i), keys.get(i)))
                 .mapToObj(keys::get)
                 .toList();
     }
 
-    private boolean isMark(long time, DumpedKey key) {
-        return time != NO_KEY && LoadingMark.matches(time, key, cluster.namespaceOf(key.key()));
+    private boolean isLoadingMark(long storedExpiry, DumpedKey key) {
+        return storedExpiry != NO_KEY && LoadingMark.matches(storedExpiry, key, cluster.namespaceOf(key.key()));
     }
 
-    private List<Long> expiryTimes(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
+    private List<Long> fetchExpiryTimes(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         return sendForEach(keys, "PEXPIRETIME").stream()
-                .map(reply -> Words.number(reply, NO_KEY))
-                .map(time -> time == NO_EXPIRY ? DumpedKey.NEVER : time)
+                .map(reply -> Resp.number(reply, NO_KEY))
+                .map(storedExpiry -> storedExpiry == NO_EXPIRY ? DumpedKey.NEVER : storedExpiry)
                 .toList();
     }
 
     private List<Reply> sendForEach(List<DumpedKey> keys, String command) throws CommandFailed, InterruptedException {
         return session
                 .sendAll(keys.stream()
-                        .map(key -> TargetCommand.on(key.key(), command))
+                        .map(key -> TargetCommand.forKey(key.key(), command))
                         .toList())
                 .stream()
                 .map(TargetSession.Result::reply)
                 .toList();
     }
 
-    private State stateOf(DumpedKey key, long time, boolean hasEqualValue) throws CommandFailed, InterruptedException {
-        if (time == NO_KEY) {
+    private State stateOf(DumpedKey key, long storedExpiry, boolean hasEqualValue) throws CommandFailed, InterruptedException {
+        if (storedExpiry == NO_KEY) {
             return State.ABSENT;
-        } else if (isMark(time, key)) {
+        } else if (isLoadingMark(storedExpiry, key)) {
             return holdsOnlyPartsOf(key) ? State.UNFINISHED : State.UNFINISHED_AND_CHANGED;
         } else if (!hasEqualValue) {
             return State.OTHER_VALUE;
         }
-        return time == key.expiresAt() ? State.EQUAL : State.OTHER_EXPIRY;
+        return storedExpiry == key.expiresAt() ? State.EQUAL : State.OTHER_EXPIRY;
     }
 
     private Set<Key> withEqualValues(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        Set<Key> equal = new HashSet<>();
-        List<DumpedKey> small = new ArrayList<>();
+        Set<Key> matchingKeys = new HashSet<>();
+        List<DumpedKey> smallKeys = new ArrayList<>();
         for (DumpedKey key : withEqualLengths(keys)) {
             if (key.payload().length() <= cluster.valueBytesMax()) {
-                small.add(key);
+                smallKeys.add(key);
             } else if (isEqualInPages(key)) {
-                equal.add(key.key());
+                matchingKeys.add(key.key());
             }
         }
-        List<Reply> dumps = sendForEach(small, "DUMP");
-        for (int i = 0; i < small.size(); i++) {
-            DumpedKey key = small.get(i);
+        List<Reply> dumps = sendForEach(smallKeys, "DUMP");
+        for (int i = 0; i < smallKeys.size(); i++) {
+            DumpedKey key = smallKeys.get(i);
             // If `DUMP` fails, for example because the reply is too large, compare page by page instead.
-            if (dumps.get(i) instanceof Reply.Bulk found
-                    ? Payloads.haveSameContent(found.bytes(), key.payload().bytes())
+            if (dumps.get(i) instanceof Reply.Bulk stored
+                    ? Payloads.haveSameContent(stored.bytes(), key.payload().bytes())
                     : dumps.get(i) instanceof Reply.Failure && isEqualInPages(key)) {
-                equal.add(key.key());
+                matchingKeys.add(key.key());
             }
         }
-        return equal;
+        return matchingKeys;
     }
 
     /// Returns the keys whose value may be equal, judging by its length. Comparing lengths first avoids a `DUMP` of
     /// a key that has grown large in the cluster.
     private List<DumpedKey> withEqualLengths(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
-        List<DumpedKey> equal = new ArrayList<>();
-        List<DumpedKey> queried = new ArrayList<>();
-        List<LargeValues.Length> lengths = new ArrayList<>();
+        List<DumpedKey> matchingKeys = new ArrayList<>();
+        List<DumpedKey> queriedKeys = new ArrayList<>();
+        List<LargeValues.LengthCheck> lengths = new ArrayList<>();
         for (DumpedKey key : keys) {
-            Content content = Payloads.contentOrNull(key.payload().bytes());
+            Content content = Payloads.decodeOrNull(key.payload().bytes());
             // Skip the length check for a HyperLogLog, because its length depends on its encoding.
             if (content == null
                     || (content instanceof Content.Text(var text) && RedisForm.read(text.bytes()) != null)) {
-                equal.add(key);
+                matchingKeys.add(key);
             } else {
-                queried.add(key);
-                lengths.add(LargeValues.lengthOf(key.key(), content));
+                queriedKeys.add(key);
+                lengths.add(LargeValues.lengthCheckFor(key.key(), content));
             }
         }
-        List<TargetSession.Result> found =
-                session.sendAll(lengths.stream().map(LargeValues.Length::query).toList());
-        for (int i = 0; i < queried.size(); i++) {
-            if (Words.number(found.get(i).reply(), -1) == lengths.get(i).expected()) {
-                equal.add(queried.get(i));
+        List<TargetSession.Result> stored =
+                session.sendAll(lengths.stream().map(LargeValues.LengthCheck::query).toList());
+        for (int i = 0; i < queriedKeys.size(); i++) {
+            if (Resp.number(stored.get(i).reply(), -1) == lengths.get(i).expected()) {
+                matchingKeys.add(queriedKeys.get(i));
             }
         }
-        return equal;
+        return matchingKeys;
     }
 
     private boolean isEqualInPages(DumpedKey key) throws CommandFailed, InterruptedException {
-        Content content = Payloads.contentOrNull(key.payload().bytes());
+        Content content = Payloads.decodeOrNull(key.payload().bytes());
         return content != null && new LargeValues(session).isEqual(key.key(), content);
     }
 
     /// Returns whether the key in the cluster contains nothing but parts of the value to load, so that loading it
     /// again destroys no data.
     private boolean holdsOnlyPartsOf(DumpedKey key) throws CommandFailed, InterruptedException {
-        Content content = Payloads.contentOrNull(key.payload().bytes());
-        if (content instanceof Content.Text(var shown)
+        Content content = Payloads.decodeOrNull(key.payload().bytes());
+        if (content instanceof Content.Text(var visibleValue)
                 && cluster.namespaceOf(key.key()).isLeaderless()) {
             List<Reply> values =
-                    Words.elements(Words.field(session.send(TargetCommand.on(key.key(), "KV.GET")), "values"));
+                    Resp.elements(Resp.field(session.send(TargetCommand.forKey(key.key(), "KV.GET")), "values"));
             return !values.isEmpty()
                     && values.stream()
                             .map(value -> Value.ofOwned(((Reply.Bulk) value).bytes()))
                             .allMatch(value -> value.length() == 0
-                                    || value.equals(shown)
+                                    || value.equals(visibleValue)
                                     || key.siblings().contains(value));
         }
         return content != null && new LargeValues(session).holdsOnlyPartsOf(key.key(), content);

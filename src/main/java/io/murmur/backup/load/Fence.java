@@ -7,7 +7,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.List;
 
 /// The highest fencing token that a key has seen. A key can have a fence without having a value.
@@ -15,12 +15,12 @@ import java.util.List;
 /// Archives and the [KeyLoader] represent a fence as a [DumpedKey] whose payload is the token.
 public record Fence(Key key, long token) {
 
-    /// Decodes a fence that [#asEntry] has encoded.
-    public static Fence of(DumpedKey entry) {
+    /// Decodes a fence that [#toEntry] has encoded.
+    public static Fence fromEntry(DumpedKey entry) {
         return new Fence(entry.key(), new BytesReader(entry.payload().bytes()).varint());
     }
 
-    public DumpedKey asEntry() {
+    public DumpedKey toEntry() {
         return new DumpedKey(
                 key,
                 DumpedKey.NEVER,
@@ -32,9 +32,9 @@ public record Fence(Key key, long token) {
     static void raise(List<DumpedKey> entries, TargetSession session, LoadCounter counter)
             throws CommandFailed, InterruptedException {
         List<TargetSession.Result> results = session.sendAll(entries.stream()
-                .map(Fence::of)
+                .map(Fence::fromEntry)
                 .map(fence -> new TargetCommand(
-                        fence.key.database(), Words.request("KV.FENCE", fence.token, "TYPE", fence.key.name())))
+                        fence.key.database(), Resp.request("KV.FENCE", fence.token, "TYPE", fence.key.name())))
                 .toList());
         for (int i = 0; i < entries.size(); i++) {
             if (!(results.get(i).reply() instanceof Reply.Failure failure)) {

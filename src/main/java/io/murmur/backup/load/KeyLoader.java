@@ -24,13 +24,13 @@ public final class KeyLoader implements AutoCloseable {
 
     /// The limit on the total size of the batches in flight. A batch that exceeds it waits until no other batch is
     /// in flight.
-    private static final int BYTES_IN_FLIGHT = 4 << 20;
+    private static final int BYTES_IN_FLIGHT_MAX = 4 << 20;
 
     /// Collects the keys for one connection.
     private static final class Batch {
 
         private final int keysMax;
-        /// The batch's share of [#BYTES_IN_FLIGHT]. Every batch reserves at least this many bytes, which limits
+        /// The batch's share of [#BYTES_IN_FLIGHT_MAX]. Every batch reserves at least this many bytes, which limits
         /// the number of connections.
         private final int shareBytes;
 
@@ -39,7 +39,7 @@ public final class KeyLoader implements AutoCloseable {
 
         Batch(int keysMax, int connections) {
             this.keysMax = keysMax;
-            this.shareBytes = BYTES_IN_FLIGHT / connections;
+            this.shareBytes = BYTES_IN_FLIGHT_MAX / connections;
         }
 
         /// Adds a key, and returns whether the batch is full.
@@ -48,33 +48,33 @@ public final class KeyLoader implements AutoCloseable {
             byte[] payload = key.payload().bytes();
             // Count the uncompressed size of a string, because strings are sent uncompressed.
             bytes += key.key().length()
-                    + (DumpWriter.isText(payload) ? Payloads.unpackedBytes(payload) : payload.length);
+                    + (DumpWriter.isText(payload) ? Payloads.estimateUncompressedBytes(payload) : payload.length);
             key.siblings().forEach(sibling -> bytes += sibling.length());
             return keys.size() >= keysMax || bytes >= shareBytes;
         }
     }
 
     /// Writes one batch.
-    private interface Writer {
+    private interface BatchWriter {
         void write(List<DumpedKey> batch, TargetSession session, LoadCounter counter)
                 throws CommandFailed, InterruptedException;
     }
 
     /// The pending batch for `raft` namespaces. It is large, because a Raft leader commits a whole pipeline at
     /// once.
-    private final Batch pipelined = new Batch(512, 8);
+    private final Batch raftBatch = new Batch(512, 8);
 
     /// The pending batch for all other namespaces. Their protocols execute only one `RESTORE` at a time per
     /// connection, so they need small batches and many connections.
-    private final Batch sequential = new Batch(32, 128);
+    private final Batch nonRaftBatch = new Batch(32, 128);
 
     private final TargetCluster cluster;
-    private final Writer writer;
+    private final BatchWriter writer;
     private final LoadCounter counter;
     private final BlockingQueue<TargetSession> idleSessions = new LinkedBlockingQueue<>();
-    private final Semaphore availableBytes = new Semaphore(BYTES_IN_FLIGHT);
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+    private final Semaphore availableBytes = new Semaphore(BYTES_IN_FLIGHT_MAX);
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
     private int sessionCount;
 
     /// The index of the node that accepted the newest session. The next session starts there, so that it does not
@@ -87,23 +87,23 @@ public final class KeyLoader implements AutoCloseable {
     }
 
     /// @param replaces whether to overwrite keys that already exist
-    /// @param skipped receives each key that is skipped because it exists. It is called by one thread at a time.
-    public KeyLoader(TargetCluster cluster, boolean replaces, BiConsumer<Key, ExistingKeys.State> skipped) {
+    /// @param onSkipped receives each key that is skipped because it exists. It is called by one thread at a time.
+    public KeyLoader(TargetCluster cluster, boolean replaces, BiConsumer<Key, ExistingKeys.State> onSkipped) {
         this(
                 cluster,
-                new LoadCounter(skipped),
+                new LoadCounter(onSkipped),
                 (batch, session, counter) -> new BatchLoad(cluster, session, replaces, counter).load(batch));
     }
 
-    private KeyLoader(TargetCluster cluster, LoadCounter counter, Writer writer) {
+    private KeyLoader(TargetCluster cluster, LoadCounter counter, BatchWriter writer) {
         this.cluster = cluster;
         this.counter = counter;
         this.writer = writer;
     }
 
-    /// Returns a loader for fences in the form of [Fence#asEntry]. A fence that is already higher in the cluster
+    /// Returns a loader for fences in the form of [Fence#toEntry]. A fence that is already higher in the cluster
     /// stays unchanged, and counts as an existing key.
-    public static KeyLoader ofFences(TargetCluster cluster) {
+    public static KeyLoader forFences(TargetCluster cluster) {
         return new KeyLoader(cluster, new LoadCounter((_, _) -> {}), Fence::raise);
     }
 
@@ -113,7 +113,7 @@ public final class KeyLoader implements AutoCloseable {
     /// @throws CommandFailed if loading cannot continue. See [TargetSession] for the causes.
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
         if (key.key().database() < cluster.databases()) {
-            Batch batch = cluster.namespaceOf(key.key()).isRaft() ? pipelined : sequential;
+            Batch batch = cluster.namespaceOf(key.key()).isRaft() ? raftBatch : nonRaftBatch;
             if (batch.add(key)) {
                 dispatch(batch);
             }
@@ -130,17 +130,17 @@ public final class KeyLoader implements AutoCloseable {
         }
         List<DumpedKey> keys = List.copyOf(batch.keys);
         // The upper bound lets an oversized batch run, although only when no other batch is in flight.
-        int bytes = Math.clamp(batch.bytes, batch.shareBytes, BYTES_IN_FLIGHT);
+        int bytes = Math.clamp(batch.bytes, batch.shareBytes, BYTES_IN_FLIGHT_MAX);
         batch.keys.clear();
         batch.bytes = 0;
-        throwFailure();
+        throwIfFailed();
         availableBytes.acquire(bytes);
         TargetSession session = nextSession();
-        threads.execute(() -> {
+        executor.execute(() -> {
             try {
                 writer.write(keys, session, counter);
             } catch (CommandFailed | InterruptedException | RuntimeException failed) {
-                failure.compareAndSet(null, failed);
+                firstFailure.compareAndSet(null, failed);
             } finally {
                 idleSessions.add(session);
                 availableBytes.release(bytes);
@@ -152,18 +152,18 @@ public final class KeyLoader implements AutoCloseable {
     /// cluster rejects a connection because of `connections-max`, it waits for an idle session instead.
     private TargetSession nextSession() throws InterruptedException {
         if (idleSessions.isEmpty() && nodeIndex >= 0) {
-            TargetSession added = cluster.session();
-            nodeIndex = added.connect(nodeIndex);
+            TargetSession newSession = cluster.session();
+            nodeIndex = newSession.connect(nodeIndex);
             // Use the first session even if it could not connect. It will retry, and report the error.
             if (sessionCount++ == 0 || nodeIndex >= 0) {
-                return added;
+                return newSession;
             }
         }
         return idleSessions.take();
     }
 
-    private void throwFailure() throws CommandFailed {
-        switch (failure.get()) {
+    private void throwIfFailed() throws CommandFailed {
+        switch (firstFailure.get()) {
             case null -> {}
             case CommandFailed failed -> throw failed;
             case Exception other -> throw new IllegalStateException("a batch of keys has failed", other);
@@ -179,20 +179,20 @@ public final class KeyLoader implements AutoCloseable {
     ///
     /// @throws CommandFailed if loading cannot continue. See [TargetSession] for the causes.
     public LoadResult finish() throws CommandFailed, InterruptedException {
-        dispatch(pipelined);
-        dispatch(sequential);
+        dispatch(raftBatch);
+        dispatch(nonRaftBatch);
         // All permits are available only when no batch is in flight, so this waits for every batch.
-        availableBytes.acquire(BYTES_IN_FLIGHT);
-        availableBytes.release(BYTES_IN_FLIGHT);
-        throwFailure();
+        availableBytes.acquire(BYTES_IN_FLIGHT_MAX);
+        availableBytes.release(BYTES_IN_FLIGHT_MAX);
+        throwIfFailed();
         return counter.result();
     }
 
     /// Closes the sessions, and abandons the keys that are not loaded yet.
     @Override
     public void close() {
-        threads.shutdownNow();
-        threads.close();
+        executor.shutdownNow();
+        executor.close();
         idleSessions.forEach(TargetSession::close);
     }
 }

@@ -20,11 +20,11 @@ public final class KeyNames {
     /// Shortens a long name, and masks its control characters.
     public static String printable(String name) {
         String shortened = name.length() > CHARACTERS_MAX ? name.substring(0, CHARACTERS_MAX) + "..." : name;
-        return masked(shortened);
+        return maskControlCharacters(shortened);
     }
 
     /// Replaces control characters with `?`, so that a text that quotes a key cannot control the terminal.
-    public static String masked(String text) {
+    public static String maskControlCharacters(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }
 }

@@ -7,7 +7,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -29,60 +29,60 @@ public record LargeValues(TargetSession session) {
     ///
     /// @param query the command that returns the number of elements or bytes
     /// @param expected the reply to `query` if the cluster has the complete value
-    record Length(TargetCommand query, int expected) {}
+    record LengthCheck(TargetCommand query, int expected) {}
 
-    static Length lengthOf(Key key, Content content) {
+    static LengthCheck lengthCheckFor(Key key, Content content) {
         return switch (Payloads.withoutExpired(content)) {
-            case Content.Text(var text) -> new Length(TargetCommand.on(key, "STRLEN"), text.length());
-            case Content.Items(var items) -> new Length(TargetCommand.on(key, "LLEN"), items.size());
-            case Content.ExpiringHash(var held, _) -> new Length(TargetCommand.on(key, "HLEN"), held.size());
+            case Content.Text(var text) -> new LengthCheck(TargetCommand.forKey(key, "STRLEN"), text.length());
+            case Content.Items(var items) -> new LengthCheck(TargetCommand.forKey(key, "LLEN"), items.size());
+            case Content.ExpiringHash(var valuesByName, _) -> new LengthCheck(TargetCommand.forKey(key, "HLEN"), valuesByName.size());
             case StreamContent stream ->
-                new Length(TargetCommand.on(key, "XLEN"), stream.entries().size());
-            case Content.Elements(var type, var held) -> {
+                new LengthCheck(TargetCommand.forKey(key, "XLEN"), stream.entries().size());
+            case Content.Elements(var type, var valuesByName) -> {
                 String command = switch (type) {
                     case HASH, STRING -> "HLEN";
                     case SET -> "SCARD";
                     case SORTED_SET -> "ZCARD";
                 };
-                yield new Length(TargetCommand.on(key, command), held.size());
+                yield new LengthCheck(TargetCommand.forKey(key, command), valuesByName.size());
             }
-            case Content.Unsupported(var what) -> throw new IllegalArgumentException(what + " has no length");
+            case Content.Unsupported(var description) -> throw new IllegalArgumentException(description + " has no length");
         };
     }
 
     /// Returns the number of elements or bytes by which the cluster's value is shorter than `content`. Returns an
     /// empty result if the cluster's value has another type.
     public OptionalLong missingLength(Key key, Content content) throws CommandFailed, InterruptedException {
-        Length length = lengthOf(key, content);
-        return session.send(length.query()) instanceof Reply.Int(var found)
-                ? OptionalLong.of(length.expected() - found)
+        LengthCheck length = lengthCheckFor(key, content);
+        return session.send(length.query()) instanceof Reply.Int(var stored)
+                ? OptionalLong.of(length.expected() - stored)
                 : OptionalLong.empty();
     }
 
     /// Returns whether every element or byte of the cluster's value is also in `content`, at the same position.
     boolean holdsOnlyPartsOf(Key key, Content content) throws CommandFailed, InterruptedException {
-        long shared = switch (content) {
-            case Content.Text(var text) -> matchingBytes(key, text.bytes());
+        long matchCount = switch (content) {
+            case Content.Text(var text) -> countMatchingBytes(key, text.bytes());
             case Content.Items(var items) ->
-                shared(
+                matchCount(
                         items,
                         Value::length,
-                        (offset, page) -> TargetCommand.on(key, "LRANGE", offset, offset + page.size() - 1),
-                        LargeValues::isValue);
-            case Content.ExpiringHash(var held, _) -> matchingElements(key, KeyType.HASH, held);
-            case Content.Elements(var type, var held) -> matchingElements(key, type, held);
+                        (offset, page) -> TargetCommand.forKey(key, "LRANGE", offset, offset + page.size() - 1),
+                        LargeValues::equalsValue);
+            case Content.ExpiringHash(var valuesByName, _) -> countMatchingElements(key, KeyType.HASH, valuesByName);
+            case Content.Elements(var type, var valuesByName) -> countMatchingElements(key, type, valuesByName);
             case StreamContent stream ->
-                shared(
+                matchCount(
                         stream.entries(),
-                        entry -> entry.words().stream().mapToInt(Value::length).sum(),
-                        (_, page) -> TargetCommand.on(
-                                key, "XRANGE", Pieces.textOf(page.getFirst().id()), "+", "COUNT", page.size()),
-                        LargeValues::isEntry);
+                        entry -> entry.fieldsAndValues().stream().mapToInt(Value::length).sum(),
+                        (_, page) -> TargetCommand.forKey(
+                                key, "XRANGE", Pieces.formatStreamId(page.getFirst().id()), "+", "COUNT", page.size()),
+                        LargeValues::equalsEntry);
             case Content.Unsupported _ -> 0;
         };
         // The cluster's value has nothing extra if it is no longer than the matching portion. Read the length last,
         // because hash fields can expire during the comparison.
-        return session.send(lengthOf(key, content).query()) instanceof Reply.Int(var length) && length <= shared;
+        return session.send(lengthCheckFor(key, content).query()) instanceof Reply.Int(var length) && length <= matchCount;
     }
 
     /// Returns whether the cluster's value equals `content`. The caller must already know that their lengths are
@@ -91,31 +91,31 @@ public record LargeValues(TargetSession session) {
         if (!holdsOnlyPartsOf(key, content)) {
             return false;
         } else if (content instanceof StreamContent stream) {
-            Reply found = session.send(key.database(), "XINFO", "STREAM", key.name());
-            return Words.number(Words.field(found, "entries-added"), -1) == stream.entriesAdded()
-                    && Words.number(Words.field(found, "groups"), -1)
+            Reply stored = session.send(key.database(), "XINFO", "STREAM", key.name());
+            return Resp.number(Resp.field(stored, "entries-added"), -1) == stream.entriesAdded()
+                    && Resp.number(Resp.field(stored, "groups"), -1)
                             == stream.groups().size();
         }
         // For a hash with expiring fields, each field's expiry time must match too. -1 means that the field never
         // expires.
-        return !(Payloads.withoutExpired(content) instanceof Content.ExpiringHash(var held, var times))
-                || held.size()
-                        == shared(
-                                List.copyOf(held.keySet()),
+        return !(Payloads.withoutExpired(content) instanceof Content.ExpiringHash(var valuesByName, var expiryTimes))
+                || valuesByName.size()
+                        == matchCount(
+                                List.copyOf(valuesByName.keySet()),
                                 Value::length,
-                                (_, page) -> TargetCommand.on(
+                                (_, page) -> TargetCommand.forKey(
                                         key,
                                         "HPEXPIRETIME",
                                         Stream.concat(Stream.of("FIELDS", page.size()), page.stream())
                                                 .toArray()),
-                                (field, found) -> Words.number(found, 0) == times.getOrDefault(field, -1L));
+                                (field, stored) -> Resp.number(stored, 0) == expiryTimes.getOrDefault(field, -1L));
     }
 
     /// Compares a string page by page, and returns the total length of the leading pages that match.
-    private long matchingBytes(Key key, byte[] text) throws CommandFailed, InterruptedException {
+    private long countMatchingBytes(Key key, byte[] text) throws CommandFailed, InterruptedException {
         int offset = 0;
         while (offset < text.length
-                && session.send(TargetCommand.on(key, "GETRANGE", offset, offset + PAGE_BYTES - 1))
+                && session.send(TargetCommand.forKey(key, "GETRANGE", offset, offset + PAGE_BYTES - 1))
                         instanceof Reply.Bulk page) {
             int length = page.bytes().length;
             if (length == 0
@@ -127,22 +127,22 @@ public record LargeValues(TargetSession session) {
         return offset;
     }
 
-    private long matchingElements(Key key, KeyType type, Map<Value, Value> held)
+    private long countMatchingElements(Key key, KeyType type, Map<Value, Value> valuesByName)
             throws CommandFailed, InterruptedException {
         String command = switch (type) {
             case HASH, STRING -> "HMGET";
             case SET -> "SMISMEMBER";
             case SORTED_SET -> "ZMSCORE";
         };
-        return shared(
-                List.copyOf(held.entrySet()),
+        return matchCount(
+                List.copyOf(valuesByName.entrySet()),
                 element -> element.getKey().length() + element.getValue().length(),
-                (_, page) -> TargetCommand.on(
+                (_, page) -> TargetCommand.forKey(
                         key, command, page.stream().map(Map.Entry::getKey).toArray()),
-                (element, found) -> switch (type) {
-                    case HASH, STRING -> isValue(element.getValue(), found);
-                    case SET -> Words.number(found, 0) == 1;
-                    case SORTED_SET -> isValue(Pieces.scoreOf(element.getValue()), found);
+                (element, stored) -> switch (type) {
+                    case HASH, STRING -> equalsValue(element.getValue(), stored);
+                    case SET -> Resp.number(stored, 0) == 1;
+                    case SORTED_SET -> equalsValue(Pieces.formatScore(element.getValue()), stored);
                 });
     }
 
@@ -150,37 +150,37 @@ public record LargeValues(TargetSession session) {
     ///
     /// @param query builds the command for a page from the page's offset and elements. The command must return one
     ///     reply for each element.
-    private <T> long shared(
+    private <T> long matchCount(
             List<T> elements,
-            ToIntFunction<T> bytesOf,
+            ToIntFunction<T> sizeOf,
             BiFunction<Integer, List<T>, TargetCommand> query,
             BiPredicate<T, Reply> matches)
             throws CommandFailed, InterruptedException {
-        long shared = 0;
+        long matchCount = 0;
         int end = 0;
         while (end < elements.size()) {
             int offset = end;
             // Extend the page until it reaches the limit on elements or on bytes.
             for (long bytes = 0; end < elements.size() && end - offset < PAGE_ELEMENTS && bytes < PAGE_BYTES; end++) {
-                bytes += bytesOf.applyAsInt(elements.get(end));
+                bytes += sizeOf.applyAsInt(elements.get(end));
             }
             List<T> page = elements.subList(offset, end);
-            List<Reply> found = Words.elements(session.send(query.apply(offset, page)));
-            shared += IntStream.range(0, found.size())
-                    .filter(i -> matches.test(page.get(i), found.get(i)))
+            List<Reply> stored = Resp.elements(session.send(query.apply(offset, page)));
+            matchCount += IntStream.range(0, stored.size())
+                    .filter(i -> matches.test(page.get(i), stored.get(i)))
                     .count();
         }
-        return shared;
+        return matchCount;
     }
 
-    private static boolean isValue(Value value, Reply found) {
-        return found.equals(Reply.bulk(value.bytes()));
+    private static boolean equalsValue(Value value, Reply stored) {
+        return stored.equals(Reply.bulk(value.bytes()));
     }
 
-    private static boolean isEntry(StreamContent.Entry entry, Reply found) {
-        List<Reply> words = entry.words().stream()
+    private static boolean equalsEntry(StreamContent.Entry entry, Reply stored) {
+        List<Reply> words = entry.fieldsAndValues().stream()
                 .<Reply>map(word -> Reply.bulk(word.bytes()))
                 .toList();
-        return found.equals(Reply.array(Reply.bulk(Pieces.textOf(entry.id())), new Reply.Array(words)));
+        return stored.equals(Reply.array(Reply.bulk(Pieces.formatStreamId(entry.id())), new Reply.Array(words)));
     }
 }

@@ -12,16 +12,16 @@ final class LoadCounter {
     private static final int REFUSALS_KEPT_MAX = 100;
 
     private final List<LoadResult.Refusal> refusals = new ArrayList<>();
-    private final BiConsumer<Key, ExistingKeys.State> skipped;
+    private final BiConsumer<Key, ExistingKeys.State> onSkipped;
     private long loaded;
     private long existed;
     private long expired;
     private long refused;
-    private long withoutSiblings;
-    private long bytes;
+    private long lostSiblings;
+    private long loadedBytes;
 
-    LoadCounter(BiConsumer<Key, ExistingKeys.State> skipped) {
-        this.skipped = skipped;
+    LoadCounter(BiConsumer<Key, ExistingKeys.State> onSkipped) {
+        this.onSkipped = onSkipped;
     }
 
     /// Counts a key that was written.
@@ -29,13 +29,13 @@ final class LoadCounter {
     /// @param keepsSiblings whether the key's siblings (concurrent values), if it has any, were written too
     synchronized void loaded(DumpedKey key, boolean keepsSiblings) {
         loaded++;
-        bytes += key.payload().length();
-        withoutSiblings += keepsSiblings || key.siblings().isEmpty() ? 0 : 1;
+        loadedBytes += key.payload().length();
+        lostSiblings += keepsSiblings || key.siblings().isEmpty() ? 0 : 1;
     }
 
     /// Counts a key that was skipped because the cluster already has it.
     synchronized void existed(DumpedKey key, ExistingKeys.State state) {
-        skipped.accept(key.key(), state);
+        onSkipped.accept(key.key(), state);
         existed++;
     }
 
@@ -51,6 +51,6 @@ final class LoadCounter {
     }
 
     synchronized LoadResult result() {
-        return new LoadResult(loaded, existed, expired, refused, withoutSiblings, bytes, refusals);
+        return new LoadResult(loaded, existed, expired, refused, lostSiblings, loadedBytes, refusals);
     }
 }

@@ -26,7 +26,7 @@ public record LoadResult(
 
         /// Returns the key and the reason as one line that is safe to print.
         public String printable() {
-            return KeyNames.printable(key) + ": " + KeyNames.masked(reason);
+            return KeyNames.printable(key) + ": " + KeyNames.maskControlCharacters(reason);
         }
     }
 
@@ -35,7 +35,7 @@ public record LoadResult(
     }
 
     /// Returns the total number of keys, regardless of their outcome.
-    public long keys() {
+    public long totalKeys() {
         return loaded + existed + expired + refused;
     }
 }

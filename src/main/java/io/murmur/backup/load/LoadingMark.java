@@ -8,11 +8,11 @@ import io.murmur.encoding.rdb.DumpedKey;
 public final class LoadingMark {
 
     /// The *far* mark, which most keys get: a time in the year 8765.
-    private static final long FAR_MILLIS = 214_444_444_444_444L;
+    private static final long FAR_MARK_MILLIS = 214_444_444_444_444L;
 
     /// The distance by which the *near* mark precedes the real expiry time. Only leaderless keys that expire get a
     /// near mark.
-    private static final long EARLIER_MILLIS = 1_009;
+    private static final long NEAR_MARK_OFFSET_MILLIS = 1_009;
 
     /// The tolerance for the near mark of a key with siblings. A sibling can be written only with a relative expiry
     /// time, so network latency and clock skew shift its mark.
@@ -26,22 +26,22 @@ public final class LoadingMark {
     ///
     /// A leaderless key that expires is marked with a time shortly before its real expiry time. The reason is that
     /// a failed replica can return with a write that the last command did not see, and that write must expire too.
-    static long of(DumpedKey key, TargetNamespace namespace) {
+    static long forKey(DumpedKey key, TargetNamespace namespace) {
         return namespace.isLeaderless() && key.expiresAt() != DumpedKey.NEVER
-                ? key.expiresAt() - EARLIER_MILLIS
-                : FAR_MILLIS;
+                ? key.expiresAt() - NEAR_MARK_OFFSET_MILLIS
+                : FAR_MARK_MILLIS;
     }
 
     /// Returns whether an expiry time is the mark in the year 8765. Only this mark can be recognized without knowing
     /// the key's real expiry time.
     public static boolean isFarMark(long expiresAt) {
-        return Math.abs(expiresAt - FAR_MILLIS) <= FAR_TOLERANCE_MILLIS;
+        return Math.abs(expiresAt - FAR_MARK_MILLIS) <= FAR_TOLERANCE_MILLIS;
     }
 
-    /// Returns whether `found`, the key's expiry time in the cluster, is a mark.
-    static boolean matches(long found, DumpedKey key, TargetNamespace namespace) {
+    /// Returns whether `storedExpiry`, the key's expiry time in the cluster, is a mark.
+    static boolean matches(long storedExpiry, DumpedKey key, TargetNamespace namespace) {
         long tolerance = key.siblings().isEmpty() ? 0 : NEAR_TOLERANCE_MILLIS;
         // The real expiry time can lie within the tolerance, but it means that the key is complete.
-        return found != key.expiresAt() && (isFarMark(found) || Math.abs(found - of(key, namespace)) <= tolerance);
+        return storedExpiry != key.expiresAt() && (isFarMark(storedExpiry) || Math.abs(storedExpiry - forKey(key, namespace)) <= tolerance);
     }
 }

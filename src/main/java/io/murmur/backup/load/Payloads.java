@@ -28,7 +28,7 @@ public final class Payloads {
     /// element.
     private static final int ELEMENT_HEAP_BYTES = 256;
 
-    private static final int SMALL_BYTES = 256;
+    private static final int SMALL_PAYLOAD_BYTES = 256;
 
     private static final DumpLimits LIMITS = new DumpLimits(
             bytesMax(), Math.clamp(Runtime.getRuntime().maxMemory() / ELEMENT_HEAP_BYTES, 1, Integer.MAX_VALUE));
@@ -51,18 +51,18 @@ public final class Payloads {
             content = DumpReader.readAnyType(payload, LIMITS);
         } catch (MalformedBytes _) {
             throw new MalformedBytes(
-                    DumpReader.exceeds(payload, LIMITS)
+                    DumpReader.exceedsLimits(payload, LIMITS)
                             ? "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX"
                             : "a damaged value");
         }
-        if (content instanceof Content.Unsupported(var what)) {
-            throw new MalformedBytes(what + ", which Murmur does not have");
+        if (content instanceof Content.Unsupported(var description)) {
+            throw new MalformedBytes(description + ", which Murmur does not have");
         }
         return content;
     }
 
     /// Decodes a payload. Returns null in the cases in which [#content] throws.
-    public static @Nullable Content contentOrNull(byte[] payload) {
+    public static @Nullable Content decodeOrNull(byte[] payload) {
         try {
             return content(payload);
         } catch (MalformedBytes _) {
@@ -72,13 +72,13 @@ public final class Payloads {
 
     /// Returns whether the decompressed strings of a payload exceed the given size.
     static boolean isLargerThan(byte[] payload, int bytes) {
-        return DumpReader.exceeds(payload, new DumpLimits(bytes, LIMITS.elementsMax()));
+        return DumpReader.exceedsLimits(payload, new DumpLimits(bytes, LIMITS.elementsMax()));
     }
 
     /// Estimates the uncompressed size of a payload, which can be 90 times its length. The estimate serves to size
     /// batches, so small payloads are not decoded.
-    public static long unpackedBytes(byte[] payload) {
-        return payload.length < SMALL_BYTES
+    public static long estimateUncompressedBytes(byte[] payload) {
+        return payload.length < SMALL_PAYLOAD_BYTES
                 ? payload.length
                 : Math.max(payload.length, DumpReader.unpackedBytes(payload, LIMITS));
     }
@@ -93,10 +93,10 @@ public final class Payloads {
         long now = System.currentTimeMillis();
         return key.expiresAt() <= now
                 || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
-                        && contentOrNull(key.payload().bytes())
-                                instanceof Content.ExpiringHash(var held, var expiryTimes)
+                        && decodeOrNull(key.payload().bytes())
+                                instanceof Content.ExpiringHash(var allFields, var expiryTimes)
                         // Every field has an expiry time, and even the latest of these times has passed.
-                        && expiryTimes.size() == held.size()
+                        && expiryTimes.size() == allFields.size()
                         && Collections.max(expiryTimes.values()) <= now);
     }
 
@@ -105,10 +105,10 @@ public final class Payloads {
         if (Arrays.equals(one, other)) {
             return true;
         }
-        Content first = contentOrNull(one);
-        Content second = contentOrNull(other);
+        Content first = decodeOrNull(one);
+        Content second = decodeOrNull(other);
         if (first instanceof StreamContent left && second instanceof StreamContent right) {
-            return withoutConsumerTimes(left).equals(withoutConsumerTimes(right));
+            return withoutIncomparableFields(left).equals(withoutIncomparableFields(right));
         }
         if (first instanceof Content.Text(var left) && second instanceof Content.Text(var right)) {
             return left.equals(right) || haveSameRegisters(left.bytes(), right.bytes());
@@ -118,7 +118,7 @@ public final class Payloads {
 
     /// Clears the parts of a stream that cannot be compared. Redis does not replicate the time at which a consumer
     /// was last seen, and it infers a group's count of read entries in several ways.
-    private static StreamContent withoutConsumerTimes(StreamContent stream) {
+    private static StreamContent withoutIncomparableFields(StreamContent stream) {
         List<StreamContent.Group> groups = stream.groups().stream()
                 .map(group -> new StreamContent.Group(
                         group.name(),
@@ -135,11 +135,11 @@ public final class Payloads {
     /// Removes the hash fields that have expired. A payload can still contain such fields if they were not deleted
     /// yet.
     static Content withoutExpired(Content content) {
-        if (!(content instanceof Content.ExpiringHash(var held, var expiresAt))) {
+        if (!(content instanceof Content.ExpiringHash(var allFields, var expiresAt))) {
             return content;
         }
         long now = System.currentTimeMillis();
-        SequencedMap<Value, Value> fields = new LinkedHashMap<>(held);
+        SequencedMap<Value, Value> fields = new LinkedHashMap<>(allFields);
         Map<Value, Long> expiryTimes = new HashMap<>(expiresAt);
         fields.keySet().removeIf(field -> expiresAt.getOrDefault(field, Long.MAX_VALUE) <= now);
         expiryTimes.keySet().retainAll(fields.keySet());

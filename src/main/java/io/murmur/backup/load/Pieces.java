@@ -24,56 +24,56 @@ import java.util.stream.StreamSupport;
 /// further piece is a list of commands that add to the value.
 final class Pieces {
 
-    private static final int PIECE_BYTES = 1 << 20;
-    private static final int PIECE_COMMANDS = 2_000;
-    private static final int COMMAND_ELEMENTS = 500;
+    private static final int PIECE_BYTES_MAX = 1 << 20;
+    private static final int PIECE_COMMANDS_MAX = 2_000;
+    private static final int COMMAND_ELEMENTS_MAX = 500;
 
     private final Key key;
-    private final Content first;
-    private final Iterator<TargetCommand> rest;
+    private final Content firstPiece;
+    private final Iterator<TargetCommand> remainingCommands;
 
     /// @param valueBytesMax the largest command argument that the cluster accepts, in bytes
     Pieces(Key key, Content content, int valueBytesMax) {
         this.key = key;
-        this.first = firstOf(content);
-        this.rest = switch (content) {
-            case Content.Text(var value) -> restOf(value, valueBytesMax).iterator();
+        this.firstPiece = firstPieceOf(content);
+        this.remainingCommands = switch (content) {
+            case Content.Text(var value) -> remainingCommandsOf(value, valueBytesMax).iterator();
             case Content.Items(var items) -> addCommands("RPUSH", items.iterator(), List::of);
-            case Content.Elements elements -> restOf(elements);
-            case Content.ExpiringHash hash -> restOf(hash).iterator();
-            case StreamContent stream -> restOf(stream).iterator();
-            case Content.Unsupported(var what) -> throw new IllegalArgumentException(what + " has no pieces");
+            case Content.Elements elements -> remainingCommandsOf(elements);
+            case Content.ExpiringHash hash -> remainingCommandsOf(hash).iterator();
+            case StreamContent stream -> remainingCommandsOf(stream).iterator();
+            case Content.Unsupported(var description) -> throw new IllegalArgumentException(description + " has no pieces");
         };
     }
 
     /// Returns the value that creates the key: an empty string, the first element of a collection, or a stream with
     /// only its consumer groups.
-    Content first() {
-        return first;
+    Content firstPiece() {
+        return firstPiece;
     }
 
     /// Returns the commands of the next piece, which fit into one transaction. Returns an empty list after the last
     /// piece.
     List<TargetCommand> next() {
         List<TargetCommand> piece = new ArrayList<>();
-        for (long bytes = 0; rest.hasNext() && bytes < PIECE_BYTES && piece.size() < PIECE_COMMANDS; ) {
-            piece.add(rest.next());
+        for (long bytes = 0; remainingCommands.hasNext() && bytes < PIECE_BYTES_MAX && piece.size() < PIECE_COMMANDS_MAX; ) {
+            piece.add(remainingCommands.next());
             bytes += piece.getLast().request().weight();
         }
         return piece;
     }
 
-    private static Content firstOf(Content content) {
+    private static Content firstPieceOf(Content content) {
         return switch (content) {
             case Content.Text _, Content.Unsupported _ -> new Content.Text(Value.EMPTY);
             case Content.Items(var items) -> new Content.Items(items.subList(0, 1));
             case Content.Elements elements -> {
                 Map.Entry<Value, Value> element = elements.entries().firstEntry();
-                SequencedMap<Value, Value> held = new LinkedHashMap<>();
-                held.put(element.getKey(), element.getValue());
-                yield new Content.Elements(elements.type(), held);
+                SequencedMap<Value, Value> entries = new LinkedHashMap<>();
+                entries.put(element.getKey(), element.getValue());
+                yield new Content.Elements(elements.type(), entries);
             }
-            case Content.ExpiringHash hash -> firstOf(new Content.Elements(KeyType.HASH, hash.entries()));
+            case Content.ExpiringHash hash -> firstPieceOf(new Content.Elements(KeyType.HASH, hash.entries()));
             // The consumer groups must be part of the RESTORE. No other command can create a pending entry for a
             // deleted message, or set the times of a consumer.
             case StreamContent stream -> {
@@ -83,44 +83,44 @@ final class Pieces {
         };
     }
 
-    private Stream<TargetCommand> restOf(Value text, int valueBytesMax) {
+    private Stream<TargetCommand> remainingCommandsOf(Value text, int valueBytesMax) {
         if (text.length() <= valueBytesMax) {
             // KEEPTTL preserves the expiry time, which marks the key as incomplete. See LoadingMark.
-            return Stream.of(TargetCommand.on(key, "SET", text, "KEEPTTL"));
+            return Stream.of(TargetCommand.forKey(key, "SET", text, "KEEPTTL"));
         }
-        int size = Math.min(PIECE_BYTES, valueBytesMax);
-        return IntStream.range(0, Math.ceilDiv(text.length(), size))
-                .map(piece -> piece * size)
-                .mapToObj(at -> TargetCommand.on(
-                        key, "SETRANGE", at, Arrays.copyOfRange(text.bytes(), at, Math.min(text.length(), at + size))));
+        int pieceBytes = Math.min(PIECE_BYTES_MAX, valueBytesMax);
+        return IntStream.range(0, Math.ceilDiv(text.length(), pieceBytes))
+                .map(piece -> piece * pieceBytes)
+                .mapToObj(offset -> TargetCommand.forKey(
+                        key, "SETRANGE", offset, Arrays.copyOfRange(text.bytes(), offset, Math.min(text.length(), offset + pieceBytes))));
     }
 
-    private Iterator<TargetCommand> restOf(Content.Elements elements) {
-        Iterator<Map.Entry<Value, Value>> held = elements.entries().entrySet().iterator();
+    private Iterator<TargetCommand> remainingCommandsOf(Content.Elements elements) {
+        Iterator<Map.Entry<Value, Value>> entries = elements.entries().entrySet().iterator();
         if (elements.type() == KeyType.SET) {
-            return addCommands("SADD", held, member -> List.of(member.getKey()));
+            return addCommands("SADD", entries, member -> List.of(member.getKey()));
         }
         return elements.type() == KeyType.HASH
-                ? addCommands("HSET", held, field -> List.of(field.getKey(), field.getValue()))
-                : addCommands("ZADD", held, member -> List.of(scoreOf(member.getValue()), member.getKey()));
+                ? addCommands("HSET", entries, field -> List.of(field.getKey(), field.getValue()))
+                : addCommands("ZADD", entries, member -> List.of(formatScore(member.getValue()), member.getKey()));
     }
 
-    private Stream<TargetCommand> restOf(Content.ExpiringHash hash) {
-        Iterable<TargetCommand> fields = () -> restOf(new Content.Elements(KeyType.HASH, hash.entries()));
+    private Stream<TargetCommand> remainingCommandsOf(Content.ExpiringHash hash) {
+        Iterable<TargetCommand> fields = () -> remainingCommandsOf(new Content.Elements(KeyType.HASH, hash.entries()));
         return Stream.concat(
                 StreamSupport.stream(fields.spliterator(), false),
                 hash.expiresAt().entrySet().stream()
-                        .map(end -> TargetCommand.on(key, "HPEXPIREAT", end.getValue(), "FIELDS", 1, end.getKey())));
+                        .map(fieldExpiry -> TargetCommand.forKey(key, "HPEXPIREAT", fieldExpiry.getValue(), "FIELDS", 1, fieldExpiry.getKey())));
     }
 
     /// Converts a score from its stored form, the eight bytes of a double, to the text that `ZADD` accepts.
-    static Value scoreOf(Value bits) {
+    static Value formatScore(Value bits) {
         return Value.of(new Reply.Real(Double.longBitsToDouble(new BytesReader(bits.bytes()).i64())).text());
     }
 
-    /// Returns the commands that add all elements except the first, which [#first] already contains.
+    /// Returns the commands that add all elements except the first, which [#firstPiece] already contains.
     private <T> Iterator<TargetCommand> addCommands(
-            String command, Iterator<T> elements, Function<T, List<Value>> words) {
+            String command, Iterator<T> elements, Function<T, List<Value>> toArguments) {
         elements.next();
         return new Iterator<>() {
             @Override
@@ -132,36 +132,36 @@ final class Pieces {
             public TargetCommand next() {
                 List<Value> arguments = new ArrayList<>();
                 long bytes = 0;
-                for (int i = 0; i < COMMAND_ELEMENTS && bytes < PIECE_BYTES && elements.hasNext(); i++) {
-                    List<Value> element = words.apply(elements.next());
+                for (int i = 0; i < COMMAND_ELEMENTS_MAX && bytes < PIECE_BYTES_MAX && elements.hasNext(); i++) {
+                    List<Value> element = toArguments.apply(elements.next());
                     arguments.addAll(element);
                     bytes += element.getFirst().length() + element.getLast().length();
                 }
-                return TargetCommand.on(key, command, arguments.toArray());
+                return TargetCommand.forKey(key, command, arguments.toArray());
             }
         };
     }
 
-    private Stream<TargetCommand> restOf(StreamContent stream) {
+    private Stream<TargetCommand> remainingCommandsOf(StreamContent stream) {
         return Stream.concat(
                 stream.entries().stream()
-                        .map(entry -> TargetCommand.on(
+                        .map(entry -> TargetCommand.forKey(
                                 key,
                                 "XADD",
-                                Stream.concat(Stream.of(textOf(entry.id())), entry.words().stream())
+                                Stream.concat(Stream.of(formatStreamId(entry.id())), entry.fieldsAndValues().stream())
                                         .toArray())),
                 // Set the stream's counters last, because each XADD changes them.
-                Stream.of(TargetCommand.on(
+                Stream.of(TargetCommand.forKey(
                         key,
                         "XSETID",
-                        textOf(stream.lastId()),
+                        formatStreamId(stream.lastId()),
                         "ENTRIESADDED",
                         stream.entriesAdded(),
                         "MAXDELETEDID",
-                        textOf(stream.deletedIdMax()))));
+                        formatStreamId(stream.deletedIdMax()))));
     }
 
-    static String textOf(StreamId id) {
+    static String formatStreamId(StreamId id) {
         return Long.toUnsignedString(id.millis()) + "-" + Long.toUnsignedString(id.sequence());
     }
 }

@@ -15,7 +15,7 @@ public final class ProgressLine {
 
     private final PrintWriter out;
     private final boolean isTerminal;
-    private long shownNanos = System.nanoTime();
+    private long lastShownNanos = System.nanoTime();
 
     public ProgressLine(PrintWriter out, boolean isTerminal) {
         this.out = out;
@@ -26,8 +26,8 @@ public final class ProgressLine {
     /// key.
     public synchronized void show(Supplier<String> text) {
         long now = System.nanoTime();
-        if (now - shownNanos >= (isTerminal ? TERMINAL_INTERVAL_NANOS : LOG_INTERVAL_NANOS)) {
-            shownNanos = now;
+        if (now - lastShownNanos >= (isTerminal ? TERMINAL_INTERVAL_NANOS : LOG_INTERVAL_NANOS)) {
+            lastShownNanos = now;
             out.print(isTerminal ? CLEAR_LINE + text.get() : text.get() + "\n");
             out.flush();
         }

@@ -2,7 +2,7 @@ package io.murmur.backup.load;
 
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Value;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,16 +14,16 @@ final class StringGroup {
     record Scope(int database, TargetNamespace namespace) {}
 
     private final List<DumpedKey> keys = new ArrayList<>();
-    private final List<Object> words = new ArrayList<>();
+    private final List<Object> arguments = new ArrayList<>();
 
     StringGroup(boolean replaces) {
-        words.add(replaces ? "MSET" : "MSETNX");
+        arguments.add(replaces ? "MSET" : "MSETNX");
     }
 
-    void add(DumpedKey key, Value text) {
+    void add(DumpedKey key, Value value) {
         keys.add(key);
-        words.add(key.key().name());
-        words.add(text);
+        arguments.add(key.key().name());
+        arguments.add(value);
     }
 
     List<DumpedKey> keys() {
@@ -33,6 +33,6 @@ final class StringGroup {
     /// Returns the command, which writes either all strings or none. Its reply is 0 if one of the keys exists and
     /// must not be replaced.
     TargetCommand command() {
-        return new TargetCommand(keys.getFirst().key().database(), Words.requestOf(words));
+        return new TargetCommand(keys.getFirst().key().database(), Resp.requestOf(arguments));
     }
 }

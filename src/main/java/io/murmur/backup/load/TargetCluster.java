@@ -9,7 +9,7 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeClient;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RedisLogin;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public final class TargetCluster {
     /// `murmur.redis.value-bytes-max`.
     private static final int VALUE_BYTES_ASSUMED = 4 << 20;
 
-    private final List<Address> ports;
+    private final List<Address> addresses;
     private final RedisLogin login;
     private final Duration retryTimeout;
     private final List<TargetNamespace> namespaces;
@@ -39,25 +39,25 @@ public final class TargetCluster {
     private final int valueBytesMax;
 
     private TargetCluster(
-            Address first, RedisLogin login, Duration retryTimeout, int databases, Reply topology, Reply limit) {
+            Address firstAddress, RedisLogin login, Duration retryTimeout, int databases, Reply topology, Reply configReply) {
         this.login = login;
         this.retryTimeout = retryTimeout;
         this.databases = databases;
-        this.ports = portsOf(first, topology);
-        this.namespaces = Words.elements(Words.field(topology, "namespaces")).stream()
-                .map(TargetCluster::namespaceIn)
+        this.addresses = addressesOf(firstAddress, topology);
+        this.namespaces = Resp.elements(Resp.field(topology, "namespaces")).stream()
+                .map(TargetCluster::parseNamespace)
                 .toList();
         this.prefixes = namespaces.stream()
                 .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
                 .toList();
-        this.valueBytesMax = (int) Words.number(Words.field(limit, "proto-max-bulk-len"), VALUE_BYTES_ASSUMED);
+        this.valueBytesMax = (int) Resp.number(Resp.field(configReply, "proto-max-bulk-len"), VALUE_BYTES_ASSUMED);
     }
 
     /// Discovers the cluster that a node belongs to. Sessions use the login and the timeout of the given client.
     ///
     /// @param warnings receives a warning if the node's disk is full, because commands may then have to wait
     /// @throws CommandFailed if the node has no plain port, or that port cannot be used
-    public static TargetCluster of(NodeClient node, Consumer<String> warnings)
+    public static TargetCluster discover(NodeClient node, Consumer<String> warnings)
             throws CommandFailed, InterruptedException {
         NodeStatus status = node.status();
         Integer port = status.node().singlePort();
@@ -72,84 +72,84 @@ public final class TargetCluster {
                     + " is full. If most disks are, this command may wait, and fail after --timeout.");
         }
         int databases = status.databases() != null && status.databases().on() ? Key.DATABASES : 1;
-        return at(new Address(node.address().host(), port), node.redisLogin(), node.timeout(), databases);
+        return discoverAt(new Address(node.address().host(), port), node.redisLogin(), node.timeout(), databases);
     }
 
     /// Discovers the cluster behind a plain port.
     ///
     /// @param retryTimeout how long a session retries while none of its commands succeeds
     /// @param databases the number of databases that clients can select
-    public static TargetCluster at(Address plainPort, RedisLogin login, Duration retryTimeout, int databases)
+    public static TargetCluster discoverAt(Address plainPort, RedisLogin login, Duration retryTimeout, int databases)
             throws CommandFailed, InterruptedException {
         try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout)) {
-            Reply topology = session.require(0, "KV.TOPOLOGY");
+            Reply topology = session.sendOrThrow(0, "KV.TOPOLOGY");
             // The user may lack the permission for CONFIG. The constructor then assumes a default limit.
-            Reply limit = session.attempt(List.of(new TargetCommand(0, Words.request("CONFIG", "GET", "proto-*"))))
+            Reply configReply = session.sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("CONFIG", "GET", "proto-*"))))
                     .getFirst();
-            return new TargetCluster(plainPort, login, retryTimeout, databases, topology, limit);
+            return new TargetCluster(plainPort, login, retryTimeout, databases, topology, configReply);
         }
     }
 
     /// Returns the plain ports of all nodes. For the node that replied, the address that reached it replaces the
     /// address that it announces.
-    private static List<Address> portsOf(Address first, Reply topology) {
-        List<Address> ports = new ArrayList<>(List.of(first));
-        List<Reply> nodes = Words.elements(Words.field(topology, "nodes"));
-        long self = Words.number(Words.field(topology, "self"), -1);
+    private static List<Address> addressesOf(Address firstAddress, Reply topology) {
+        List<Address> addresses = new ArrayList<>(List.of(firstAddress));
+        List<Reply> nodes = Resp.elements(Resp.field(topology, "nodes"));
+        long selfIndex = Resp.number(Resp.field(topology, "self"), -1);
         for (int i = 0; i < nodes.size(); i++) {
-            int port = (int) Words.number(Words.field(nodes.get(i), "port"), 0);
-            if (i != self && port > 0) {
-                ports.add(new Address(Words.text(Words.field(nodes.get(i), "host")), port));
+            int port = (int) Resp.number(Resp.field(nodes.get(i), "port"), 0);
+            if (i != selfIndex && port > 0) {
+                addresses.add(new Address(Resp.text(Resp.field(nodes.get(i), "host")), port));
             }
         }
-        return List.copyOf(ports);
+        return List.copyOf(addresses);
     }
 
-    private static TargetNamespace namespaceIn(Reply fields) {
+    private static TargetNamespace parseNamespace(Reply fields) {
         return new TargetNamespace(
-                Words.text(Words.field(fields, "name")),
-                Words.text(Words.field(fields, "protocol")),
-                Words.number(Words.field(fields, "together"), 0) == 1);
+                Resp.text(Resp.field(fields, "name")),
+                Resp.text(Resp.field(fields, "protocol")),
+                Resp.number(Resp.field(fields, "together"), 0) == 1);
     }
 
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
-        return new TargetSession(ports, login, retryTimeout);
+        return new TargetSession(addresses, login, retryTimeout);
     }
 
     /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.
     public long earliestClockMicros() throws CommandFailed, InterruptedException {
-        long earliest;
+        long earliestMicros;
         // The first request is retried, so that at least one node's time is known. The others are sent only once.
-        try (TargetSession any = session()) {
-            earliest = microsIn(any.require(0, "TIME"));
+        try (TargetSession anySession = session()) {
+            earliestMicros = parseMicros(anySession.sendOrThrow(0, "TIME"));
         }
         for (TargetSession nodeSession : sessionPerNode()) {
             try (nodeSession) {
                 Reply time = nodeSession
-                        .attempt(List.of(new TargetCommand(0, Words.request("TIME"))))
+                        .sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("TIME"))))
                         .getFirst();
-                earliest = time instanceof Reply.Failure ? earliest : Math.min(earliest, microsIn(time));
+                earliestMicros = time instanceof Reply.Failure ? earliestMicros : Math.min(earliestMicros, parseMicros(time));
             }
         }
-        return earliest;
+        return earliestMicros;
     }
 
-    private static long microsIn(Reply time) {
-        List<Reply> parts = Words.elements(time);
-        return Words.number(parts.getFirst(), 0) * 1_000_000 + Words.number(parts.getLast(), 0);
+    private static long parseMicros(Reply time) {
+        List<Reply> parts = Resp.elements(time);
+        return Resp.number(parts.getFirst(), 0) * 1_000_000 + Resp.number(parts.getLast(), 0);
     }
 
     /// Returns one session for each node. These sessions do not fail over to other nodes.
     public List<TargetSession> sessionPerNode() {
-        return ports.stream()
+        return addresses.stream()
                 .map(port -> new TargetSession(List.of(port), login, retryTimeout))
                 .toList();
     }
 
     /// Opens a connection to the first node for a subscription. The connection has no retries and no read timeout.
     public RedisConnection connect() throws IOException {
-        return new RedisConnection(ports.getFirst().host(), ports.getFirst().port(), login, Duration.ZERO);
+        return new RedisConnection(addresses.getFirst().host(), addresses.getFirst().port(), login, Duration.ZERO);
     }
 
     /// Returns all namespaces, starting with the default namespace.
@@ -162,8 +162,8 @@ public final class TargetCluster {
         // Start at 1, because the default namespace has no prefix.
         for (int i = 1; i < prefixes.size(); i++) {
             byte[] prefix = prefixes.get(i);
-            int to = key.nameAt() + prefix.length;
-            if (key.length() >= to && Arrays.equals(key.bytes(), key.nameAt(), to, prefix, 0, prefix.length)) {
+            int prefixEnd = key.nameOffset() + prefix.length;
+            if (key.length() >= prefixEnd && Arrays.equals(key.bytes(), key.nameOffset(), prefixEnd, prefix, 0, prefix.length)) {
                 return namespaces.get(i);
             }
         }

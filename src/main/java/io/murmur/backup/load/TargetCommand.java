@@ -2,7 +2,7 @@ package io.murmur.backup.load;
 
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,11 +11,11 @@ import java.util.List;
 public record TargetCommand(int database, Request request) {
 
     /// Returns the command `name key arguments...`, to run in the key's database.
-    public static TargetCommand on(Key key, String name, Object... arguments) {
-        List<Object> words = new ArrayList<>(arguments.length + 2);
-        words.add(name);
-        words.add(key.name());
-        words.addAll(Arrays.asList(arguments));
-        return new TargetCommand(key.database(), Words.requestOf(words));
+    public static TargetCommand forKey(Key key, String name, Object... arguments) {
+        List<Object> allArguments = new ArrayList<>(arguments.length + 2);
+        allArguments.add(name);
+        allArguments.add(key.name());
+        allArguments.addAll(Arrays.asList(arguments));
+        return new TargetCommand(key.database(), Resp.requestOf(allArguments));
     }
 }

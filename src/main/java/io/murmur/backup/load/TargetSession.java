@@ -11,7 +11,7 @@ import io.murmur.tool.Pause;
 import io.murmur.tool.redis.LoginRefused;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RedisLogin;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,12 +49,12 @@ public final class TargetSession implements AutoCloseable {
     /// @param isRetry whether an earlier attempt may also have been executed
     public record Result(Reply reply, boolean isRetry) {}
 
-    private final List<Address> ports;
+    private final List<Address> addresses;
     private final RedisLogin login;
     private final Duration retryTimeout;
     private final String operationId = UUID.randomUUID().toString();
     /// The databases for which `SELECT` has succeeded on the current connection.
-    private final BitSet selectable = new BitSet();
+    private final BitSet verifiedDatabases = new BitSet();
     private @Nullable RedisConnection connection;
     private int nodeIndex;
     private int database;
@@ -63,8 +63,8 @@ public final class TargetSession implements AutoCloseable {
     private long pauseMillis;
     private long failingSinceNanos;
 
-    TargetSession(List<Address> ports, RedisLogin login, Duration retryTimeout) {
-        this.ports = ports;
+    TargetSession(List<Address> addresses, RedisLogin login, Duration retryTimeout) {
+        this.addresses = addresses;
         this.login = login;
         this.retryTimeout = retryTimeout;
     }
@@ -73,9 +73,9 @@ public final class TargetSession implements AutoCloseable {
     /// or -1 if no node did.
     int connect(int firstNode) {
         nodeIndex = firstNode;
-        for (int tried = 0; tried < ports.size(); tried++) {
+        for (int tried = 0; tried < addresses.size(); tried++) {
             try {
-                if (!isConnectionLimit(ensureConnected().ask("PING"))) {
+                if (!isConnectionLimit(ensureConnected().call("PING"))) {
                     return nodeIndex;
                 }
             } catch (IOException _) {
@@ -88,9 +88,9 @@ public final class TargetSession implements AutoCloseable {
 
     /// Sends a command that is safe to execute twice.
     ///
-    /// @param words the name and the arguments of the command, in any form that [Words#request] accepts
-    public Reply send(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
-        return send(new TargetCommand(inDatabase, Words.request(words)));
+    /// @param arguments the name and the arguments of the command, in any form that [Resp#request] accepts
+    public Reply send(int databaseNumber, Object... arguments) throws CommandFailed, InterruptedException {
+        return send(new TargetCommand(databaseNumber, Resp.request(arguments)));
     }
 
     /// Sends a command that is safe to execute twice.
@@ -99,11 +99,11 @@ public final class TargetSession implements AutoCloseable {
     }
 
     /// Sends a command like [#send], but throws [CommandFailed] if the reply is an error.
-    public Reply require(int inDatabase, Object... words) throws CommandFailed, InterruptedException {
-        return required(words[0].toString(), send(inDatabase, words));
+    public Reply sendOrThrow(int databaseNumber, Object... arguments) throws CommandFailed, InterruptedException {
+        return throwIfError(arguments[0].toString(), send(databaseNumber, arguments));
     }
 
-    private static Reply required(String command, Reply reply) throws CommandFailed {
+    private static Reply throwIfError(String command, Reply reply) throws CommandFailed {
         if (reply instanceof Reply.Failure failure) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster has refused " + command + ": " + failure.text());
         }
@@ -111,17 +111,17 @@ public final class TargetSession implements AutoCloseable {
     }
 
     /// Returns those of the given keys that exist in the cluster. The databases of the keys must be enabled.
-    public List<Key> existing(List<Key> keys) throws CommandFailed, InterruptedException {
-        List<Key> found = new ArrayList<>();
+    public List<Key> findExisting(List<Key> keys) throws CommandFailed, InterruptedException {
+        List<Key> existingKeys = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += PIPELINE_COMMANDS_MAX) {
-            List<Key> part = keys.subList(from, Math.min(keys.size(), from + PIPELINE_COMMANDS_MAX));
+            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + PIPELINE_COMMANDS_MAX));
             List<Result> results = sendAll(
-                    part.stream().map(key -> TargetCommand.on(key, "EXISTS")).toList());
-            IntStream.range(0, part.size())
-                    .filter(i -> Words.number(results.get(i).reply(), 0) > 0)
-                    .forEach(i -> found.add(part.get(i)));
+                    batch.stream().map(key -> TargetCommand.forKey(key, "EXISTS")).toList());
+            IntStream.range(0, batch.size())
+                    .filter(i -> Resp.number(results.get(i).reply(), 0) > 0)
+                    .forEach(i -> existingKeys.add(batch.get(i)));
         }
-        return found;
+        return existingKeys;
     }
 
     /// Sends commands as a pipeline, and retries those that fail temporarily. A retry can reorder the commands, and
@@ -132,7 +132,7 @@ public final class TargetSession implements AutoCloseable {
         List<Integer> open = IntStream.range(0, commands.size()).boxed().toList();
         pauseMillis = 0;
         while (!open.isEmpty()) {
-            List<Reply> replies = attempt(open.stream().map(commands::get).toList());
+            List<Reply> replies = sendWithoutRetry(open.stream().map(commands::get).toList());
             List<Integer> toRetry = new ArrayList<>();
             for (int i = 0; i < open.size(); i++) {
                 Reply reply = throwIfFatal(replies.get(i));
@@ -152,36 +152,36 @@ public final class TargetSession implements AutoCloseable {
     }
 
     /// Executes a command on `raft` or `paxos` keys exactly once.
-    public Reply once(TargetCommand command) throws CommandFailed, InterruptedException {
+    public Reply sendExactlyOnce(TargetCommand command) throws CommandFailed, InterruptedException {
         // A retry carries the same id and sequence number, so the cluster executes the command only once.
-        List<Object> words = new ArrayList<>(List.of("KV.ONCE", operationId, "SEQ", ++sequence));
+        List<Object> arguments = new ArrayList<>(List.of("KV.ONCE", operationId, "SEQ", ++sequence));
         IntStream.range(0, command.request().size())
-                .forEach(i -> words.add(command.request().at(i)));
-        return send(new TargetCommand(command.database(), Words.requestOf(words)));
+                .forEach(i -> arguments.add(command.request().bytesAt(i)));
+        return send(new TargetCommand(command.database(), Resp.requestOf(arguments)));
     }
 
     /// Executes commands on `raft` keys as one transaction, exactly once.
     ///
     /// @return an array with the reply to each command, or an error if none of the commands was executed
-    public Reply transaction(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
-        List<TargetCommand> all = new ArrayList<>(commands.size() + 2);
-        all.add(new TargetCommand(commands.getFirst().database(), Words.request("MULTI")));
-        all.addAll(commands);
-        all.add(new TargetCommand(
-                commands.getLast().database(), Words.request("KV.ONCE", operationId, "SEQ", ++sequence, "EXEC")));
+    public Reply sendTransaction(List<TargetCommand> commands) throws CommandFailed, InterruptedException {
+        List<TargetCommand> wrappedCommands = new ArrayList<>(commands.size() + 2);
+        wrappedCommands.add(new TargetCommand(commands.getFirst().database(), Resp.request("MULTI")));
+        wrappedCommands.addAll(commands);
+        wrappedCommands.add(new TargetCommand(
+                commands.getLast().database(), Resp.request("KV.ONCE", operationId, "SEQ", ++sequence, "EXEC")));
         pauseMillis = 0;
         while (true) {
-            List<Reply> replies = attempt(all);
-            Reply last = replies.getLast();
+            List<Reply> replies = sendWithoutRetry(wrappedCommands);
+            Reply execReply = replies.getLast();
             // Prefer the error of a queued command, which is more specific than EXECABORT.
             Reply reply = throwIfFatal(replies.stream()
-                    .filter(one -> last instanceof Reply.Failure && one instanceof Reply.Failure)
+                    .filter(candidate -> execReply instanceof Reply.Failure && candidate instanceof Reply.Failure)
                     .findFirst()
-                    .orElse(last));
-            if (!isTemporary(reply) && !isTemporary(last)) {
+                    .orElse(execReply));
+            if (!isTemporary(reply) && !isTemporary(execReply)) {
                 return withoutSelects(commands, reply);
             }
-            backOff(isTemporary(last) ? last : reply, false);
+            backOff(isTemporary(execReply) ? execReply : reply, false);
         }
     }
 
@@ -190,31 +190,31 @@ public final class TargetSession implements AutoCloseable {
         if (!(reply instanceof Reply.Array(var elements)) || elements.size() == commands.size()) {
             return reply;
         }
-        List<Reply> own = new ArrayList<>();
-        int at = 0;
+        List<Reply> commandReplies = new ArrayList<>();
+        int replyIndex = 0;
         for (int i = 0; i < commands.size(); i++) {
             // A SELECT was inserted wherever the database changes. Skip its reply.
-            at += i > 0 && commands.get(i).database() != commands.get(i - 1).database() ? 1 : 0;
-            own.add(elements.get(at++));
+            replyIndex += i > 0 && commands.get(i).database() != commands.get(i - 1).database() ? 1 : 0;
+            commandReplies.add(elements.get(replyIndex++));
         }
-        return new Reply.Array(own);
+        return new Reply.Array(commandReplies);
     }
 
     /// Sends commands once, without retries. If the connection breaks, each command without a reply gets the error
     /// `UNKNOWN`. If no connection can be made, each command gets `CLUSTERDOWN`.
-    public List<Reply> attempt(List<TargetCommand> commands) throws CommandFailed {
+    public List<Reply> sendWithoutRetry(List<TargetCommand> commands) throws CommandFailed {
         List<Reply> replies = new ArrayList<>(commands.size());
-        String code = "CLUSTERDOWN";
+        String errorCode = "CLUSTERDOWN";
         try {
             RedisConnection open = connectionFor(commands);
             // From here on, a broken connection leaves it unknown whether the commands were executed.
-            code = UNKNOWN;
-            exchange(open, commands, replies);
+            errorCode = UNKNOWN;
+            sendPipeline(open, commands, replies);
         } catch (LoginRefused refused) {
-            throw forbidden(String.valueOf(refused.getMessage()));
+            throw permissionError(String.valueOf(refused.getMessage()));
         } catch (IOException lost) {
             Reply failure =
-                    new Reply.Failure(code, "the plain port " + ports.get(nodeIndex) + ": " + lost.getMessage());
+                    new Reply.Failure(errorCode, "the plain port " + addresses.get(nodeIndex) + ": " + lost.getMessage());
             replies.addAll(Collections.nCopies(commands.size() - replies.size(), failure));
             switchNode();
         }
@@ -225,11 +225,11 @@ public final class TargetSession implements AutoCloseable {
         RedisConnection open = connection;
         if (open == null) {
             open = new RedisConnection(
-                    ports.get(nodeIndex).host(), ports.get(nodeIndex).port(), login, READ_TIMEOUT);
+                    addresses.get(nodeIndex).host(), addresses.get(nodeIndex).port(), login, READ_TIMEOUT);
             connection = open;
             database = 0;
-            selectable.clear();
-            selectable.set(0);
+            verifiedDatabases.clear();
+            verifiedDatabases.set(0);
         }
         return open;
     }
@@ -239,36 +239,36 @@ public final class TargetSession implements AutoCloseable {
         // Try each database before the pipeline. If a SELECT failed inside the pipeline, the following commands would
         // run in the wrong database.
         for (TargetCommand command : commands) {
-            if (!selectable.get(command.database())) {
-                required("SELECT", open.ask("SELECT", Integer.toString(command.database())));
+            if (!verifiedDatabases.get(command.database())) {
+                throwIfError("SELECT", open.call("SELECT", Integer.toString(command.database())));
                 database = command.database();
-                selectable.set(database);
+                verifiedDatabases.set(database);
             }
         }
         return open;
     }
 
-    private void exchange(RedisConnection open, List<TargetCommand> commands, List<Reply> replies) throws IOException {
+    private void sendPipeline(RedisConnection open, List<TargetCommand> commands, List<Reply> replies) throws IOException {
         List<Request> requests = new ArrayList<>(commands.size());
-        BitSet selects = new BitSet();
+        BitSet selectPositions = new BitSet();
         for (TargetCommand command : commands) {
             // A failed transaction does not execute its SELECT commands. After such a transaction, `database` is -1,
             // which forces a new SELECT.
             if (command.database() != database) {
                 database = command.database();
-                selects.set(requests.size());
-                requests.add(Words.request("SELECT", database));
+                selectPositions.set(requests.size());
+                requests.add(Resp.request("SELECT", database));
             }
             requests.add(command.request());
         }
-        if (!selects.isEmpty() && commands.getFirst().request().is(0, "MULTI")) {
+        if (!selectPositions.isEmpty() && commands.getFirst().request().is(0, "MULTI")) {
             database = -1;
         }
         int[] received = {0};
-        open.exchange(requests, reply -> {
+        open.sendPipeline(requests, reply -> {
             // Drop the replies to the inserted SELECT commands.
-            if (!selects.get(received[0]++)) {
-                replies.add(isConnectionLimit(reply) ? new Reply.Failure("CLUSTERDOWN", Words.text(reply)) : reply);
+            if (!selectPositions.get(received[0]++)) {
+                replies.add(isConnectionLimit(reply) ? new Reply.Failure("CLUSTERDOWN", Resp.text(reply)) : reply);
             }
         });
     }
@@ -277,16 +277,16 @@ public final class TargetSession implements AutoCloseable {
         if (reply instanceof Reply.Failure failure && failure.code().equals("DISKFULL")) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster has no disk space for more keys: " + failure.text());
         } else if (reply instanceof Reply.Failure failure && PERMISSION_ERRORS.contains(failure.code())) {
-            throw forbidden(failure.text());
+            throw permissionError(failure.text());
         }
         return reply;
     }
 
-    private static CommandFailed forbidden(String error) {
+    private static CommandFailed permissionError(String error) {
         return new CommandFailed(
                 ExitCode.FAILURE,
                 "the Redis port of the cluster refuses this user; check --user and its rules: "
-                        + KeyNames.masked(error));
+                        + KeyNames.maskControlCharacters(error));
     }
 
     private static boolean isTemporary(Reply reply) {
@@ -311,7 +311,7 @@ public final class TargetSession implements AutoCloseable {
         } else if (System.nanoTime() - failingSinceNanos > retryTimeout.toNanos()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "the cluster has executed no command within --timeout; the last error was " + Words.text(error));
+                    "the cluster has executed no command within --timeout; the last error was " + Resp.text(error));
         }
         if (connection != null
                 && error instanceof Reply.Failure failure
@@ -324,7 +324,7 @@ public final class TargetSession implements AutoCloseable {
 
     private void switchNode() {
         close();
-        nodeIndex = (nodeIndex + 1) % ports.size();
+        nodeIndex = (nodeIndex + 1) % addresses.size();
     }
 
     @Override

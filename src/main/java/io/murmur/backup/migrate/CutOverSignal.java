@@ -15,7 +15,7 @@ final class CutOverSignal {
 
     private final Path file;
     private final InputStream input;
-    private boolean isGiven;
+    private boolean isRequested;
 
     CutOverSignal(ImportSettings.CutOverSettings settings, InputStream input) {
         this.file = Objects.requireNonNullElse(
@@ -23,7 +23,7 @@ final class CutOverSignal {
                         Path.of("murmur-cut-over-" + ProcessHandle.current().pid()))
                 .toAbsolutePath();
         this.input = input;
-        this.isGiven = settings.isImmediate();
+        this.isRequested = settings.isImmediate();
     }
 
     /// Returns the instructions for requesting the cut-over, or an empty string if it is already requested.
@@ -32,25 +32,25 @@ final class CutOverSignal {
     /// descriptor can refer to a file that the JVM has opened.
     String prompt() {
         consumeLineBreak();
-        return isGiven ? "" : " To cut over, press Enter or create the file " + file;
+        return isRequested ? "" : " To cut over, press Enter or create the file " + file;
     }
 
-    boolean isGiven() {
+    boolean isRequested() {
         // Remember the request, because a line break can be read only once.
-        isGiven = isGiven || consumeLineBreak() || Files.exists(file);
-        return isGiven;
+        isRequested = isRequested || consumeLineBreak() || Files.exists(file);
+        return isRequested;
     }
 
     /// Consumes the available input, and returns whether it contains a line break. This method must not block,
     /// because the shell stops a background job that waits for terminal input.
     private boolean consumeLineBreak() {
         try {
-            boolean found = false;
-            for (int left = input.available(); left > 0; left -= BLOCK_BYTES) {
-                found |= new String(input.readNBytes(Math.min(left, BLOCK_BYTES)), StandardCharsets.ISO_8859_1)
+            boolean hasLineBreak = false;
+            for (int remaining = input.available(); remaining > 0; remaining -= BLOCK_BYTES) {
+                hasLineBreak |= new String(input.readNBytes(Math.min(remaining, BLOCK_BYTES)), StandardCharsets.ISO_8859_1)
                         .contains("\n");
             }
-            return found;
+            return hasLineBreak;
         } catch (IOException _) {
             return false;
         }

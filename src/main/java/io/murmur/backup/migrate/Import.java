@@ -26,24 +26,24 @@ public record Import(TargetCluster cluster, ImportSettings settings, ImportOutpu
     /// @param input standard input, where the user presses Enter to start the cut-over
     public void fromServer(SourceUrl url, InputStream input) throws CommandFailed, InterruptedException, IOException {
         try (TargetSession session = cluster.session()) {
-            KeyImport keys = new KeyImport(cluster, session, settings, output);
-            try (SourceServers redis = SourceServers.find(url, output::printLine);
-                    ServerImport running = new ServerImport(redis, keys, settings, output)) {
-                running.run(new CutOverSignal(settings.cutOver(), input));
+            KeyImport keyImport = new KeyImport(cluster, session, settings, output);
+            try (SourceServers sourceServers = SourceServers.find(url, output::printLine);
+                    ServerImport serverImport = new ServerImport(sourceServers, keyImport, settings, output)) {
+                serverImport.run(new CutOverSignal(settings.cutOver(), input));
             }
         }
     }
 
-    private void loadFile(String path, KeyImport keys) throws CommandFailed, InterruptedException, IOException {
+    private void loadFile(String path, KeyImport keyImport) throws CommandFailed, InterruptedException, IOException {
         try (FileChannel file = FileChannel.open(Path.of(path))) {
             Snapshot snapshot = new Snapshot(path, file);
             // The file is read twice. The survey only checks the keys and prints a report.
-            keys.survey(path, snapshot);
+            keyImport.survey(path, snapshot);
             if (!snapshot.hasChecksum()) {
                 output.printLine("The file has no checksum, so damage within its values cannot be detected.");
             }
-            if (keys.mayLoad()) {
-                keys.load(snapshot, (_, _) -> {});
+            if (keyImport.mayLoad()) {
+                keyImport.load(snapshot, (_, _) -> {});
             }
         }
     }

@@ -52,33 +52,33 @@ public final class ImportOutput {
         progress.printLine(line);
     }
 
-    private static String keys(long count) {
+    private static String formatKeyCount(long count) {
         return String.format(Locale.ROOT, count == 1 ? "%,d key" : "%,d keys", count);
     }
 
     private void printIfAny(long count, String text) {
         if (count > 0) {
-            printLine("  " + keys(count) + " " + text);
+            printLine("  " + formatKeyCount(count) + " " + text);
         }
     }
 
-    private void list(String heading, List<Findings.Finding> findings) {
+    private void printFindings(String heading, List<Findings.Finding> findings) {
         Findings.print(heading, findings, this::printLine);
     }
 
     /// Prints the result of the survey, which is the pass that checks all keys without writing.
-    void printSurvey(String source, Survey.Report found, FitReport fit) {
-        report = found;
-        printLine(source + " has " + keys(found.fittingKeys()) + " to import.");
-        found.fitting().forEach((namespace, count) -> printIfAny(count, "for the namespace " + namespace));
+    void printSurvey(String source, Survey.Report surveyReport, FitReport fit) {
+        report = surveyReport;
+        printLine(source + " has " + formatKeyCount(surveyReport.fittingKeys()) + " to import.");
+        surveyReport.fitting().forEach((namespace, count) -> printIfAny(count, "for the namespace " + namespace));
         fit.print();
-        list("These keys already exist:", found.existing());
+        printFindings("These keys already exist:", surveyReport.existing());
     }
 
-    void loaded(LoadResult result, long sinceNanos) {
+    void printLoadResult(LoadResult result, long startNanos) {
         load = result;
         printLine(String.format(
-                Locale.ROOT, "Loaded %s in %.1f s.", keys(result.loaded()), millisSince(sinceNanos) / 1e3));
+                Locale.ROOT, "Loaded %s in %.1f s.", formatKeyCount(result.loaded()), millisSince(startNanos) / 1e3));
         printIfAny(result.existed(), "left unchanged in the cluster");
         // The survey has already reported the keys that had expired by then.
         printIfAny(result.expired() - (report == null ? 0 : report.expired()), "expired since the check");
@@ -90,24 +90,24 @@ public final class ImportOutput {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
     }
 
-    void cutOver(long changes, long sinceNanos, List<Findings.Finding> skipped) {
-        cutOverResult = new CutOverResult(changes, millisSince(sinceNanos), skipped);
+    void cutOver(long changes, long startNanos, List<Findings.Finding> skipped) {
+        cutOverResult = new CutOverResult(changes, millisSince(startNanos), skipped);
         printLine(String.format(
                 Locale.ROOT,
                 "Cut over in %,d ms, after %,d %s. Point the clients at Murmur now.",
                 cutOverResult.millis(),
                 changes,
                 changes == 1 ? "change" : "changes"));
-        list("These changes did not fit, and were left out:", skipped);
+        printFindings("These changes did not fit, and were left out:", skipped);
     }
 
     void printComparison(Comparison.Result result) {
         comparison = result;
-        printLine("Compared with Redis: " + keys(result.equal()) + " with equal values and expiry times.");
+        printLine("Compared with Redis: " + formatKeyCount(result.equal()) + " with equal values and expiry times.");
         printIfAny(result.equalInLength(), "too large to compare, with equal lengths and expiry times");
         printIfAny(result.changedSince(), "expired, or written in the cluster since the import");
         printIfAny(result.onlyInCluster(), "only in the cluster, which was not empty before the import");
-        list("These keys differ:", result.differences());
+        printFindings("These keys differ:", result.differences());
         if (!result.isCertain() && !result.differences().isEmpty()) {
             printLine("Not all writes to the cluster could be tracked, so these may be writes of its clients.");
         }

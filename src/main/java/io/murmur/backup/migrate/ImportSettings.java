@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// @param replaces whether to overwrite keys that the cluster already has
 /// @param keepsExisting whether to skip keys that the cluster already has
 /// @param usesNamespaces whether to accept keys whose prefix selects a namespace other than the default one
-/// @param scans whether to copy from a server with `SCAN` and `DUMP` instead of replicating from it
-/// @param spool the directory that buffers the server's snapshot and changes; null for the temporary directory
-/// @param sourceAuthorities the CA certificates for a `rediss://` server; null for those of the JVM
+/// @param usesScan whether to copy from a server with `SCAN` and `DUMP` instead of replicating from it
+/// @param spoolDirectory the directory that buffers the server's snapshot and changes; null for the temporary directory
+/// @param sourceCaFile the CA certificates for a `rediss://` server; null for those of the JVM
 public record ImportSettings(
         boolean isDryRun,
         boolean replaces,
@@ -20,9 +20,9 @@ public record ImportSettings(
         FitSettings fit,
         boolean usesNamespaces,
         CutOverSettings cutOver,
-        boolean scans,
-        @Nullable Path spool,
-        @Nullable Path sourceAuthorities) {
+        boolean usesScan,
+        @Nullable Path spoolDirectory,
+        @Nullable Path sourceCaFile) {
 
     /// When and how an import stops following a server. That moment, at which the cluster takes over from Redis, is
     /// the *cut-over*.
@@ -34,13 +34,13 @@ public record ImportSettings(
             boolean isImmediate, @Nullable Path file, boolean stopsWrites) {
 
         /// Returns whether the user has changed any of these settings from its default.
-        public boolean isGiven() {
+        public boolean isCustomized() {
             return isImmediate || file != null || stopsWrites;
         }
     }
 
     /// Returns whether the user has chosen a setting that applies only to an import from a server.
     public boolean needsServer() {
-        return cutOver.isGiven() || scans || spool != null || sourceAuthorities != null;
+        return cutOver.isCustomized() || usesScan || spoolDirectory != null || sourceCaFile != null;
     }
 }

@@ -63,7 +63,7 @@ final class KeyImport {
     void survey(String name, KeySource source) throws CommandFailed, InterruptedException {
         source.forEach(entry -> {
             survey.add(entry);
-            output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entries()));
+            output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entryCount()));
         });
         report = survey.report();
         output.printSurvey(name, report, fitReport);
@@ -73,18 +73,18 @@ final class KeyImport {
     ///
     /// @throws CommandFailed if the survey found unfit or existing keys, and no option says how to handle them
     boolean mayLoad() throws CommandFailed {
-        Survey.Report found = Objects.requireNonNull(report);
+        Survey.Report surveyReport = Objects.requireNonNull(report);
         List<String> advice = new ArrayList<>();
-        if (!found.unfit().isEmpty() && !settings.fit().skipsUnfit()) {
+        if (!surveyReport.unfit().isEmpty() && !settings.fit().skipsUnfit()) {
             advice.add("some data does not fit: remove the causes, or add --skip-unfit to leave it out");
         }
-        if (!found.existing().isEmpty() && !settings.replaces() && !settings.keepsExisting()) {
+        if (!surveyReport.existing().isEmpty() && !settings.replaces() && !settings.keepsExisting()) {
             advice.add("some keys exist already: add --replace or, for a file, --keep-existing");
         }
         if (!advice.isEmpty()) {
             throw new CommandFailed(ExitCode.FAILURE, "nothing was imported, because " + String.join("; and ", advice));
         } else if (settings.isDryRun()) {
-            warnIfOldValuesRemain(found);
+            warnIfOldValuesRemain(surveyReport);
             output.printLine("This was a dry run. Nothing was written.");
         }
         return !settings.isDryRun();
@@ -94,21 +94,21 @@ final class KeyImport {
     ///
     /// @param observer receives each key, and whether the key is passed to the loader
     void load(KeySource source, BiConsumer<DumpedKey, Boolean> observer) throws CommandFailed, InterruptedException {
-        Survey.Report found = Objects.requireNonNull(report);
-        long sinceNanos = System.nanoTime();
+        Survey.Report surveyReport = Objects.requireNonNull(report);
+        long startNanos = System.nanoTime();
         LoadResult result;
         try (KeyLoader loader = new KeyLoader(cluster, settings.replaces())) {
             try {
-                source.forEach(entry -> add(entry, loader, found, observer));
+                source.forEach(entry -> loadEntry(entry, loader, surveyReport, observer));
                 result = loader.finish();
             } catch (CommandFailed failed) {
                 // Show how far the load got before the error is reported.
-                output.loaded(loader.progress(), sinceNanos);
+                output.printLoadResult(loader.progress(), startNanos);
                 throw failed;
             }
         }
-        output.loaded(result, sinceNanos);
-        warnIfOldValuesRemain(found);
+        output.printLoadResult(result, startNanos);
+        warnIfOldValuesRemain(surveyReport);
         if (result.refused() > 0) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "the import is incomplete, because the cluster has refused the keys above");
@@ -116,16 +116,16 @@ final class KeyImport {
     }
 
     /// Warns that `--replace` does not apply to skipped keys, because the user may expect no old value to remain.
-    private void warnIfOldValuesRemain(Survey.Report found) {
-        if (settings.replaces() && !found.unfit().isEmpty() && !isTargetEmpty()) {
+    private void warnIfOldValuesRemain(Survey.Report surveyReport) {
+        if (settings.replaces() && !surveyReport.unfit().isEmpty() && !isTargetEmpty()) {
             output.printLine("Existing values of the skipped keys stay unchanged in the cluster, even with --replace.");
         }
     }
 
-    private void add(RdbEntry entry, KeyLoader loader, Survey.Report found, BiConsumer<DumpedKey, Boolean> observer)
+    private void loadEntry(RdbEntry entry, KeyLoader loader, Survey.Report surveyReport, BiConsumer<DumpedKey, Boolean> observer)
             throws CommandFailed, InterruptedException {
         if (entry instanceof RdbEntry.Stored(var key)) {
-            boolean fits = fitReport.fits(key, Fit.REDIS);
+            boolean fits = fitReport.fits(key, Fit.SOURCE_REDIS);
             observer.accept(key, fits);
             if (fits) {
                 loader.add(key);
@@ -136,6 +136,6 @@ final class KeyImport {
                         Locale.ROOT,
                         "Loading: %,d of %,d keys",
                         loader.progress().loaded(),
-                        found.fittingKeys()));
+                        surveyReport.fittingKeys()));
     }
 }

@@ -31,59 +31,59 @@ final class ServerImport implements AutoCloseable {
 
     private static final long POLL_MILLIS = 20;
 
-    private final SourceServers redis;
-    private final KeyImport keys;
+    private final SourceServers sourceServers;
+    private final KeyImport keyImport;
     private final ImportSettings settings;
     private final ImportOutput output;
     private final Destination destination;
     private final ClientWrites clientWrites = new ClientWrites();
     private final List<ReplicationLink> links = new ArrayList<>();
 
-    ServerImport(SourceServers redis, KeyImport keys, ImportSettings settings, ImportOutput output) {
-        this.redis = redis;
-        this.keys = keys;
+    ServerImport(SourceServers sourceServers, KeyImport keyImport, ImportSettings settings, ImportOutput output) {
+        this.sourceServers = sourceServers;
+        this.keyImport = keyImport;
         this.settings = settings;
         this.output = output;
-        this.destination = keys.destination();
+        this.destination = keyImport.destination();
     }
 
     void run(CutOverSignal signal) throws CommandFailed, InterruptedException, IOException {
-        if (settings.cutOver().stopsWrites() || !keys.isTargetEmpty()) {
-            WriteStop.refuseEarlierStop(redis.all());
+        if (settings.cutOver().stopsWrites() || !keyImport.isTargetEmpty()) {
+            WriteStop.requireNoEarlierStop(sourceServers.all());
         }
-        if (!keys.isTargetEmpty() && !settings.replaces()) {
+        if (!keyImport.isTargetEmpty() && !settings.replaces()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the cluster has keys, which changes in Redis could overwrite; empty it, or add --replace");
         }
         // The constructor only checks that writes can be stopped. They are stopped at the cut-over.
-        WriteStop stop = settings.cutOver().stopsWrites() ? new WriteStop(redis.all()) : null;
-        if (!keys.isTargetEmpty() && !settings.isDryRun()) {
+        WriteStop writeStop = settings.cutOver().stopsWrites() ? new WriteStop(sourceServers.all()) : null;
+        if (!keyImport.isTargetEmpty() && !settings.isDryRun()) {
             destination.recordPreexistingKeys();
         }
-        long sinceNanos = System.nanoTime();
-        String refusal = settings.scans() ? null : startLinks();
+        long startNanos = System.nanoTime();
+        String refusal = settings.usesScan() ? null : startLinks();
         if (refusal != null) {
             closeLinks();
             output.printLine(refusal);
-            if (settings.cutOver().isGiven()) {
+            if (settings.cutOver().isCustomized()) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         "there is no cut-over without PSYNC; allow it, or stop the clients that write and use --scan");
             }
         }
         if (links.isEmpty()) {
-            scan();
+            copyWithScan();
         } else {
-            replicate(signal, stop, sinceNanos);
+            replicate(signal, writeStop, startNanos);
         }
     }
 
     /// Starts to replicate from every server. Returns null on success, or a message that names the server that
     /// rejected `PSYNC`.
     private @Nullable String startLinks() throws IOException, CommandFailed, InterruptedException {
-        Path spool = Objects.requireNonNullElse(settings.spool(), Path.of(System.getProperty("java.io.tmpdir")));
-        for (SourceServer server : redis.all()) {
+        Path spool = Objects.requireNonNullElse(settings.spoolDirectory(), Path.of(System.getProperty("java.io.tmpdir")));
+        for (SourceServer server : sourceServers.all()) {
             output.printLine("Asking " + server + " for a snapshot.");
             links.add(new ReplicationLink(server, spool));
             String refusal = links.getLast().start();
@@ -105,67 +105,67 @@ final class ServerImport implements AutoCloseable {
         };
     }
 
-    private void scan() throws CommandFailed, InterruptedException {
+    private void copyWithScan() throws CommandFailed, InterruptedException {
         output.printLine("Copying with SCAN and DUMP. Changes are not followed, so no client should write to Redis.");
         List<SourceKeys> sources = new ArrayList<>();
-        for (SourceServer server : redis.all()) {
+        for (SourceServer server : sourceServers.all()) {
             sources.add(new SourceKeys(server));
         }
-        keys.survey(redis.toString(), concat(sources));
-        if (keys.mayLoad()) {
-            keys.load(concat(sources), (_, _) -> {});
-            clientWrites.listen(keys.cluster());
+        keyImport.survey(sourceServers.toString(), concat(sources));
+        if (keyImport.mayLoad()) {
+            keyImport.load(concat(sources), (_, _) -> {});
+            clientWrites.listen(keyImport.cluster());
             clientWrites.startRecording();
             requireEqual(compare());
-            redis.requireSameSlots();
-            redis.requireUpToDate();
+            sourceServers.requireSameSlots();
+            sourceServers.requireUpToDate();
         }
     }
 
     /// Loads the snapshots, follows the changes until the user gives the signal, cuts over, and compares the keys.
-    private void replicate(CutOverSignal signal, @Nullable WriteStop stop, long sinceNanos)
+    private void replicate(CutOverSignal signal, @Nullable WriteStop writeStop, long startNanos)
             throws CommandFailed, InterruptedException, IOException {
-        FailoverCheck failovers = new FailoverCheck(redis);
+        FailoverCheck failoverCheck = new FailoverCheck(sourceServers);
         List<Snapshot> snapshots = awaitSnapshots();
-        keys.survey(redis.toString(), concat(snapshots));
-        if (!keys.mayLoad()) {
+        keyImport.survey(sourceServers.toString(), concat(snapshots));
+        if (!keyImport.mayLoad()) {
             return;
         }
-        keys.load(concat(snapshots), destination::trackKey);
+        keyImport.load(concat(snapshots), destination::trackKey);
         List<Follower> followers = new ArrayList<>();
         for (int i = 0; i < links.size(); i++) {
             links.get(i).dropSnapshot();
             followers.add(
                     new Follower(links.get(i), snapshots.get(i).streamDatabase(), destination, links.size() == 1));
         }
-        CutOver cutOver = new CutOver(followers, sinceNanos, output.progress(), output::printLine);
+        CutOver cutOver = new CutOver(followers, startNanos, output.progress(), output::printLine);
         // With a condition that is always true, this returns as soon as the cluster has caught up.
         cutOver.followUntil(() -> true);
         output.printLine("The cluster has caught up with Redis, and follows its changes." + signal.prompt());
-        cutOver.followUntil(signal::isGiven);
-        failovers.requireNone();
-        clientWrites.listen(keys.cluster());
+        cutOver.followUntil(signal::isRequested);
+        failoverCheck.requireNoFailover();
+        clientWrites.listen(keyImport.cluster());
         // Catch up again, because the checks and the subscription took time. This keeps the cut-over short.
         cutOver.followUntil(() -> true);
-        long pauseNanos = System.nanoTime();
-        cutOver.finish(stop, failovers);
+        long cutOverStartNanos = System.nanoTime();
+        cutOver.finish(writeStop, failoverCheck);
         clientWrites.startRecording();
-        output.cutOver(cutOver.changes(), pauseNanos, destination.skipped());
+        output.cutOver(cutOver.changes(), cutOverStartNanos, destination.skipped());
         Comparison.Result result = compare();
-        failovers.requireNone();
-        long late = cutOver.lateWrites();
-        if (late > 0) {
+        failoverCheck.requireNoFailover();
+        long lateWrites = cutOver.lateWrites();
+        if (lateWrites > 0) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "Redis has accepted " + late + (late == 1 ? " write" : " writes")
+                    "Redis has accepted " + lateWrites + (lateWrites == 1 ? " write" : " writes")
                             + " after the cut-over, which the cluster does not have");
         }
         requireEqual(result);
-        if (stop == null) {
+        if (writeStop == null) {
             output.printLine(
                     "Redis still accepts writes, and the cluster does not get them. Check that no client uses Redis.");
         } else {
-            stop.requireInForce();
+            writeStop.requireInForce();
         }
     }
 
@@ -183,7 +183,7 @@ final class ServerImport implements AutoCloseable {
     }
 
     private Comparison.Result compare() throws CommandFailed, InterruptedException {
-        Comparison.Result result = new Comparison(destination, clientWrites, output.progress()).run(redis);
+        Comparison.Result result = new Comparison(destination, clientWrites, output.progress()).run(sourceServers);
         output.printComparison(result);
         return result;
     }

@@ -44,45 +44,45 @@ final class Survey {
 
     private final TargetCluster cluster;
     private final TargetSession session;
-    private final FitReport fit;
-    private final BitSet usedDatabases = new BitSet();
+    private final FitReport fitReport;
+    private final BitSet nonEmptyDatabases = new BitSet();
     private final Map<String, Long> fitting = new TreeMap<>();
     private final Findings existing = new Findings();
     private final List<Key> pendingLookups = new ArrayList<>();
-    private long entries;
+    private long entryCount;
 
-    Survey(TargetCluster cluster, TargetSession session, FitReport fit) throws CommandFailed, InterruptedException {
+    Survey(TargetCluster cluster, TargetSession session, FitReport fitReport) throws CommandFailed, InterruptedException {
         this.cluster = cluster;
         this.session = session;
-        this.fit = fit;
+        this.fitReport = fitReport;
         for (int database = 0; database < cluster.databases(); database++) {
             // RANDOMKEY replies with nil only if the database is empty.
-            usedDatabases.set(database, !(session.send(database, "RANDOMKEY") instanceof Reply.Null));
+            nonEmptyDatabases.set(database, !(session.send(database, "RANDOMKEY") instanceof Reply.Null));
         }
     }
 
     /// Returns whether the cluster had no keys when this survey was created.
     boolean isTargetEmpty() {
-        return usedDatabases.isEmpty();
+        return nonEmptyDatabases.isEmpty();
     }
 
     void add(RdbEntry entry) throws CommandFailed, InterruptedException {
-        entries++;
+        entryCount++;
         switch (entry) {
-            case RdbEntry.Foreign(var name, var reason) -> fit.addUnfit(reason, name);
+            case RdbEntry.Foreign(var name, var reason) -> fitReport.addUnfit(reason, name);
             case RdbEntry.ModuleRecord(var module) ->
-                fit.addDifferent("a module whose settings and search indexes, if it has any, are left out", module);
+                fitReport.addDifferent("a module whose settings and search indexes, if it has any, are left out", module);
             case RdbEntry.Stored(var key) -> add(key);
         }
     }
 
     private void add(DumpedKey key) throws CommandFailed, InterruptedException {
-        if (!fit.add(key, Fit.REDIS)) {
+        if (!fitReport.check(key, Fit.SOURCE_REDIS)) {
             return;
         }
         fitting.merge(cluster.namespaceOf(key.key()).name(), 1L, Long::sum);
         // A key can already exist only in a database that is not empty.
-        if (usedDatabases.get(key.key().database())) {
+        if (nonEmptyDatabases.get(key.key().database())) {
             pendingLookups.add(key.key());
         }
         if (pendingLookups.size() >= LOOKUP_BATCH_KEYS) {
@@ -91,23 +91,23 @@ final class Survey {
     }
 
     private void lookUpPendingKeys() throws CommandFailed, InterruptedException {
-        session.existing(pendingLookups)
+        session.findExisting(pendingLookups)
                 .forEach(key -> existing.add("a key that the cluster has already", key.toString()));
         pendingLookups.clear();
     }
 
     /// Returns the number of entries added so far.
-    long entries() {
-        return entries;
+    long entryCount() {
+        return entryCount;
     }
 
     Report report() throws CommandFailed, InterruptedException {
         lookUpPendingKeys();
         return new Report(
                 new TreeMap<>(fitting),
-                fit.expired(),
-                fit.unfit().all(),
-                fit.different().all(),
+                fitReport.expiredCount(),
+                fitReport.unfit().all(),
+                fitReport.different().all(),
                 existing.all());
     }
 }

@@ -20,15 +20,15 @@ public final class DefaultBackup {
     ///
     /// @param clusterId the id of the cluster that the backup is restored into
     /// @throws CommandFailed if the user must choose a backup
-    public static Manifest of(Archive archive, String clusterId) throws IOException, CommandFailed {
+    public static Manifest choose(Archive archive, String clusterId) throws IOException, CommandFailed {
         // Without a name, `find` returns the newest backup.
         Manifest newest = archive.find(null);
         if (newest.keys() > 0 && newest.clusterId().equals(clusterId)) {
             return newest;
         }
-        for (String name : archive.names().reversed()) {
+        for (String name : archive.backupNames().reversed()) {
             try {
-                refuseIfBetter(archive.manifest(name), newest);
+                failIfAmbiguous(archive.manifest(name), newest);
             } catch (DamagedFile _) {
                 // A damaged backup is not an alternative to the newest one.
             }
@@ -36,18 +36,18 @@ public final class DefaultBackup {
         return newest;
     }
 
-    private static void refuseIfBetter(Manifest older, Manifest newest) throws CommandFailed {
+    private static void failIfAmbiguous(Manifest older, Manifest newest) throws CommandFailed {
         if (older.keys() > 0 && (newest.keys() == 0 || !older.clusterId().equals(newest.clusterId()))) {
             String reason =
                     newest.keys() == 0 ? "the newest backup is empty" : "the target has backups of several clusters";
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:" + choice(newest)
-                            + choice(older));
+                    reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:" + describeChoice(newest)
+                            + describeChoice(older));
         }
     }
 
-    private static String choice(Manifest backup) {
+    private static String describeChoice(Manifest backup) {
         return "\n  --backup " + backup.name() + "  (cluster " + backup.clusterId() + ", "
                 + KeyNames.count(backup.keys()) + ")";
     }

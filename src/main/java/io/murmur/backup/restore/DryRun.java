@@ -13,38 +13,38 @@ final class DryRun {
     private static final int BATCH_KEYS = 500;
     private static final int BATCH_BYTES = 1 << 20;
 
-    private final ExistingKeys cluster;
-    private final SkippedKeys skipped;
+    private final ExistingKeys existingKeys;
+    private final SkippedKeys skippedKeys;
     private final List<DumpedKey> batch = new ArrayList<>();
-    private long bytes;
+    private long batchBytes;
 
-    DryRun(ExistingKeys cluster, SkippedKeys skipped) {
-        this.cluster = cluster;
-        this.skipped = skipped;
+    DryRun(ExistingKeys existingKeys, SkippedKeys skippedKeys) {
+        this.existingKeys = existingKeys;
+        this.skippedKeys = skippedKeys;
     }
 
     void add(DumpedKey key) throws CommandFailed, InterruptedException {
         batch.add(key);
-        bytes += key.payload().length();
-        if (batch.size() == BATCH_KEYS || bytes >= BATCH_BYTES) {
-            compare();
+        batchBytes += key.payload().length();
+        if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
+            compareBatch();
         }
     }
 
-    private void compare() throws CommandFailed, InterruptedException {
-        List<ExistingKeys.State> states = cluster.compare(batch);
+    private void compareBatch() throws CommandFailed, InterruptedException {
+        List<ExistingKeys.State> states = existingKeys.compare(batch);
         for (int i = 0; i < batch.size(); i++) {
             if (states.get(i) != ExistingKeys.State.ABSENT) {
-                skipped.add(batch.get(i).key(), states.get(i));
+                skippedKeys.add(batch.get(i).key(), states.get(i));
             }
         }
         batch.clear();
-        bytes = 0;
+        batchBytes = 0;
     }
 
     /// Compares the remaining keys, and prints the result.
     void finish() throws CommandFailed, InterruptedException {
-        compare();
-        skipped.print();
+        compareBatch();
+        skippedKeys.print();
     }
 }

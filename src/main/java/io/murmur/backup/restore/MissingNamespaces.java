@@ -19,7 +19,7 @@ final class MissingNamespaces {
     /// @throws CommandFailed with a message that lists the commands to create the missing namespaces
     static void failIfMissing(List<ClusterState.Namespace> sources, Selection selection, TargetCluster cluster)
             throws CommandFailed {
-        String commands = commandsFor(sources, selection, cluster);
+        String commands = creationCommandsFor(sources, selection, cluster);
         if (!commands.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
@@ -31,15 +31,15 @@ final class MissingNamespaces {
     /// Prints the missing namespaces that have nothing to restore. They do not stop the restore, but clients may
     /// still expect them.
     static void printIfMissing(
-            List<ClusterState.Namespace> empty, Selection selection, TargetCluster cluster, PrintWriter out) {
-        String commands = commandsFor(empty, selection, cluster);
+            List<ClusterState.Namespace> emptyNamespaces, Selection selection, TargetCluster cluster, PrintWriter out) {
+        String commands = creationCommandsFor(emptyNamespaces, selection, cluster);
         if (!commands.isEmpty()) {
             out.print("The cluster lacks namespaces that have nothing to restore. Create those that clients use:\n"
                     + commands);
         }
     }
 
-    private static String commandsFor(
+    private static String creationCommandsFor(
             List<ClusterState.Namespace> sources, Selection selection, TargetCluster cluster) {
         StringBuilder commands = new StringBuilder();
         for (ClusterState.Namespace source : sources) {
@@ -50,8 +50,8 @@ final class MissingNamespaces {
                 // Copy only the `key=value` settings. The first argument is the old name, which the restore may
                 // change.
                 source.planArguments().stream()
-                        .filter(word -> word.contains("="))
-                        .forEach(word -> commands.append(' ').append(quoted(word)));
+                        .filter(argument -> argument.contains("="))
+                        .forEach(argument -> commands.append(' ').append(quoteForShell(argument)));
                 // Commit after each namespace, because a plan can change only one namespace.
                 commands.append("\n  bin/murmur plan commit\n");
             }
@@ -59,7 +59,7 @@ final class MissingNamespaces {
         return commands.toString();
     }
 
-    private static String quoted(String word) {
-        return word.matches("[\\w=.,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    private static String quoteForShell(String argument) {
+        return argument.matches("[\\w=.,:-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

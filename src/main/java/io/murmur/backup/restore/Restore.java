@@ -29,45 +29,45 @@ import org.jspecify.annotations.Nullable;
 /// - Fences precede keys, so that no key is ever unprotected.
 /// - Users come last, because they can change the password that the other steps need.
 public record Restore(
-        SelectedKeys keys, TargetCluster cluster, RestoreSettings settings, PrintWriter out, ProgressLine progress) {
+        SelectedKeys selectedKeys, TargetCluster cluster, RestoreSettings settings, PrintWriter out, ProgressLine progress) {
 
-    private static final int REFUSALS_SHOWN = 10;
+    private static final int REFUSALS_SHOWN_MAX = 10;
 
     /// Runs the restore, or only its checks in a dry run.
     ///
     /// @param isSameCluster whether the backup was made from the cluster that it is restored into
     public void run(boolean isSameCluster) throws IOException, CommandFailed, InterruptedException {
-        Selection selection = keys.selection();
-        ClusterState state = keys.backup().state();
+        Selection selection = selectedKeys.selection();
+        ClusterState state = selectedKeys.backup().state();
         try (TargetSession session = cluster.session()) {
             if (selection.isFull()) {
                 // The manifest shows which namespaces have data, so this check can fail before any key is read.
-                refuseMissing(keys.namespaces().stream()
+                failIfNamespacesMissing(selectedKeys.namespaces().stream()
                         .filter(namespace ->
-                                keys.backup().parts().stream().anyMatch(part -> part.isOf(namespace.name())))
+                                selectedKeys.backup().parts().stream().anyMatch(part -> part.belongsTo(namespace.name())))
                         .toList());
             }
             Survey survey = survey(session);
             List<ClusterState.Namespace> sources =
-                    keys.namespaces().stream().filter(survey::hasKeysOf).toList();
-            refuseMissing(sources);
-            if (selection.hasWholeNamespaces() && !settings.allowsDefault()) {
+                    selectedKeys.namespaces().stream().filter(survey::hasKeysOf).toList();
+            failIfNamespacesMissing(sources);
+            if (selection.hasWholeNamespaces() && !settings.allowsDefaultNamespace()) {
                 // The missing namespaces with keys have already failed the restore, so only empty ones are printed.
-                MissingNamespaces.printIfMissing(keys.namespaces(), selection, cluster, out);
+                MissingNamespaces.printIfMissing(selectedKeys.namespaces(), selection, cluster, out);
             }
             List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey);
-            UserRestore users = planUsers(session, isSameCluster);
+            UserRestore userRestore = planUsers(session, isSameCluster);
             boolean needsTokens = selection.isFull()
                     || sources.stream()
                             .anyMatch(source -> List.of("raft", "paxos").contains(source.protocol()));
-            TokenRestore tokens = needsTokens && !settings.allowsLowerTokens()
+            TokenRestore tokenRestore = needsTokens && !settings.allowsLowerTokens()
                     ? TokenRestore.prepare(state, isSameCluster, cluster, session, out)
                     : TokenRestore.NONE;
             if (settings.isDryRun()) {
                 out.println("This was a dry run; nothing was written.");
             } else {
-                tokens.apply(isSameCluster, cluster, session, out);
-                write(session, scripts, survey, users);
+                tokenRestore.apply(isSameCluster, cluster, session, out);
+                write(session, scripts, survey, userRestore);
             }
         }
     }
@@ -79,21 +79,21 @@ public record Restore(
     /// changed after a password leak.
     private @Nullable UserRestore planUsers(TargetSession session, boolean isSameCluster)
             throws CommandFailed, InterruptedException {
-        if (!keys.selection().isFull() || settings.skipsUsers()) {
+        if (!selectedKeys.selection().isFull() || settings.skipsUsers()) {
             return null;
         }
-        UserRestore users = new UserRestore(keys.backup().state().users(), session, settings.replaces());
-        if (isSameCluster && !settings.wantsUsers()) {
-            users.printSkipped(out);
+        UserRestore userRestore = new UserRestore(selectedKeys.backup().state().users(), session, settings.replaces());
+        if (isSameCluster && !settings.forcesUsers()) {
+            userRestore.printSkipped(out);
             return null;
         }
-        users.printPlan(out);
-        return users;
+        userRestore.printPlan(out);
+        return userRestore;
     }
 
-    private void refuseMissing(List<ClusterState.Namespace> sources) throws CommandFailed {
-        if (!settings.allowsDefault()) {
-            MissingNamespaces.failIfMissing(sources, keys.selection(), cluster);
+    private void failIfNamespacesMissing(List<ClusterState.Namespace> sources) throws CommandFailed {
+        if (!settings.allowsDefaultNamespace()) {
+            MissingNamespaces.failIfMissing(sources, selectedKeys.selection(), cluster);
         }
     }
 
@@ -105,18 +105,18 @@ public record Restore(
                 cluster, new FitReport(new Fit(cluster, session, true), settings.fit(), progress::printLine));
         DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::printLine));
         try {
-            keys.forEach((source, key) -> {
+            selectedKeys.forEach((source, key) -> {
                 if (survey.add(source, key) && settings.isDryRun()) {
                     dryRun.add(key);
                 }
-                progress.show(() -> "Checked " + survey.keys() + " keys");
+                progress.show(() -> "Checked " + survey.keyCount() + " keys");
             });
-            keys.forEachFence(survey::addFence);
+            selectedKeys.forEachFence(survey::addFence);
         } finally {
             progress.clear();
         }
-        boolean matchesNoKey = survey.keys() == 0 && !keys.selection().isFull();
-        if (matchesNoKey && survey.fences() > 0) {
+        boolean matchesNoKey = survey.keyCount() == 0 && !selectedKeys.selection().isFull();
+        if (matchesNoKey && survey.fenceCount() > 0) {
             out.println("The backup has only fences for this selection, and no values."
                     + " An older backup may have the values (--backup).");
         } else if (matchesNoKey) {
@@ -135,42 +135,42 @@ public record Restore(
     /// Returns the scripts to restore. Fails the restore if any script or key does not fit, unless the user gave
     /// `--skip-unfit`.
     private List<String> scriptsThatFit(List<String> scripts, Survey survey) throws CommandFailed {
-        boolean fit = scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
-        if (!fit) {
+        boolean scriptsFit = scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
+        if (!scriptsFit) {
             out.println("Does not fit: " + KeyNames.count(scripts.size(), "script")
                     + "; scripts need a raft or paxos namespace.");
         }
-        if ((!fit || survey.misfits() > 0) && !settings.fit().skipsUnfit()) {
+        if ((!scriptsFit || survey.unfitCount() > 0) && !settings.fit().skipsUnfit()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "a part of the backup does not fit into this cluster; nothing was restored. Add --skip-unfit"
                             + " to restore the rest");
         }
-        return fit ? scripts : List.of();
+        return scriptsFit ? scripts : List.of();
     }
 
-    private void write(TargetSession session, List<String> scripts, Survey survey, @Nullable UserRestore users)
+    private void write(TargetSession session, List<String> scripts, Survey survey, @Nullable UserRestore userRestore)
             throws IOException, CommandFailed, InterruptedException {
-        LoadResult fences = loadFences(survey);
+        LoadResult fenceResult = loadFences(survey);
         for (String script : scripts) {
-            session.require(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
+            session.sendOrThrow(0, "SCRIPT", "LOAD", script.getBytes(StandardCharsets.ISO_8859_1));
         }
         if (!scripts.isEmpty()) {
             out.println("Restored " + KeyNames.count(scripts.size(), "script") + ".");
         }
         out.flush();
-        LoadResult result = load(survey);
-        if (users != null) {
-            users.apply(out);
+        LoadResult result = loadKeys(survey);
+        if (userRestore != null) {
+            userRestore.apply(out);
         }
         failIfRefused(result, "key");
-        failIfRefused(fences, "fence");
+        failIfRefused(fenceResult, "fence");
     }
 
     private void failIfRefused(LoadResult result, String noun) throws CommandFailed {
         if (result.refused() > 0) {
             result.refusals().stream()
-                    .limit(REFUSALS_SHOWN)
+                    .limit(REFUSALS_SHOWN_MAX)
                     .forEach(refusal -> out.println("Refused: " + refusal.printable()));
             throw new CommandFailed(
                     ExitCode.FAILURE,
@@ -179,15 +179,15 @@ public record Restore(
     }
 
     private LoadResult loadFences(Survey survey) throws IOException, CommandFailed, InterruptedException {
-        try (KeyLoader loader = KeyLoader.ofFences(cluster)) {
-            keys.forEachFence((_, fence) -> {
-                if (survey.keepsFence(fence)) {
+        try (KeyLoader loader = KeyLoader.forFences(cluster)) {
+            selectedKeys.forEachFence((_, fence) -> {
+                if (survey.canRestoreFence(fence)) {
                     loader.add(fence);
                 }
-                progress.show(() -> "Loaded " + loader.progress().keys() + " of " + survey.fences() + " fences");
+                progress.show(() -> "Loaded " + loader.progress().totalKeys() + " of " + survey.fenceCount() + " fences");
             });
             LoadResult result = loader.finish();
-            if (result.keys() > 0) {
+            if (result.totalKeys() > 0) {
                 progress.printLine("Restored " + KeyNames.count(result.loaded(), "fence")
                         + (result.existed() == 0
                                 ? "."
@@ -200,23 +200,23 @@ public record Restore(
         }
     }
 
-    private LoadResult load(Survey survey) throws IOException, CommandFailed, InterruptedException {
-        long expected = survey.keys() - survey.misfits();
+    private LoadResult loadKeys(Survey survey) throws IOException, CommandFailed, InterruptedException {
+        long expectedKeys = survey.keyCount() - survey.unfitCount();
         SkippedKeys skipped = new SkippedKeys(settings, progress::printLine);
         try (KeyLoader loader = new KeyLoader(cluster, settings.replaces(), skipped::add)) {
             try {
-                keys.forEach((source, key) -> {
+                selectedKeys.forEach((source, key) -> {
                     if (survey.fits(source, key)) {
                         loader.add(key);
                     }
-                    progress.show(() -> "Loaded " + loader.progress().keys() + " of " + expected + " keys");
+                    progress.show(() -> "Loaded " + loader.progress().totalKeys() + " of " + expectedKeys + " keys");
                 });
                 return loader.finish();
             } finally {
                 // Print the counts even after a failure, so that the user knows that the cluster has changed.
                 progress.printLine(
                         "Restored " + KeyNames.count(loader.progress().loaded()) + ".");
-                long expired = loader.progress().expired() - survey.expired();
+                long expired = loader.progress().expired() - survey.expiredCount();
                 if (expired > 0) {
                     progress.printLine(KeyNames.count(expired) + " expired since the check.");
                 }

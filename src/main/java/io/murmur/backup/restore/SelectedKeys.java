@@ -35,16 +35,16 @@ public record SelectedKeys(Archive archive, Manifest backup, Selection selection
         }
     }
 
-    /// Reads the fences of the selected key names, in the form of [Fence#asEntry].
+    /// Reads the fences of the selected key names, in the form of [Fence#toEntry].
     void forEachFence(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
         for (ClusterState.Namespace namespace : namespaces()) {
-            KeyReader fences = archive.read(backup, Manifest.fencesOf(namespace.name()));
+            KeyReader fences = archive.read(backup, Manifest.fencesName(namespace.name()));
             for (DumpedKey stored = fences.next(); stored != null; stored = fences.next()) {
                 // The fences of a `raft` namespace are stored under the names of internal rows. Recover the key's own
                 // name.
-                Key key = HiddenKeys.isHidden(stored.key()) ? HiddenKeys.fencedBy(stored.key()) : stored.key();
+                Key key = HiddenKeys.isHidden(stored.key()) ? HiddenKeys.keyOfFence(stored.key()) : stored.key();
                 DumpedKey fence =
-                        selection.apply(new Fence(key, Fence.of(stored).token()).asEntry());
+                        selection.apply(new Fence(key, Fence.fromEntry(stored).token()).toEntry());
                 if (fence != null) {
                     visitor.visit(namespace, fence);
                 }

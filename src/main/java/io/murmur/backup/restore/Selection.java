@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /// Selects the keys of a backup to restore, and gives them their new names.
 ///
 /// @param namespaces the namespaces of the backup that can contain selected keys
-/// @param from the prefix of the selected names, or the whole name for [Kind#KEY]
-/// @param to the text that replaces `from` in the restored names
-/// @param databases the selected databases, as a bit mask
-public record Selection(Kind kind, List<String> namespaces, Value from, Value to, int databases) {
+/// @param oldPrefix the prefix of the selected names, or the whole name for [Kind#KEY]
+/// @param newPrefix the text that replaces `oldPrefix` in the restored names
+/// @param databaseMask the selected databases, as a bit mask
+public record Selection(Kind kind, List<String> namespaces, Value oldPrefix, Value newPrefix, int databaseMask) {
 
-    public static final String DEFAULT = "default";
+    public static final String DEFAULT_NAMESPACE = "default";
 
     public enum Kind {
         ALL,
@@ -30,12 +30,12 @@ public record Selection(Kind kind, List<String> namespaces, Value from, Value to
 
     /// Returns the prefix that all keys of a namespace share. It is empty for the default namespace.
     public static Value prefixOf(String namespace) {
-        return namespace.equals(DEFAULT) ? Value.EMPTY : Value.of(namespace + ":");
+        return namespace.equals(DEFAULT_NAMESPACE) ? Value.EMPTY : Value.of(namespace + ":");
     }
 
     /// Returns whether the whole backup is selected. Only then are users and scripts restored too.
     boolean isFull() {
-        return kind == Kind.ALL && databases == Key.ALL_DATABASES;
+        return kind == Kind.ALL && databaseMask == Key.ALL_DATABASES;
     }
 
     /// Returns whether the selection consists of whole namespaces.
@@ -45,33 +45,33 @@ public record Selection(Kind kind, List<String> namespaces, Value from, Value to
 
     /// Returns the key under its new name, or null if the key is not selected.
     @Nullable
-    DumpedKey apply(DumpedKey dumped) {
-        Key key = dumped.key();
+    DumpedKey apply(DumpedKey dumpedKey) {
+        Key key = dumpedKey.key();
         byte[] name = key.name();
-        if (!key.isIn(databases) || !startsWith(name, from) || (kind == Kind.KEY && name.length != from.length())) {
+        if (!key.isInAnyOf(databaseMask) || !startsWith(name, oldPrefix) || (kind == Kind.KEY && name.length != oldPrefix.length())) {
             return null;
-        } else if (from.equals(to)) {
-            return dumped;
+        } else if (oldPrefix.equals(newPrefix)) {
+            return dumpedKey;
         }
-        int rest = name.length - from.length();
-        byte[] renamed = Arrays.copyOf(to.bytes(), to.length() + rest);
-        System.arraycopy(name, from.length(), renamed, to.length(), rest);
-        return new DumpedKey(Key.in(key.database(), renamed), dumped.expiresAt(), dumped.payload(), dumped.siblings());
+        int suffixLength = name.length - oldPrefix.length();
+        byte[] renamed = Arrays.copyOf(newPrefix.bytes(), newPrefix.length() + suffixLength);
+        System.arraycopy(name, oldPrefix.length(), renamed, newPrefix.length(), suffixLength);
+        return new DumpedKey(Key.inDatabase(key.database(), renamed), dumpedKey.expiresAt(), dumpedKey.payload(), dumpedKey.siblings());
     }
 
     /// Returns the namespace that the cluster must have for the keys from the given namespace of the backup.
-    /// Returns [#DEFAULT] if a new prefix moves the keys out of their namespace. Such keys go to whichever
+    /// Returns [#DEFAULT_NAMESPACE] if a new prefix moves the keys out of their namespace. Such keys go to whichever
     /// namespace their new names select.
     String expectedNamespaceFor(String namespace) {
-        if (from.equals(to)) {
+        if (oldPrefix.equals(newPrefix)) {
             return namespace;
         } else if (kind == Kind.NAMESPACE) {
             // The new prefix is the name of the new namespace followed by a colon.
-            return to.length() == 0
-                    ? DEFAULT
-                    : to.toString().substring(0, to.toString().length() - 1);
+            return newPrefix.length() == 0
+                    ? DEFAULT_NAMESPACE
+                    : newPrefix.toString().substring(0, newPrefix.toString().length() - 1);
         }
-        return startsWith(to.bytes(), prefixOf(namespace)) ? namespace : DEFAULT;
+        return startsWith(newPrefix.bytes(), prefixOf(namespace)) ? namespace : DEFAULT_NAMESPACE;
     }
 
     private static boolean startsWith(byte[] name, Value prefix) {

@@ -13,8 +13,8 @@ final class SkippedKeys {
     private final RestoreSettings settings;
     private final Consumer<String> out;
     private final Findings differing = new Findings();
-    private long existing;
-    private long unfinished;
+    private long existingCount;
+    private long unfinishedCount;
 
     /// @param out prints one line of the report
     SkippedKeys(RestoreSettings settings, Consumer<String> out) {
@@ -24,8 +24,8 @@ final class SkippedKeys {
 
     synchronized void add(Key key, ExistingKeys.State state) {
         switch (state) {
-            case EQUAL -> existing++;
-            case UNFINISHED -> unfinished++;
+            case EQUAL -> existingCount++;
+            case UNFINISHED -> unfinishedCount++;
             // The key existed when the restore tried to write it, but was gone at the comparison.
             case ABSENT -> addDiffering(key, "deleted or expired during the restore");
             case OTHER_VALUE -> addDiffering(key, "another value");
@@ -35,29 +35,29 @@ final class SkippedKeys {
     }
 
     private void addDiffering(Key key, String reason) {
-        existing++;
+        existingCount++;
         differing.add(reason, key.toString());
-        if (settings.fit().namesAll()) {
-            out.accept("Differs: " + KeyNames.masked(key.toString()) + ": " + reason);
+        if (settings.fit().listsAllNames()) {
+            out.accept("Differs: " + KeyNames.maskControlCharacters(key.toString()) + ": " + reason);
         }
     }
 
     synchronized void print() {
-        if (unfinished > 0) {
-            out.accept("Left unfinished by an interrupted run, and would be completed: " + KeyNames.count(unfinished)
+        if (unfinishedCount > 0) {
+            out.accept("Left unfinished by an interrupted run, and would be completed: " + KeyNames.count(unfinishedCount)
                     + ".");
         }
-        String exist = existing == 1 ? "1 key exists" : existing + " keys exist";
+        String countPhrase = existingCount == 1 ? "1 key exists" : existingCount + " keys exist";
         if (settings.isDryRun()) {
-            out.accept(exist + ", and would be " + (settings.replaces() ? "overwritten." : "left unchanged."));
-        } else if (existing > 0) {
-            out.accept(exist + " and stayed unchanged; --replace overwrites existing keys.");
+            out.accept(countPhrase + ", and would be " + (settings.replaces() ? "overwritten." : "left unchanged."));
+        } else if (existingCount > 0) {
+            out.accept(countPhrase + " and stayed unchanged; --replace overwrites existing keys.");
         }
-        if (existing > 0 && differing.isEmpty()) {
+        if (existingCount > 0 && differing.isEmpty()) {
             out.accept("None of them differs from the backup.");
         }
         Findings.print("These differ from the backup:", differing.all(), out);
-        if (!settings.fit().namesAll() && differing.all().stream().anyMatch(Findings.Finding::isShortened)) {
+        if (!settings.fit().listsAllNames() && differing.all().stream().anyMatch(Findings.Finding::hasOmittedExamples)) {
             out.accept("Add --all-names to list every key.");
         }
     }

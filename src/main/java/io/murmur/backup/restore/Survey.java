@@ -24,10 +24,10 @@ final class Survey {
     private final TargetCluster cluster;
     private final FitReport report;
     /// The number of keys that would be loaded, for each route.
-    private final Map<Route, Long> routes = new LinkedHashMap<>();
+    private final Map<Route, Long> keyCountByRoute = new LinkedHashMap<>();
     private final Set<ClusterState.Namespace> namespacesWithFences = new HashSet<>();
-    private long keys;
-    private long fences;
+    private long keyCount;
+    private long fenceCount;
 
     Survey(TargetCluster cluster, FitReport report) {
         this.cluster = cluster;
@@ -36,10 +36,10 @@ final class Survey {
 
     /// Checks and counts a key, and returns whether it would be loaded.
     boolean add(ClusterState.Namespace source, DumpedKey key) throws CommandFailed, InterruptedException {
-        keys++;
-        boolean isLoaded = report.add(key, source.protocol());
+        keyCount++;
+        boolean isLoaded = report.check(key, source.protocol());
         // Record the route even if the key is not loaded, so that its namespace counts as having keys.
-        routes.merge(new Route(source, cluster.namespaceOf(key.key())), isLoaded ? 1L : 0L, Long::sum);
+        keyCountByRoute.merge(new Route(source, cluster.namespaceOf(key.key())), isLoaded ? 1L : 0L, Long::sum);
         return isLoaded;
     }
 
@@ -50,8 +50,8 @@ final class Survey {
 
     void addFence(ClusterState.Namespace source, DumpedKey fence) {
         namespacesWithFences.add(source);
-        if (keepsFence(fence)) {
-            fences++;
+        if (canRestoreFence(fence)) {
+            fenceCount++;
         } else {
             report.addDifferent(
                     "a fence that is lost, because its namespace is leaderless or its database is off",
@@ -59,43 +59,43 @@ final class Survey {
         }
     }
 
-    boolean keepsFence(DumpedKey fence) {
+    boolean canRestoreFence(DumpedKey fence) {
         return !cluster.namespaceOf(fence.key()).isLeaderless() && fence.key().database() < cluster.databases();
     }
 
     /// Returns the number of fences that would be restored.
-    long fences() {
-        return fences;
+    long fenceCount() {
+        return fenceCount;
     }
 
-    long keys() {
-        return keys;
+    long keyCount() {
+        return keyCount;
     }
 
-    long expired() {
-        return report.expired();
+    long expiredCount() {
+        return report.expiredCount();
     }
 
-    long misfits() {
+    long unfitCount() {
         return report.unfit().count();
     }
 
     /// Returns whether any selected key or fence comes from this namespace.
     boolean hasKeysOf(ClusterState.Namespace source) {
         return namespacesWithFences.contains(source)
-                || routes.keySet().stream().anyMatch(route -> route.from().equals(source));
+                || keyCountByRoute.keySet().stream().anyMatch(route -> route.from().equals(source));
     }
 
     void print(PrintWriter out) {
         TextTable table = new TextTable();
         table.row(List.of("FROM NAMESPACE", "TO NAMESPACE", "KEYS"));
-        routes.forEach((route, count) -> table.row(List.of(
+        keyCountByRoute.forEach((route, count) -> table.row(List.of(
                 route.from().name() + " (" + route.from().protocol() + ")",
                 route.to().name() + " (" + route.to().protocol() + ")",
                 count.toString())));
         out.print(table.text());
-        if (fences > 0) {
-            out.println("Fences to restore: " + fences + ".");
+        if (fenceCount > 0) {
+            out.println("Fences to restore: " + fenceCount + ".");
         }
         report.print();
     }

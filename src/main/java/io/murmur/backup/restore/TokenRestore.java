@@ -9,7 +9,7 @@ import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,14 +38,14 @@ public record TokenRestore(long token, List<Long> groups) {
     static TokenRestore prepare(
             ClusterState backup, boolean isSameCluster, TargetCluster cluster, TargetSession session, PrintWriter out)
             throws CommandFailed, InterruptedException {
-        long token = highest(backup);
+        long token = highestToken(backup);
         if (token > 0 && session.send(0, "KV.BACKUP", "LAYOUT") instanceof Reply.Array reply) {
-            Layout layout = Layout.of(reply);
-            if (layout.hasFenceBackups()) {
+            Layout layout = Layout.parse(reply);
+            if (layout.supportsFenceBackups()) {
                 return new TokenRestore(
                         token,
                         layout.namespaces().stream()
-                                .flatMap(space -> space.groups().stream())
+                                .flatMap(namespace -> namespace.groups().stream())
                                 .toList());
             }
         }
@@ -59,7 +59,7 @@ public record TokenRestore(long token, List<Long> groups) {
     void apply(boolean isSameCluster, TargetCluster cluster, TargetSession session, PrintWriter out)
             throws CommandFailed, InterruptedException {
         List<TargetCommand> commands = groups.stream()
-                .map(group -> new TargetCommand(0, Words.request("KV.BACKUP", "RAISE", group, token)))
+                .map(group -> new TargetCommand(0, Resp.request("KV.BACKUP", "RAISE", group, token)))
                 .toList();
         boolean isCertain = true;
         for (TargetSession.Result result : session.sendAll(commands)) {
@@ -78,7 +78,7 @@ public record TokenRestore(long token, List<Long> groups) {
 
     /// Returns the highest token in the backup, or 0 if there is none. Backups of earlier releases lack the token
     /// of a `paxos` namespace, so the start time of the backup is used for it.
-    private static long highest(ClusterState backup) {
+    private static long highestToken(ClusterState backup) {
         long startMicros = ChronoUnit.MICROS.between(Instant.EPOCH, backup.startedAt());
         return backup.namespaces().stream()
                 .mapToLong(source -> backup.fencingTokens()
@@ -92,8 +92,8 @@ public record TokenRestore(long token, List<Long> groups) {
     /// @throws CommandFailed if the clocks are further behind
     public static void awaitClocks(long token, TargetCluster cluster, PrintWriter out)
             throws CommandFailed, InterruptedException {
-        Duration behind = Duration.of(token - cluster.earliestClockMicros(), ChronoUnit.MICROS);
-        if (behind.compareTo(WAIT_MAX) > 0) {
+        Duration clockLag = Duration.of(token - cluster.earliestClockMicros(), ChronoUnit.MICROS);
+        if (clockLag.compareTo(WAIT_MAX) > 0) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "new fencing tokens would be lower than " + token
@@ -104,11 +104,11 @@ public record TokenRestore(long token, List<Long> groups) {
                                     .truncatedTo(ChronoUnit.SECONDS)
                             + "; nothing was restored. Correct the clocks, wait, start and upgrade all nodes,"
                             + " or add --allow-lower-tokens");
-        } else if (!behind.isNegative()) {
-            out.println("Waiting " + (behind.toSeconds() + 1)
+        } else if (!clockLag.isNegative()) {
+            out.println("Waiting " + (clockLag.toSeconds() + 1)
                     + " s until all clocks have passed the highest fencing token.");
             out.flush();
-            Pause.millis(behind.toMillis() + 1);
+            Pause.millis(clockLag.toMillis() + 1);
         }
     }
 }

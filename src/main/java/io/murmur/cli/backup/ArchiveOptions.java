@@ -38,7 +38,7 @@ public final class ArchiveOptions {
             names = "--s3-authorities",
             paramLabel = "FILE",
             description = "The certificates (PEM) of the private authority that signed the S3 server's certificate.")
-    private @Nullable Path authorities;
+    private @Nullable Path caFile;
 
     @Option(
             names = "--s3-credentials-file",
@@ -56,6 +56,6 @@ public final class ArchiveOptions {
 
     public ArchiveOpener opener() {
         return new ArchiveOpener(
-                new ArchiveSettings(keyFile, endpoint, region, pathStyle, authorities, credentialsFile), environment);
+                new ArchiveSettings(keyFile, endpoint, region, pathStyle, caFile, credentialsFile), environment);
     }
 }

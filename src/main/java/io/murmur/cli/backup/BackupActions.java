@@ -49,11 +49,11 @@ record BackupActions(CommandLine command) {
     ///
     /// @param requiresExisting whether to fail instead of starting a new target
     /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
-    void create(ReadOptions source, ArchiveOpener opener, String target, boolean requiresExisting, boolean isTerminal)
+    void create(ReadOptions readOptions, ArchiveOpener opener, String target, boolean requiresExisting, boolean isTerminal)
             throws IOException, CommandFailed, InterruptedException {
         PrintWriter out = command.getOut();
         ProgressLine progress = new ProgressLine(out, isTerminal);
-        try (ClusterReader cluster = source.open(progress);
+        try (ClusterReader cluster = readOptions.open(progress);
                 Archive archive = requiresExisting ? opener.open(target) : opener.openOrCreate(target)) {
             if (archive.isNew()) {
                 command.getErr()
@@ -61,7 +61,7 @@ record BackupActions(CommandLine command) {
                                 + ". If you expected earlier backups there, check the path and the mount."
                                 + " Give scheduled backups --require-existing.");
             }
-            Manifest backup = OnlineBackup.make(cluster, archive);
+            Manifest backup = OnlineBackup.create(cluster, archive);
             progress.clear();
             out.printf(
                     Locale.ROOT,
@@ -100,8 +100,8 @@ record BackupActions(CommandLine command) {
                     ExitCode.REFUSED,
                     "the directory " + directory.toAbsolutePath().normalize()
                             + " does not exist. Check the path, and that its volume is mounted");
-        } else if (directory != null && !Archive.isIn(directory)) {
-            report(OfflineCopy.verify(directory), directory);
+        } else if (directory != null && !Archive.existsIn(directory)) {
+            reportCopy(OfflineCopy.verify(directory), directory);
             return;
         }
         try (Archive archive = opener.open(target)) {
@@ -121,10 +121,10 @@ record BackupActions(CommandLine command) {
 
     /// Copies the data directory of a stopped node, and verifies the copy.
     void copy(Path dataDirectory, Path destination) throws IOException, CommandFailed {
-        report(OfflineCopy.copy(dataDirectory, destination), destination);
+        reportCopy(OfflineCopy.copy(dataDirectory, destination), destination);
     }
 
-    private void report(OfflineCopy.Outcome outcome, Path copy) throws CommandFailed {
+    private void reportCopy(OfflineCopy.Outcome outcome, Path copy) throws CommandFailed {
         switch (outcome) {
             case OfflineCopy.Outcome.Intact(OfflineCopy.Summary summary) ->
                 command.getOut().println(describe(summary, copy));

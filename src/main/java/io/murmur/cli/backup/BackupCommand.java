@@ -44,40 +44,40 @@ public final class BackupCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Option(names = "--data", paramLabel = "DIR")
-    private @Nullable Path data;
+    private @Nullable Path dataDirectory;
 
     @Option(names = "--to", paramLabel = "TARGET")
-    private @Nullable String to;
+    private @Nullable String createTarget;
 
     @Option(names = "--require-existing")
     private boolean requiresExisting;
 
     @Option(names = "--list", paramLabel = "TARGET")
-    private @Nullable String list;
+    private @Nullable String listTarget;
 
     @Option(names = "--verify", paramLabel = "TARGET")
-    private @Nullable String verify;
+    private @Nullable String verifyTarget;
 
     @Option(names = "--backup", paramLabel = "NAME")
-    private @Nullable String name;
+    private @Nullable String backupName;
 
     @Option(names = "--prune", paramLabel = "TARGET")
-    private @Nullable String prune;
+    private @Nullable String pruneTarget;
 
     @Option(names = "--keep", paramLabel = "N")
     private @Nullable Integer keep;
 
     @Mixin
-    private final ArchiveOptions archives;
+    private final ArchiveOptions archiveOptions;
 
     @Mixin
-    private final ReadOptions source;
+    private final ReadOptions readOptions;
 
     private final boolean isTerminal;
 
     private BackupCommand(Map<String, String> environment, boolean isTerminal) {
-        this.archives = new ArchiveOptions(environment);
-        this.source = new ReadOptions(environment);
+        this.archiveOptions = new ArchiveOptions(environment);
+        this.readOptions = new ReadOptions(environment);
         this.isTerminal = isTerminal;
     }
 
@@ -102,22 +102,22 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
         BackupActions actions = new BackupActions(spec.commandLine());
-        if (keep != null && prune == null) {
+        if (keep != null && pruneTarget == null) {
             throw new CommandFailed(ExitCode.USAGE, "--keep needs a command of its own: backup prune TARGET --keep N");
-        } else if (Stream.of(to, list, verify, prune).filter(Objects::nonNull).count() != 1
-                || (name != null && verify == null)) {
+        } else if (Stream.of(createTarget, listTarget, verifyTarget, pruneTarget).filter(Objects::nonNull).count() != 1
+                || (backupName != null && verifyTarget == null)) {
             throw usageError();
         }
-        if (data != null) {
-            actions.copy(data, copyDestination());
-        } else if (to != null) {
-            actions.create(source, archives.opener(), to, requiresExisting, isTerminal);
-        } else if (list != null) {
-            actions.list(archives.opener(), list);
-        } else if (verify != null) {
-            actions.verify(archives.opener(), verify, name);
-        } else if (prune != null && keep != null) {
-            actions.prune(archives.opener(), prune, keep);
+        if (dataDirectory != null) {
+            actions.copy(dataDirectory, copyDestination());
+        } else if (createTarget != null) {
+            actions.create(readOptions, archiveOptions.opener(), createTarget, requiresExisting, isTerminal);
+        } else if (listTarget != null) {
+            actions.list(archiveOptions.opener(), listTarget);
+        } else if (verifyTarget != null) {
+            actions.verify(archiveOptions.opener(), verifyTarget, backupName);
+        } else if (pruneTarget != null && keep != null) {
+            actions.prune(archiveOptions.opener(), pruneTarget, keep);
         } else {
             throw usageError();
         }
@@ -129,7 +129,7 @@ public final class BackupCommand implements Callable<Integer> {
     private Path copyDestination() throws CommandFailed {
         boolean hasOtherOptions =
                 spec.commandLine().getParseResult().matchedOptions().size() > 2;
-        Path destination = to == null || hasOtherOptions ? null : ArchiveOpener.directoryOf(to);
+        Path destination = createTarget == null || hasOtherOptions ? null : ArchiveOpener.directoryOf(createTarget);
         if (destination == null) {
             throw new ParameterException(
                     spec.commandLine(), "--data needs a directory in --to, and takes no other option.");

@@ -26,7 +26,7 @@ final class CopySubcommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Parameters(index = "0", paramLabel = "DATA", description = "The data directory: the node's murmur.node.data.")
-    private Path data = Path.of("");
+    private Path dataDirectory = Path.of("");
 
     @Parameters(index = "1", paramLabel = "DESTINATION", description = "A directory that is empty or does not exist.")
     private String destination = "";
@@ -38,7 +38,7 @@ final class CopySubcommand implements Callable<Integer> {
         if (directory == null) {
             throw new ParameterException(spec.commandLine(), "The destination of a copy cannot be a bucket.");
         }
-        actions.copy(data, directory);
+        actions.copy(dataDirectory, directory);
         return ExitCode.OK;
     }
 }

@@ -34,24 +34,24 @@ final class CreateSubcommand implements Callable<Integer> {
     private boolean requiresExisting;
 
     @Mixin
-    private final ArchiveOptions archives;
+    private final ArchiveOptions archiveOptions;
 
     @Mixin
-    private final ReadOptions source;
+    private final ReadOptions readOptions;
 
     private final boolean isTerminal;
 
     /// @param environment the environment variables
     /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
     CreateSubcommand(Map<String, String> environment, boolean isTerminal) {
-        this.archives = new ArchiveOptions(environment);
-        this.source = new ReadOptions(environment);
+        this.archiveOptions = new ArchiveOptions(environment);
+        this.readOptions = new ReadOptions(environment);
         this.isTerminal = isTerminal;
     }
 
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
-        BackupActions.forSubcommand(spec).create(source, archives.opener(), target, requiresExisting, isTerminal);
+        BackupActions.forSubcommand(spec).create(readOptions, archiveOptions.opener(), target, requiresExisting, isTerminal);
         return ExitCode.OK;
     }
 }

@@ -22,16 +22,16 @@ final class ListSubcommand implements Callable<Integer> {
     private String target = "";
 
     @Mixin
-    private final ArchiveOptions archives;
+    private final ArchiveOptions archiveOptions;
 
     /// @param environment the environment variables
     ListSubcommand(Map<String, String> environment) {
-        this.archives = new ArchiveOptions(environment);
+        this.archiveOptions = new ArchiveOptions(environment);
     }
 
     @Override
     public Integer call() throws IOException, CommandFailed {
-        BackupActions.forSubcommand(spec).list(archives.opener(), target);
+        BackupActions.forSubcommand(spec).list(archiveOptions.opener(), target);
         return ExitCode.OK;
     }
 }

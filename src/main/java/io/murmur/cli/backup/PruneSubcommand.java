@@ -30,16 +30,16 @@ final class PruneSubcommand implements Callable<Integer> {
     private int keep;
 
     @Mixin
-    private final ArchiveOptions archives;
+    private final ArchiveOptions archiveOptions;
 
     /// @param environment the environment variables
     PruneSubcommand(Map<String, String> environment) {
-        this.archives = new ArchiveOptions(environment);
+        this.archiveOptions = new ArchiveOptions(environment);
     }
 
     @Override
     public Integer call() throws IOException, CommandFailed {
-        BackupActions.forSubcommand(spec).prune(archives.opener(), target, keep);
+        BackupActions.forSubcommand(spec).prune(archiveOptions.opener(), target, keep);
         return ExitCode.OK;
     }
 }

@@ -19,24 +19,24 @@ public final class ReadOptions {
             names = "--max-rate",
             paramLabel = "MIB",
             description = "Read at most MIB mebibytes per second; 0 for no limit. Default: 20.")
-    private double rate = 20;
+    private double maxMebibytesPerSecond = 20;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     /// @param environment the environment variables
     public ReadOptions(Map<String, String> environment) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
     }
 
     /// Connects to the cluster.
     public ClusterReader open(ProgressLine progress) throws CommandFailed, InterruptedException {
-        if (Double.isNaN(rate) || rate < 0) {
+        if (Double.isNaN(maxMebibytesPerSecond) || maxMebibytesPerSecond < 0) {
             throw new CommandFailed(ExitCode.USAGE, "--max-rate must be 0 or a positive number");
         }
         // The HTTP client is needed only to discover the cluster. The reader has its own connections.
-        try (NodeClient node = servers.open()) {
-            return new ClusterReader(TargetCluster.of(node, progress::printLine), new ReadThrottle(rate, progress));
+        try (NodeClient node = nodeOptions.connect()) {
+            return new ClusterReader(TargetCluster.discover(node, progress::printLine), new ReadThrottle(maxMebibytesPerSecond, progress));
         }
     }
 }

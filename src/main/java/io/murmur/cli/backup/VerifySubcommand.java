@@ -32,19 +32,19 @@ final class VerifySubcommand implements Callable<Integer> {
     private String target = "";
 
     @Option(names = "--backup", paramLabel = "NAME", description = "Check only this backup.")
-    private @Nullable String name;
+    private @Nullable String backupName;
 
     @Mixin
-    private final ArchiveOptions archives;
+    private final ArchiveOptions archiveOptions;
 
     /// @param environment the environment variables
     VerifySubcommand(Map<String, String> environment) {
-        this.archives = new ArchiveOptions(environment);
+        this.archiveOptions = new ArchiveOptions(environment);
     }
 
     @Override
     public Integer call() throws IOException, CommandFailed {
-        BackupActions.forSubcommand(spec).verify(archives.opener(), target, name);
+        BackupActions.forSubcommand(spec).verify(archiveOptions.opener(), target, backupName);
         return ExitCode.OK;
     }
 }

@@ -40,16 +40,16 @@ public final class CertificatesCommand implements Callable<Integer> {
 
     /// The validity of a certificate for a node or a client.
     private static final Duration VALIDITY = Duration.ofDays(825);
-    private static final String AUTHORITY = "authority";
-    private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1");
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,59}");
-    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9*][A-Za-z0-9.:_-]{0,252}");
+    private static final String AUTHORITY_NAME = "authority";
+    private static final List<String> LOOPBACK_HOSTS = List.of("localhost", "127.0.0.1");
+    private static final Pattern VALID_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,59}");
+    private static final Pattern VALID_HOST = Pattern.compile("[A-Za-z0-9*][A-Za-z0-9.:_-]{0,252}");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Option(names = "--folder", paramLabel = "FOLDER", description = "The directory for the files. Default: tls.")
-    private Path folder = Path.of("tls");
+    private Path directoryPath = Path.of("tls");
 
     @Option(
             names = "--client",
@@ -71,38 +71,38 @@ public final class CertificatesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed, IOException {
-        CertificateDirectory files = new CertificateDirectory(folder);
+        CertificateDirectory certificateDirectory = new CertificateDirectory(directoryPath);
         if (renew) {
-            renew(files);
+            renew(certificateDirectory);
             return ExitCode.OK;
         }
         Map<String, List<String>> hosts = hosts();
         CertificateAuthority authority;
-        if (files.has(AUTHORITY)) {
-            authority = new CertificateAuthority(files.read(AUTHORITY));
+        if (certificateDirectory.hasPair(AUTHORITY_NAME)) {
+            authority = new CertificateAuthority(certificateDirectory.read(AUTHORITY_NAME));
         } else {
             authority = CertificateAuthority.create("Murmur authority");
-            files.write(AUTHORITY, authority.own());
-            print(files, AUTHORITY, " signs all others");
+            certificateDirectory.write(AUTHORITY_NAME, authority.authorityKey());
+            print(certificateDirectory, AUTHORITY_NAME, " signs all others");
         }
-        boolean isNew = false;
+        boolean hasIssuedAny = false;
         for (Map.Entry<String, List<String>> entry : hosts.entrySet()) {
             String name = entry.getKey();
-            if (files.has(name)) {
-                print(files, name, " exists and was not changed" + describeMissingHosts(files, name, entry.getValue()));
+            if (certificateDirectory.hasPair(name)) {
+                print(certificateDirectory, name, " exists and was not changed" + describeMissingHosts(certificateDirectory, name, entry.getValue()));
             } else {
                 OwnKey own = authority.issue(name, entry.getValue(), VALIDITY);
-                files.write(name, own);
-                isNew = true;
+                certificateDirectory.write(name, own);
+                hasIssuedAny = true;
                 print(
-                        files,
+                        certificateDirectory,
                         name,
                         (entry.getValue().isEmpty() ? " for a client" : " for " + String.join(", ", entry.getValue()))
                                 + ", until " + expiryDateOf(own.certificate()));
             }
         }
-        if (isNew) {
-            print("Each node needs " + AUTHORITY
+        if (hasIssuedAny) {
+            print("Each node needs " + AUTHORITY_NAME
                     + ".pem and its own two files. Only the owner of a key file can read it,"
                     + " so give it to the user that runs the node (chown).");
         }
@@ -111,68 +111,68 @@ public final class CertificatesCommand implements Callable<Integer> {
 
     /// Describes the requested hosts that an existing certificate does not cover. Returns the end of a message, or
     /// an empty string if the certificate covers all hosts.
-    private static String describeMissingHosts(CertificateDirectory files, String name, List<String> hosts)
+    private static String describeMissingHosts(CertificateDirectory certificateDirectory, String name, List<String> hosts)
             throws IOException {
-        X509Certificate certificate = OwnKey.readCertificate(files.certificate(name));
-        List<String> lacking = hosts.stream()
+        X509Certificate certificate = OwnKey.readCertificate(certificateDirectory.certificate(name));
+        List<String> missingHosts = hosts.stream()
                 .filter(host -> new NodeHosts(List.of(host)).rejectionReason(certificate, host) != null)
                 .toList();
-        return lacking.isEmpty()
+        return missingHosts.isEmpty()
                 ? ""
-                : ", without " + String.join(", ", lacking) + ". For a new one move it and " + files.key(name)
+                : ", without " + String.join(", ", missingHosts) + ". For a new one move it and " + certificateDirectory.keyFile(name)
                         + " away first";
     }
 
-    private void renew(CertificateDirectory files) throws CommandFailed, IOException {
+    private void renew(CertificateDirectory certificateDirectory) throws CommandFailed, IOException {
         if (!nodes.isEmpty() || !clients.isEmpty()) {
-            throw usageError("--renew takes no names: it renews all certificates in " + folder
+            throw usageError("--renew takes no names: it renews all certificates in " + directoryPath
                     + ". For another name or host run the command without it");
         }
-        if (!Files.isDirectory(folder) || !files.has(AUTHORITY)) {
+        if (!Files.isDirectory(directoryPath) || !certificateDirectory.hasPair(AUTHORITY_NAME)) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "there is no " + files.certificate(AUTHORITY)
+                    "there is no " + certificateDirectory.certificate(AUTHORITY_NAME)
                             + "; set --folder to the directory in which this command created the certificates");
         }
         List<String> names =
-                files.names().stream().filter(name -> !name.equals(AUTHORITY)).toList();
-        CertificateAuthority authority = new CertificateAuthority(files.read(AUTHORITY));
-        X509Certificate before = authority.own().certificate();
+                certificateDirectory.names().stream().filter(name -> !name.equals(AUTHORITY_NAME)).toList();
+        CertificateAuthority authority = new CertificateAuthority(certificateDirectory.read(AUTHORITY_NAME));
+        X509Certificate oldCertificate = authority.authorityKey().certificate();
         // The authority must outlast the certificates that it is about to sign.
-        boolean isExpiring =
-                before.getNotAfter().toInstant().isBefore(Instant.now().plus(VALIDITY));
-        if (names.isEmpty() && !isExpiring) {
+        boolean isAuthorityExpiring =
+                oldCertificate.getNotAfter().toInstant().isBefore(Instant.now().plus(VALIDITY));
+        if (names.isEmpty() && !isAuthorityExpiring) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    folder + " has no certificate to renew; copy those of the nodes there, without their keys");
+                    directoryPath + " has no certificate to renew; copy those of the nodes there, without their keys");
         }
-        if (isExpiring) {
+        if (isAuthorityExpiring) {
             authority = authority.renewed();
-            files.replace(AUTHORITY, authority.own().certificate());
+            certificateDirectory.replace(AUTHORITY_NAME, authority.authorityKey().certificate());
             print(
-                    files,
-                    AUTHORITY,
-                    " renewed, until " + expiryDateOf(authority.own().certificate()));
+                    certificateDirectory,
+                    AUTHORITY_NAME,
+                    " renewed, until " + expiryDateOf(authority.authorityKey().certificate()));
         }
         for (String name : names) {
-            renew(name, authority, files);
+            renew(name, authority, certificateDirectory);
         }
         print("The keys are the same. Copy each file over the one that its node has: the node uses it for new"
                 + " connections within 10 s, without a restart.");
-        if (isExpiring) {
-            print("Copy " + AUTHORITY + ".pem to all nodes and clients before " + expiryDateOf(before)
+        if (isAuthorityExpiring) {
+            print("Copy " + AUTHORITY_NAME + ".pem to all nodes and clients before " + expiryDateOf(oldCertificate)
                     + ", in any order: the old and the new one accept the same certificates.");
         }
     }
 
-    private void renew(String name, CertificateAuthority authority, CertificateDirectory files) throws IOException {
-        X509Certificate before = OwnKey.readCertificate(files.certificate(name));
-        if (authority.hasSigned(before)) {
-            X509Certificate renewed = authority.renew(before, VALIDITY);
-            files.replace(name, renewed);
-            print(files, name, " renewed, until " + expiryDateOf(renewed));
+    private void renew(String name, CertificateAuthority authority, CertificateDirectory certificateDirectory) throws IOException {
+        X509Certificate oldCertificate = OwnKey.readCertificate(certificateDirectory.certificate(name));
+        if (authority.hasSigned(oldCertificate)) {
+            X509Certificate renewed = authority.renew(oldCertificate, VALIDITY);
+            certificateDirectory.replace(name, renewed);
+            print(certificateDirectory, name, " renewed, until " + expiryDateOf(renewed));
         } else {
-            print(files, name, " is signed by another authority and was not renewed");
+            print(certificateDirectory, name, " is signed by another authority and was not renewed");
         }
     }
 
@@ -180,8 +180,8 @@ public final class CertificatesCommand implements Callable<Integer> {
         return LocalDate.ofInstant(certificate.getNotAfter().toInstant(), ZoneOffset.UTC);
     }
 
-    private void print(CertificateDirectory files, String name, String what) {
-        print(files.certificate(name) + what);
+    private void print(CertificateDirectory certificateDirectory, String name, String description) {
+        print(certificateDirectory.certificate(name) + description);
     }
 
     private void print(String message) {
@@ -195,25 +195,25 @@ public final class CertificatesCommand implements Callable<Integer> {
             String[] parts = node.split("=", 2);
             List<String> own = new ArrayList<>(List.of(parts[parts.length - 1].split(",")));
             if (parts.length < 2
-                    || !own.stream().allMatch(host -> HOST.matcher(host).matches())) {
+                    || !own.stream().allMatch(host -> VALID_HOST.matcher(host).matches())) {
                 throw usageError("\"" + node
                         + "\" must be a name and a host, such as n0=10.0.0.1 or n0=db0.example.org,10.0.0.1");
             }
-            THIS_MACHINE.stream().filter(host -> !own.contains(host)).forEach(own::add);
-            add(parts[0], own, hosts);
+            LOOPBACK_HOSTS.stream().filter(host -> !own.contains(host)).forEach(own::add);
+            addCertificateName(parts[0], own, hosts);
         }
-        clients.forEach(client -> add(client, List.of(), hosts));
+        clients.forEach(client -> addCertificateName(client, List.of(), hosts));
         if (hosts.isEmpty()) {
             throw usageError("Name at least one node, such as n0=10.0.0.1, or use --client NAME");
         }
         return hosts;
     }
 
-    private void add(String name, List<String> own, Map<String, List<String>> hosts) {
-        if (!NAME.matcher(name).matches() || name.equals(AUTHORITY) || name.endsWith("-key")) {
+    private void addCertificateName(String name, List<String> own, Map<String, List<String>> hosts) {
+        if (!VALID_NAME.matcher(name).matches() || name.equals(AUTHORITY_NAME) || name.endsWith("-key")) {
             throw usageError("\"" + name
                     + "\" cannot be the name of a file here: use letters, digits, dots, dashes and underscores."
-                    + " The name " + AUTHORITY + " and names that end in -key are reserved");
+                    + " The name " + AUTHORITY_NAME + " and names that end in -key are reserved");
         }
         if (hosts.put(name, own) != null) {
             throw usageError(name + " is given twice; each certificate needs a unique name");

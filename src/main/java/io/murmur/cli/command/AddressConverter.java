@@ -11,8 +11,8 @@ public final class AddressConverter implements ITypeConverter<Address> {
     public Address convert(String text) {
         try {
             return Address.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw new TypeConversionException(wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new TypeConversionException(invalid.getMessage());
         }
     }
 }

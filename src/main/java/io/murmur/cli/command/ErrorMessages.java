@@ -20,15 +20,15 @@ public final class ErrorMessages implements IExecutionExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ErrorMessages.class);
 
     @Override
-    public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
+    public int handleExecutionException(Exception failure, CommandLine command, ParseResult parseResult) {
         PrintWriter err = command.getErr();
         return switch (failure) {
             case CommandFailed failed -> {
                 err.println("murmur: " + failed.getMessage());
                 yield failed.exitCode();
             }
-            case BadSettings bad -> {
-                printProblems(bad.problems(), err);
+            case BadSettings badSettings -> {
+                printProblems(badSettings.problems(), err);
                 yield ExitCode.USAGE;
             }
             case IOException cause -> {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 public final class LoginOptions {
 
     /// The standard location of a node's configuration, as in `src/docs/installation.md` and on Kubernetes.
-    private static final Path INSTALLED = Path.of("/etc/murmur/murmur.conf");
+    private static final Path DEFAULT_CONFIG_FILE = Path.of("/etc/murmur/murmur.conf");
 
     private static final String PASSWORD_VARIABLE = "MURMUR_PASSWORD";
 
@@ -49,44 +49,44 @@ public final class LoginOptions {
             description = "The configuration file of a node on this machine. It provides the node's address, the"
                     + " certificates and the passwords. Default: /etc/murmur/murmur.conf, if it is readable and"
                     + " neither --address nor --authorities is given.")
-    private @Nullable Path config;
+    private @Nullable Path configFile;
 
     @Option(
             names = "--authorities",
             paramLabel = "FILE",
             description = "Connect with TLS. FILE contains the trusted certificate authorities (PEM).")
-    private @Nullable Path authorities;
+    private @Nullable Path caFile;
 
     private final Map<String, String> environment;
-    private final Path installed;
+    private final Path defaultConfigFile;
 
     /// @param environment the environment variables
     public LoginOptions(Map<String, String> environment) {
-        this(environment, INSTALLED);
+        this(environment, DEFAULT_CONFIG_FILE);
     }
 
-    /// @param installed the configuration file to use if the command names neither a configuration nor a node
-    LoginOptions(Map<String, String> environment, Path installed) {
+    /// @param defaultConfigFile the configuration file to use if the command names neither a configuration nor a node
+    LoginOptions(Map<String, String> environment, Path defaultConfigFile) {
         this.environment = Map.copyOf(environment);
-        this.installed = installed;
+        this.defaultConfigFile = defaultConfigFile;
     }
 
     /// The nodes to query, and the HTTP settings for connecting to them.
     ///
-    /// @param groups groups of addresses to try, the most likely group first
-    public record Target(NodeHttp http, List<List<Address>> groups) {
+    /// @param addressGroups groups of addresses to try, the most likely group first
+    public record Target(NodeHttp http, List<List<Address>> addressGroups) {
 
         public Target {
-            groups = List.copyOf(groups);
+            addressGroups = List.copyOf(addressGroups);
         }
     }
 
-    /// Returns a target with the given addresses, or with the default addresses if `given` is empty.
+    /// Returns a target with the given addresses, or with the default addresses if `explicitAddresses` is empty.
     ///
     /// @throws CommandFailed if the configuration, the password or the certificates cannot be read
-    public Target target(List<Address> given) throws CommandFailed {
-        NodeSettings node = node(given.isEmpty());
-        return new Target(http(node), given.isEmpty() ? defaultAddresses(node) : List.of(given));
+    public Target resolveTarget(List<Address> explicitAddresses) throws CommandFailed {
+        NodeSettings node = node(explicitAddresses.isEmpty());
+        return new Target(http(node), explicitAddresses.isEmpty() ? defaultAddresses(node) : List.of(explicitAddresses));
     }
 
     private NodeHttp http(@Nullable NodeSettings node) throws CommandFailed {
@@ -101,21 +101,21 @@ public final class LoginOptions {
             throw new CommandFailed(ExitCode.USAGE, "HTTP does not support user names with a colon, such as " + user);
         }
         Certificates certificates = certificates(node);
-        return password == null ? NodeHttp.anonymous(certificates) : NodeHttp.of(certificates, user, password);
+        return password == null ? NodeHttp.anonymous(certificates) : NodeHttp.withLogin(certificates, user, password);
     }
 
     /// Returns the password from `--password-file`, the environment or the node's configuration, in that order.
     /// Returns null if there is none.
     private @Nullable String password(@Nullable NodeSettings node) throws CommandFailed {
         if (passwordFile != null) {
-            return read(passwordFile);
+            return readPasswordFile(passwordFile);
         }
         String password = environment.get(PASSWORD_VARIABLE);
         return password != null || node == null ? password : node.access().passwordOf(user);
     }
 
     /// Reads a password file. Removes the byte order mark and the line ending that an editor may have added.
-    private static String read(Path file) throws CommandFailed {
+    private static String readPasswordFile(Path file) throws CommandFailed {
         try {
             String text = Files.readString(file);
             return ByteOrderMark.removeLeading(text).replaceFirst("[\r\n]+$", "");
@@ -130,11 +130,11 @@ public final class LoginOptions {
     /// @throws CommandFailed if a certificate file cannot be used
     private @Nullable Certificates certificates(@Nullable NodeSettings node) throws CommandFailed {
         try {
-            if (authorities != null) {
+            if (caFile != null) {
                 // The command only verifies the nodes, so it has no certificate or private key of its own.
-                return Certificates.read(new TlsFiles(null, null, authorities));
+                return Certificates.read(new TlsFiles(null, null, caFile));
             }
-            return node == null ? null : Certificates.forClientOf(node.tls());
+            return node == null ? null : Certificates.readForLocalClient(node.tls());
         } catch (IOException unusable) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(unusable.getMessage()));
         }
@@ -142,7 +142,7 @@ public final class LoginOptions {
 
     private static List<List<Address>> defaultAddresses(@Nullable NodeSettings node) {
         return node == null
-                ? List.of(Address.DEV_NODES, Address.ofLocalNode())
+                ? List.of(Address.DEV_NODES, Address.localNodeCandidates())
                 : List.of(List.of(
                         new Address(node.place().address().host(), node.http().port())));
     }
@@ -151,14 +151,14 @@ public final class LoginOptions {
     ///
     /// @param isLocal whether the command queries the node on this machine
     private @Nullable NodeSettings node(boolean isLocal) throws CommandFailed {
-        Path file = config;
-        if (file == null && isLocal && authorities == null && Files.isReadable(installed)) {
-            file = installed;
+        Path file = configFile;
+        if (file == null && isLocal && caFile == null && Files.isReadable(defaultConfigFile)) {
+            file = defaultConfigFile;
         }
         try {
             return file == null ? null : NodeSettings.load(file, environment);
-        } catch (BadSettings bad) {
-            throw new CommandFailed(ExitCode.USAGE, file + ": " + String.join("; ", bad.problems()));
+        } catch (BadSettings badSettings) {
+            throw new CommandFailed(ExitCode.USAGE, file + ": " + String.join("; ", badSettings.problems()));
         }
     }
 }

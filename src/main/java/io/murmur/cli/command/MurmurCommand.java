@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         subcommands = CommandLine.HelpCommand.class)
 public final class MurmurCommand implements Callable<Integer> {
 
-    private static final String COMMIT = "git.commit.id.abbrev";
+    private static final String COMMIT_PROPERTY = "git.commit.id.abbrev";
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -44,13 +44,13 @@ public final class MurmurCommand implements Callable<Integer> {
         @Override
         public String[] getVersion() {
             String version = MurmurCommand.class.getPackage().getImplementationVersion();
-            Config build = ConfigFactory.parseResources(MurmurCommand.class, "/git.properties");
-            String first = "murmur " + (version == null ? "unpackaged" : version);
-            if (version == null || !build.hasPath(COMMIT)) {
-                return new String[] {first};
+            Config buildProperties = ConfigFactory.parseResources(MurmurCommand.class, "/git.properties");
+            String versionLine = "murmur " + (version == null ? "unpackaged" : version);
+            if (version == null || !buildProperties.hasPath(COMMIT_PROPERTY)) {
+                return new String[] {versionLine};
             }
-            String changed = build.getString("git.dirty").equals("true") ? ", changed since" : "";
-            return new String[] {first, "commit " + build.getString(COMMIT) + changed};
+            String dirtySuffix = buildProperties.getString("git.dirty").equals("true") ? ", changed since" : "";
+            return new String[] {versionLine, "commit " + buildProperties.getString(COMMIT_PROPERTY) + dirtySuffix};
         }
     }
 }

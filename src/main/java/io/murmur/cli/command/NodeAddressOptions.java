@@ -17,7 +17,7 @@ public final class NodeAddressOptions {
             paramLabel = "HOST:PORT",
             split = ",",
             converter = AddressConverter.class,
-            description = "The HTTP addresses of nodes. The first node that responds is used." + Address.DEFAULTS)
+            description = "The HTTP addresses of nodes. The first node that responds is used." + Address.DEFAULTS_HELP)
     private List<Address> addresses = List.of();
 
     @Option(
@@ -39,17 +39,17 @@ public final class NodeAddressOptions {
     /// Connects to the first node that responds.
     ///
     /// @throws CommandFailed if no node responds. The message has the result of each attempt
-    public NodeClient open() throws CommandFailed, InterruptedException {
-        LoginOptions.Target target = login.target(addresses);
-        return NodeClient.find(
-                target.http(), target.groups().stream().flatMap(List::stream).toList(), timeout);
+    public NodeClient connect() throws CommandFailed, InterruptedException {
+        LoginOptions.Target target = login.resolveTarget(addresses);
+        return NodeClient.connectToFirst(
+                target.http(), target.addressGroups().stream().flatMap(List::stream).toList(), timeout);
     }
 
     /// Connects to the node at `address`, with the same credentials.
     ///
     /// @param requestTimeout how long to wait for each response
     /// @throws CommandFailed if the node does not respond
-    public NodeClient open(Address address, Duration requestTimeout) throws CommandFailed, InterruptedException {
-        return NodeClient.find(login.target(addresses).http(), List.of(address), requestTimeout);
+    public NodeClient connect(Address address, Duration requestTimeout) throws CommandFailed, InterruptedException {
+        return NodeClient.connectToFirst(login.resolveTarget(addresses).http(), List.of(address), requestTimeout);
     }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /// Parses durations such as `500ms`, `2s` and `1m`.
 public final class Timeout {
 
-    private static final Pattern TEXT = Pattern.compile("(\\d{1,6})(ms|s|m)");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("(\\d{1,6})(ms|s|m)");
     private static final Duration MAX = Duration.ofMinutes(10);
 
     private Timeout() {}
@@ -16,7 +16,7 @@ public final class Timeout {
     ///
     /// @throws IllegalArgumentException when the text is not a duration, or out of range
     public static Duration parse(String text) {
-        Matcher matcher = TEXT.matcher(text);
+        Matcher matcher = DURATION_PATTERN.matcher(text);
         if (matcher.matches()) {
             long amount = Long.parseLong(matcher.group(1));
             Duration timeout = switch (matcher.group(2)) {

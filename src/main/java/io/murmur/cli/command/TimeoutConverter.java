@@ -11,8 +11,8 @@ public final class TimeoutConverter implements ITypeConverter<Duration> {
     public Duration convert(String text) {
         try {
             return Timeout.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw new TypeConversionException(wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw new TypeConversionException(invalid.getMessage());
         }
     }
 }

@@ -18,7 +18,7 @@ interface Account {
     record Permission(char letter, Path path) {}
 
     /// Returns the permissions among `permissions` that the account does not have.
-    List<Permission> missing(List<Permission> permissions) throws IOException;
+    List<Permission> findMissing(List<Permission> permissions) throws IOException;
 
     /// Returns whether the operating system has an account with this name.
     static boolean exists(String user) throws IOException {
@@ -29,7 +29,7 @@ interface Account {
                             .start()
                             .waitFor()
                     == 0;
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -53,17 +53,17 @@ interface Account {
                             user)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(permissions.stream()
+            try (OutputStream scriptInput = process.getOutputStream()) {
+                scriptInput.write(permissions.stream()
                         .map(permission -> permission.letter + " " + permission.path + "\n")
                         .collect(Collectors.joining())
                         .getBytes(StandardCharsets.UTF_8));
             }
-            List<String> answers = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+            List<String> exitCodes = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-            return IntStream.range(0, Math.min(permissions.size(), answers.size()))
-                    .filter(at -> !answers.get(at).equals("0"))
+            return IntStream.range(0, Math.min(permissions.size(), exitCodes.size()))
+                    .filter(index -> !exitCodes.get(index).equals("0"))
                     .mapToObj(permissions::get)
                     .toList();
         };

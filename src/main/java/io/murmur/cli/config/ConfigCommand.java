@@ -34,16 +34,16 @@ public final class ConfigCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     private final Map<String, String> environment;
-    private final ServiceUser.Finder users;
+    private final ServiceUser.Finder serviceUserFinder;
 
     /// @param environment the environment variables, which can override settings
     public ConfigCommand(Map<String, String> environment) {
-        this(environment, ServiceUser::ofSystem);
+        this(environment, ServiceUser::detect);
     }
 
-    ConfigCommand(Map<String, String> environment, ServiceUser.Finder users) {
+    ConfigCommand(Map<String, String> environment, ServiceUser.Finder serviceUserFinder) {
         this.environment = Map.copyOf(environment);
-        this.users = users;
+        this.serviceUserFinder = serviceUserFinder;
     }
 
     @Override
@@ -60,30 +60,30 @@ public final class ConfigCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int check(@Parameters(paramLabel = "FILE", description = "The configuration.") Path file) throws Exception {
         NodeSettings settings = NodeSettings.load(file, environment);
-        NetworkCheck.require(settings, Network.SYSTEM);
+        NetworkCheck.validate(settings, Network.SYSTEM);
         List<String> warnings = new ArrayList<>(settings.warnings());
-        warnings.addAll(CertificateWatch.require(settings));
-        warnings.addAll(OpenNodeCheck.require(settings, Network.SYSTEM));
-        List<EffectiveValue> values = EffectiveValue.all(file, environment);
-        NodeFiles files = NodeFiles.of(
+        warnings.addAll(CertificateWatch.validate(settings));
+        warnings.addAll(OpenNodeCheck.check(settings, Network.SYSTEM));
+        List<EffectiveValue> values = EffectiveValue.loadAll(file, environment);
+        NodeFiles files = NodeFiles.collect(
                 file.toAbsolutePath().normalize(), values, settings.tls().files());
         warnings.addAll(files.exposureWarnings());
         checkPermissions(files, settings.place().data(), warnings);
         PrintWriter out = spec.commandLine().getOut();
         warnings.forEach(warning -> out.println("warning: " + warning));
-        ProtocolNote.of(settings, values).forEach(out::println);
+        ProtocolNote.lines(settings, values).forEach(out::println);
         out.println(file + " is a valid configuration for " + settings.place().name());
         return ExitCode.OK;
     }
 
-    private void checkPermissions(NodeFiles files, Path data, List<String> warnings) throws BadSettings, IOException {
-        ServiceUser user = users.find(files.configuration(), data);
+    private void checkPermissions(NodeFiles files, Path dataDirectory, List<String> warnings) throws BadSettings, IOException {
+        ServiceUser user = serviceUserFinder.find(files.configuration(), dataDirectory);
         if (user == null) {
             // The node runs as the current user, so there is no other account to check.
             return;
         }
-        List<String> problems = ServicePermissions.problems(user, files.all(), data);
-        if (user.isKnown() && !problems.isEmpty()) {
+        List<String> problems = ServicePermissions.problems(user, files.allFiles(), dataDirectory);
+        if (user.isCertain() && !problems.isEmpty()) {
             throw new BadSettings(problems);
         }
         // The account is only a guess, so its problems are reported as warnings.
@@ -96,7 +96,7 @@ public final class ConfigCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int print(@Parameters(paramLabel = "FILE", description = "The configuration.") Path file) throws BadSettings {
         PrintWriter out = spec.commandLine().getOut();
-        for (EffectiveValue value : EffectiveValue.all(file, environment)) {
+        for (EffectiveValue value : EffectiveValue.loadAll(file, environment)) {
             out.println(value.key() + " = " + value.text() + "  # " + value.source());
         }
         return ExitCode.OK;

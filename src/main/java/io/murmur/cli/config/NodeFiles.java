@@ -21,19 +21,19 @@ import java.util.stream.Stream;
 /// The files that a node reads at startup.
 ///
 /// @param configuration the absolute path of the main configuration file
-/// @param all the main file, the files that it includes, the certificates and the private key
+/// @param allFiles the main file, the files that it includes, the certificates and the private key
 /// @param secrets the files that other users should not be able to read, each with a description of the secret in it
-record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, String> secrets) {
+record NodeFiles(Path configuration, Collection<Path> allFiles, SortedMap<Path, String> secrets) {
 
     /// Collects the files of a configuration.
-    static NodeFiles of(Path configuration, List<EffectiveValue> values, TlsFiles tls) {
-        Set<Path> all = new TreeSet<>();
+    static NodeFiles collect(Path configuration, List<EffectiveValue> values, TlsFiles tls) {
+        Set<Path> allFiles = new TreeSet<>();
         SortedMap<Path, String> secrets = new TreeMap<>();
-        all.add(configuration);
+        allFiles.add(configuration);
         for (EffectiveValue value : values) {
             if (value.file() != null) {
                 Path file = value.file().toAbsolutePath();
-                all.add(file);
+                allFiles.add(file);
                 if (value.isSecret()) {
                     secrets.put(file, "a password");
                 }
@@ -41,16 +41,16 @@ record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, Strin
         }
         Stream.of(tls.certificate(), tls.authorities(), tls.key())
                 .filter(Objects::nonNull)
-                .forEach(all::add);
-        Path password = tls.password().file();
-        if (password != null) {
-            all.add(password);
-            secrets.put(password, "the password of the key");
+                .forEach(allFiles::add);
+        Path passwordFile = tls.password().file();
+        if (passwordFile != null) {
+            allFiles.add(passwordFile);
+            secrets.put(passwordFile, "the password of the key");
         }
         if (tls.key() != null) {
             secrets.put(tls.key(), "the private key");
         }
-        return new NodeFiles(configuration, all, secrets);
+        return new NodeFiles(configuration, allFiles, secrets);
     }
 
     /// Returns a warning for each secret that every user of this machine can read.
@@ -67,12 +67,12 @@ record NodeFiles(Path configuration, Collection<Path> all, SortedMap<Path, Strin
     }
 
     private static boolean isWorldReadable(Path file) throws IOException {
-        boolean isOpen = allows(file, PosixFilePermission.OTHERS_READ);
+        boolean isAccessible = allows(file, PosixFilePermission.OTHERS_READ);
         // Other users can read the file only if they can also enter every directory above it.
-        for (Path directory = file.getParent(); isOpen && directory != null; directory = directory.getParent()) {
-            isOpen = allows(directory, PosixFilePermission.OTHERS_EXECUTE);
+        for (Path directory = file.getParent(); isAccessible && directory != null; directory = directory.getParent()) {
+            isAccessible = allows(directory, PosixFilePermission.OTHERS_EXECUTE);
         }
-        return isOpen;
+        return isAccessible;
     }
 
     private static boolean allows(Path path, PosixFilePermission permission) throws IOException {

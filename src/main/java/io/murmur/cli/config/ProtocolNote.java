@@ -10,7 +10,7 @@ import java.util.Locale;
 /// because the protocol is hard to change once the namespace has keys.
 final class ProtocolNote {
 
-    private static final String KEY = "murmur.namespaces.default.protocol";
+    private static final String PROTOCOL_KEY = "murmur.namespaces.default.protocol";
     private static final String NEEDS_RAFT =
             " Lists, streams, scripts, transactions and conditional writes such as SET NX need protocol = raft."
                     + " Except for transactions, they also work with protocol = paxos.";
@@ -18,23 +18,23 @@ final class ProtocolNote {
     private ProtocolNote() {}
 
     /// Returns the lines of the note.
-    static List<String> of(NodeSettings settings, List<EffectiveValue> values) {
+    static List<String> lines(NodeSettings settings, List<EffectiveValue> values) {
         // A node that is not listed among the founders joins an existing cluster.
         if (!settings.cluster().terms().nodes().contains(settings.place().name())) {
             return List.of("This node joins a cluster, and takes the protocols of its namespaces from there.");
         }
-        ReplicationProtocol protocol = settings.namespaces().fallback().protocol();
-        boolean isChosen = values.stream()
-                .anyMatch(value -> value.key().equals(KEY) && !value.source().equals("default"));
+        ReplicationProtocol protocol = settings.namespaces().defaultNamespace().protocol();
+        boolean isSetExplicitly = values.stream()
+                .anyMatch(value -> value.key().equals(PROTOCOL_KEY) && !value.source().equals("default"));
         return List.of(
-                KEY + (isChosen ? " is " : " is not set, so it is ")
-                        + protocol.name().toLowerCase(Locale.ROOT) + ": " + meaningOf(protocol),
+                PROTOCOL_KEY + (isSetExplicitly ? " is " : " is not set, so it is ")
+                        + protocol.name().toLowerCase(Locale.ROOT) + ": " + describe(protocol),
                 "Once the cluster is formed, murmur plan namespace changes to or from raft or paxos only while the"
                         + " namespace has no keys. This setting is then ignored; murmur status shows the protocols in"
                         + " use.");
     }
 
-    private static String meaningOf(ReplicationProtocol protocol) {
+    private static String describe(ReplicationProtocol protocol) {
         return switch (protocol) {
             case RAFT ->
                 "a leader orders all commands, as in a single Redis. Keys are served only while a majority of their"

@@ -25,64 +25,64 @@ final class ServicePermissions {
     /// Returns a message for each missing permission that would prevent the node from starting.
     ///
     /// @param files the files that the node reads
-    /// @param data the node's data directory, which may not exist yet
-    static List<String> problems(ServiceUser user, Collection<Path> files, Path data) throws IOException {
-        ServicePermissions rights = new ServicePermissions(user);
+    /// @param dataDirectory the node's data directory, which may not exist yet
+    static List<String> problems(ServiceUser user, Collection<Path> files, Path dataDirectory) throws IOException {
+        ServicePermissions checker = new ServicePermissions(user);
         for (Path file : files) {
-            rights.checkFile(file);
+            checker.checkFile(file);
         }
-        rights.checkData(data);
-        return rights.problems;
+        checker.checkDataDirectory(dataDirectory);
+        return checker.problems;
     }
 
     private void checkFile(Path file) throws IOException {
-        Permission lacking = firstMissing(file, List.of(new Permission('r', file)));
-        if (lacking != null) {
+        Permission missing = firstMissing(file, List.of(new Permission('r', file)));
+        if (missing != null) {
             problems.add(
-                    lacking.letter() == 'x'
+                    missing.letter() == 'x'
                             ? file + " is not accessible to the user " + user.name() + ", who may not enter "
-                                    + lacking.path() + "; keep it elsewhere, such as in /etc/murmur"
+                                    + missing.path() + "; keep it elsewhere, such as in /etc/murmur"
                             : "the user " + user.name() + " cannot read " + file + "; run: chown " + user.name() + " "
                                     + file);
         }
     }
 
-    private void checkData(Path data) throws IOException {
+    private void checkDataDirectory(Path dataDirectory) throws IOException {
         ServiceUnit unit = user.unit();
-        if (unit != null && !unit.mayWriteBelow(data)) {
-            problems.add("murmur.node.data is " + data + ", but the systemd unit lets the node write in "
+        if (unit != null && !unit.mayWriteBelow(dataDirectory)) {
+            problems.add("murmur.node.data is " + dataDirectory + ", but the systemd unit lets the node write in "
                     + String.join(
-                            ", ", unit.writable().stream().map(Path::toString).toList())
-                    + " only; name a directory there, or add ReadWritePaths=" + data + " to the unit");
+                            ", ", unit.writableDirectories().stream().map(Path::toString).toList())
+                    + " only; name a directory there, or add ReadWritePaths=" + dataDirectory + " to the unit");
             return;
         }
-        Path existing = nearestExisting(data);
-        if (existing.equals(data)) {
-            List<Permission> all = new ArrayList<>(List.of(new Permission('w', data)));
-            Directories.entriesOf(data).forEach(each -> all.add(new Permission('w', each)));
-            if (firstMissing(data, all) != null) {
-                problems.add("the user " + user.name() + " cannot write everything in the data directory " + data
-                        + "; run: chown -R " + user.name() + " " + data);
+        Path nearestExistingPath = nearestExisting(dataDirectory);
+        if (nearestExistingPath.equals(dataDirectory)) {
+            List<Permission> permissions = new ArrayList<>(List.of(new Permission('w', dataDirectory)));
+            Directories.listEntries(dataDirectory).forEach(entry -> permissions.add(new Permission('w', entry)));
+            if (firstMissing(dataDirectory, permissions) != null) {
+                problems.add("the user " + user.name() + " cannot write everything in the data directory " + dataDirectory
+                        + "; run: chown -R " + user.name() + " " + dataDirectory);
             }
-        } else if ((unit == null || !unit.creates(data, existing))
+        } else if ((unit == null || !unit.createsStateDirectory(dataDirectory, nearestExistingPath))
                 // The directory does not exist, and neither systemd nor the user can create it.
-                && firstMissing(existing, List.of(new Permission('w', existing))) != null) {
-            problems.add("murmur.node.data is " + data + ", which the user " + user.name()
+                && firstMissing(nearestExistingPath, List.of(new Permission('w', nearestExistingPath))) != null) {
+            problems.add("murmur.node.data is " + dataDirectory + ", which the user " + user.name()
                     + " cannot create; name another directory, or run: install -d -o " + user.name() + " -m 700 "
-                    + data);
+                    + dataDirectory);
         }
     }
 
     /// Returns the first permission that the user lacks, or null if the user has them all. Checks access to each
     /// parent directory of `path`, and then the permissions in `required`.
     private @Nullable Permission firstMissing(Path path, List<Permission> required) throws IOException {
-        List<Permission> all = new ArrayList<>();
+        List<Permission> permissions = new ArrayList<>();
         for (Path directory = path.getParent(); directory != null; directory = directory.getParent()) {
-            all.addFirst(new Permission('x', directory));
+            permissions.addFirst(new Permission('x', directory));
         }
-        all.addAll(required);
-        List<Permission> lacking = user.account().missing(all);
-        return lacking.isEmpty() ? null : lacking.getFirst();
+        permissions.addAll(required);
+        List<Permission> missing = user.account().findMissing(permissions);
+        return missing.isEmpty() ? null : missing.getFirst();
     }
 
     private static Path nearestExisting(Path path) {

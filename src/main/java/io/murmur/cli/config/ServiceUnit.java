@@ -11,30 +11,31 @@ import org.jspecify.annotations.Nullable;
 /// The settings of a node's systemd unit that determine which files the node can access.
 ///
 /// @param user the account that runs the node; null if the unit does not name one
-/// @param writable the only directories that the node may write to; empty if the unit does not restrict writes
-record ServiceUnit(@Nullable String user, List<Path> writable) {
+/// @param writableDirectories the only directories that the node may write to; empty if the unit does not restrict
+///     writes
+record ServiceUnit(@Nullable String user, List<Path> writableDirectories) {
 
-    private static final String NAME = "murmur.service";
+    private static final String UNIT_FILE_NAME = "murmur.service";
     private static final Path STATE_ROOT = Path.of("/var/lib");
 
     ServiceUnit {
-        writable = List.copyOf(writable);
+        writableDirectories = List.copyOf(writableDirectories);
     }
 
     /// Reads the installed unit and its drop-in files (from `systemctl edit`). Returns null if there is no unit, or
     /// if the unit does not mention `configuration`.
     ///
-    /// @param units the directory in which to look for the unit
-    static @Nullable ServiceUnit installed(Path units, Path configuration) throws IOException {
-        Path unit = units.resolve(NAME);
+    /// @param unitDirectory the directory in which to look for the unit
+    static @Nullable ServiceUnit readInstalled(Path unitDirectory, Path configuration) throws IOException {
+        Path unit = unitDirectory.resolve(UNIT_FILE_NAME);
         if (!Files.isReadable(unit)) {
             return null;
         }
         StringBuilder text = new StringBuilder(Files.readString(unit));
-        Path dropIns = units.resolve(NAME + ".d");
+        Path dropIns = unitDirectory.resolve(UNIT_FILE_NAME + ".d");
         if (Files.isDirectory(dropIns)) {
             try (Stream<Path> files = Files.list(dropIns)) {
-                for (Path file : files.filter(each -> each.toString().endsWith(".conf"))
+                for (Path file : files.filter(dropIn -> dropIn.toString().endsWith(".conf"))
                         .sorted()
                         .toList()) {
                     text.append('\n').append(Files.readString(file));
@@ -51,16 +52,16 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
         boolean isStrict = false;
         List<Path> directories = new ArrayList<>();
         for (String line : text.lines().map(String::strip).toList()) {
-            int sign = line.indexOf('=');
-            String key = sign < 0 ? "" : line.substring(0, sign).strip();
-            String value = line.substring(sign + 1).strip();
+            int equalsIndex = line.indexOf('=');
+            String key = equalsIndex < 0 ? "" : line.substring(0, equalsIndex).strip();
+            String value = line.substring(equalsIndex + 1).strip();
             switch (key) {
                 case "User" -> user = value.isEmpty() ? null : value;
                 case "ProtectSystem" -> isStrict = value.equals("strict");
                 case "StateDirectory" ->
-                    words(value).map(name -> STATE_ROOT.resolve(name)).forEach(directories::add);
+                    splitOnWhitespace(value).map(name -> STATE_ROOT.resolve(name)).forEach(directories::add);
                 case "ReadWritePaths" ->
-                    words(value)
+                    splitOnWhitespace(value)
                             // systemd allows the prefixes `-` and `+`, which are not part of the path.
                             .map(path -> Path.of(path.replaceFirst("^[-+]+", "")))
                             .forEach(directories::add);
@@ -73,21 +74,21 @@ record ServiceUnit(@Nullable String user, List<Path> writable) {
         return new ServiceUnit(user, isStrict ? directories : List.of());
     }
 
-    private static Stream<String> words(String value) {
+    private static Stream<String> splitOnWhitespace(String value) {
         return Stream.of(value.split("\\s+")).filter(word -> !word.isEmpty());
     }
 
     /// Returns whether the unit allows writes in `directory`. The user's file permissions are not checked.
     boolean mayWriteBelow(Path directory) {
-        return writable.isEmpty() || writable.stream().anyMatch(directory::startsWith);
+        return writableDirectories.isEmpty() || writableDirectories.stream().anyMatch(directory::startsWith);
     }
 
-    /// Returns whether systemd will create a state directory for the user between `existing` and `data`.
+    /// Returns whether systemd will create a state directory for the user between `existing` and `dataDirectory`.
     ///
-    /// @param existing the nearest parent directory of `data` that exists
-    boolean creates(Path data, Path existing) {
-        return writable.stream()
-                .filter(state -> state.startsWith(STATE_ROOT) && data.startsWith(state))
-                .anyMatch(state -> !existing.startsWith(state));
+    /// @param existing the nearest parent directory of `dataDirectory` that exists
+    boolean createsStateDirectory(Path dataDirectory, Path existing) {
+        return writableDirectories.stream()
+                .filter(stateDirectory -> stateDirectory.startsWith(STATE_ROOT) && dataDirectory.startsWith(stateDirectory))
+                .anyMatch(stateDirectory -> !existing.startsWith(stateDirectory));
     }
 }

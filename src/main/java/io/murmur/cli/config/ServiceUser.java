@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name the name of the account, as used in the suggested shell commands
 /// @param unit the systemd unit that starts the node; null if there is none
-/// @param isKnown whether it is certain that this account runs the node
-record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boolean isKnown) {
+/// @param isCertain whether it is certain that this account runs the node
+record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boolean isCertain) {
 
     /// The directories in which systemd looks for units, in order of precedence.
-    private static final List<Path> UNITS =
+    private static final List<Path> UNIT_DIRECTORIES =
             List.of(Path.of("/etc/systemd/system"), Path.of("/usr/lib/systemd/system"), Path.of("/lib/systemd/system"));
     private static final String ROOT = "root";
     /// The account that `config/murmur.service` names.
@@ -30,25 +30,25 @@ record ServiceUser(String name, Account account, @Nullable ServiceUnit unit, boo
         /// Returns the account that runs the node, or null if that is the account of this process.
         ///
         /// @param configuration the absolute path of the node's configuration file
-        /// @param data the node's data directory, which may not exist yet
+        /// @param dataDirectory the node's data directory, which may not exist yet
         @Nullable
-        ServiceUser find(Path configuration, Path data) throws IOException;
+        ServiceUser find(Path configuration, Path dataDirectory) throws IOException;
     }
 
     /// Finds the account from the installed systemd unit, or else from the owner of the data directory. Returns
     /// null unless this process runs as root.
-    static @Nullable ServiceUser ofSystem(Path configuration, Path data) throws IOException {
+    static @Nullable ServiceUser detect(Path configuration, Path dataDirectory) throws IOException {
         if (!ROOT.equals(System.getProperty("user.name"))) {
             return null;
         }
         ServiceUnit unit = null;
-        for (Path directory : UNITS) {
+        for (Path directory : UNIT_DIRECTORIES) {
             // The first directory that has the unit wins.
-            unit = unit == null ? ServiceUnit.installed(directory, configuration) : unit;
+            unit = unit == null ? ServiceUnit.readInstalled(directory, configuration) : unit;
         }
         String user = unit == null ? null : unit.user();
-        if (user == null && Files.exists(data)) {
-            user = Files.getOwner(data).getName();
+        if (user == null && Files.exists(dataDirectory)) {
+            user = Files.getOwner(dataDirectory).getName();
         }
         if (user != null) {
             // Root has every permission, so there is nothing to check.

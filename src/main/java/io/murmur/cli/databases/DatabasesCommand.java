@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         })
 public final class DatabasesCommand implements Callable<Integer> {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -45,33 +45,33 @@ public final class DatabasesCommand implements Callable<Integer> {
     private @Nullable CommandSpec spec;
 
     @Option(names = "--on", description = "Enable the databases 1 to 15. This cannot be undone.")
-    private boolean on;
+    private boolean enables;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     /// @param environment the environment variables
     public DatabasesCommand(Map<String, String> environment) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
     }
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        try (NodeClient server = servers.open()) {
-            NodeStatus status = server.status();
+        try (NodeClient client = nodeOptions.connect()) {
+            NodeStatus status = client.status();
             // Enabling requires every member to be reachable. Showing the state does not.
-            List<NodeStatus> all = fetchStatuses(status, on);
-            boolean wasOn = isOnEverywhere(all);
-            out.print(DatabasesText.of(all, on));
-            if (!on || wasOn) {
+            List<NodeStatus> statuses = fetchStatuses(status, enables);
+            boolean wasEnabled = isEnabledEverywhere(statuses);
+            out.print(DatabasesText.format(statuses, enables));
+            if (!enables || wasEnabled) {
                 out.flush();
                 return ExitCode.OK;
             }
-            server.post("/databases?cluster="
+            client.post("/databases?cluster="
                     + Objects.requireNonNull(status.cluster()).id());
-            boolean isDone = awaitAll(status);
-            out.println(isDone ? DatabasesText.DONE : DatabasesText.NOT_YET);
+            boolean isDone = awaitEnabledEverywhere(status);
+            out.println(isDone ? DatabasesText.ENABLED_EVERYWHERE : DatabasesText.NOT_YET_CONFIRMED);
             out.flush();
             return isDone ? ExitCode.OK : ExitCode.FAILURE;
         }
@@ -79,21 +79,21 @@ public final class DatabasesCommand implements Callable<Integer> {
 
     /// Returns the status of each member of the cluster.
     ///
-    /// @param seen the status of the node that was queried first, which is reused for that node
+    /// @param firstStatus the status of the node that was queried first, which is reused for that node
     /// @param needsAll whether an unreachable member is an error. If not, the member is left out
-    private List<NodeStatus> fetchStatuses(NodeStatus seen, boolean needsAll)
+    private List<NodeStatus> fetchStatuses(NodeStatus firstStatus, boolean needsAll)
             throws CommandFailed, InterruptedException {
-        if (seen.cluster() == null) {
+        if (firstStatus.cluster() == null) {
             throw new CommandFailed(ExitCode.FAILURE, "this node belongs to no cluster yet");
         }
-        List<NodeStatus> all = new ArrayList<>();
-        for (NodeStatus.Member member : seen.members()) {
+        List<NodeStatus> statuses = new ArrayList<>();
+        for (NodeStatus.Member member : firstStatus.members()) {
             Address address = Address.ofMember(member);
             if (member.self()) {
-                all.add(seen);
+                statuses.add(firstStatus);
             } else if (address != null && member.reachable()) {
-                try (NodeClient node = servers.open(address, TIMEOUT)) {
-                    all.add(node.status());
+                try (NodeClient node = nodeOptions.connect(address, REQUEST_TIMEOUT)) {
+                    statuses.add(node.status());
                 }
             } else if (needsAll) {
                 throw new CommandFailed(
@@ -102,17 +102,17 @@ public final class DatabasesCommand implements Callable<Integer> {
                                 + " when all nodes are up");
             }
         }
-        return all;
+        return statuses;
     }
 
-    private boolean awaitAll(NodeStatus seen) throws InterruptedException {
-        long until = System.nanoTime() + PROPAGATION_TIMEOUT.toNanos();
-        while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {
+    private boolean awaitEnabledEverywhere(NodeStatus firstStatus) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + PROPAGATION_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadlineNanos && !Thread.currentThread().isInterrupted()) {
             try {
-                // Leave out the node that was queried first. Its status in `seen` is from before the change.
-                List<NodeStatus> others = fetchStatuses(seen, true);
-                others.removeIf(node -> node.node().id().equals(seen.node().id()));
-                if (isOnEverywhere(others)) {
+                // Leave out the node that was queried first. Its status in `firstStatus` is from before the change.
+                List<NodeStatus> others = fetchStatuses(firstStatus, true);
+                others.removeIf(node -> node.node().id().equals(firstStatus.node().id()));
+                if (isEnabledEverywhere(others)) {
                     return true;
                 }
             } catch (CommandFailed unreachable) {
@@ -123,8 +123,8 @@ public final class DatabasesCommand implements Callable<Integer> {
         return false;
     }
 
-    private static boolean isOnEverywhere(List<NodeStatus> all) {
-        return all.stream()
+    private static boolean isEnabledEverywhere(List<NodeStatus> statuses) {
+        return statuses.stream()
                 .allMatch(node -> node.databases() != null && node.databases().on());
     }
 }

@@ -9,25 +9,25 @@ import java.util.List;
 /// are enabled.
 final class DatabasesText {
 
-    static final String DONE = """
+    static final String ENABLED_EVERYWHERE = """
 
         Databases 0 to 15 are enabled on all nodes. Restart the programs listed above: their open connections still use
         database 0.\
         """;
 
-    static final String NOT_YET = """
+    static final String NOT_YET_CONFIRMED = """
 
         The databases are enabled, but not all nodes have confirmed this yet. Run the command again to check.\
         """;
 
-    private static final String ON =
+    private static final String ALREADY_ENABLED =
             "Clients of the plain ports can select databases 0 to 15. Each database has its own" + " keys.\n";
 
-    private static final String OFF = """
+    private static final String DISABLED = """
         Clients can select database 0 only. It holds all keys of this cluster.
         """;
 
-    private static final String REFUSED = """
+    private static final String REFUSED_HEADING = """
         These programs tried to select another database and were refused. Most client libraries then use database 0:
 
         """;
@@ -47,20 +47,20 @@ final class DatabasesText {
     ///
     /// @param isEnabling whether the command is about to enable the databases. If not, the text also explains what
     ///     enabling them would change
-    static String of(List<NodeStatus> nodes, boolean isEnabling) {
+    static String format(List<NodeStatus> nodes, boolean isEnabling) {
         if (nodes.stream()
                 .allMatch(node -> node.databases() != null && node.databases().on())) {
-            return ON;
+            return ALREADY_ENABLED;
         }
-        StringBuilder text = new StringBuilder(OFF);
+        StringBuilder text = new StringBuilder(DISABLED);
         TextTable table = new TextTable();
         table.row(List.of("node", "from", "user", "client", "database", "times", "last"));
-        int programs = 0;
+        int programCount = 0;
         for (NodeStatus node : nodes) {
             NodeStatus.Databases databases = node.databases();
             for (NodeStatus.RefusedProgram program :
                     databases == null ? List.<NodeStatus.RefusedProgram>of() : databases.refused()) {
-                programs++;
+                programCount++;
                 table.row(List.of(
                         node.node().name(),
                         program.host(),
@@ -68,11 +68,11 @@ final class DatabasesText {
                         program.client().isEmpty() ? "-" : program.client(),
                         String.valueOf(program.database()),
                         String.valueOf(program.times()),
-                        Texts.span(program.lastSecondsAgo()) + " ago"));
+                        Texts.duration(program.lastSecondsAgo()) + " ago"));
             }
         }
-        if (programs > 0) {
-            text.append(REFUSED).append(table.text()).append('\n');
+        if (programCount > 0) {
+            text.append(REFUSED_HEADING).append(table.text()).append('\n');
         }
         return isEnabling ? text.toString() : text.append(WHAT_CHANGES).toString();
     }

@@ -55,10 +55,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class DevCommand implements Callable<Integer> {
 
-    private static final int NODES = 3;
-    private static final int BASE_PORT = 7000;
+    private static final int DEFAULT_NODE_COUNT = 3;
+    private static final int DEFAULT_BASE_PORT = 7000;
     private static final int BASE_PORT_MAX = 65_000;
-    private static final long STOP_MILLIS = 15_000;
+    private static final long STOP_TIMEOUT_MILLIS = 15_000;
 
     /// The location of the data. At most one of the options may be given.
     static final class DataOptions {
@@ -76,14 +76,14 @@ public final class DevCommand implements Callable<Integer> {
     private @Nullable DataOptions dataOptions;
 
     @Option(names = "--node", paramLabel = "N", description = "Restart only node N of an existing cluster.")
-    private @Nullable Integer number;
+    private @Nullable Integer restartNumber;
 
     @Option(
             names = "--nodes",
             paramLabel = "COUNT",
             description = "The number of nodes, 1 to " + DevDirectory.NODES_MAX
-                    + ". Default: the size of the existing cluster, or " + NODES + " for a new one.")
-    private @Nullable Integer count;
+                    + ". Default: the size of the existing cluster, or " + DEFAULT_NODE_COUNT + " for a new one.")
+    private @Nullable Integer requestedNodeCount;
 
     @Option(
             names = "--base-port",
@@ -91,8 +91,8 @@ public final class DevCommand implements Callable<Integer> {
             description =
                     "Node N listens at PORT + 300 + N for Redis clients, PORT + N for Redis Cluster clients, PORT +"
                         + " 100 + N for HTTP and PORT + 200 + N for the other nodes. The dashboard is at PORT + 100."
-                        + " Default: " + BASE_PORT + ".")
-    private int basePort = BASE_PORT;
+                        + " Default: " + DEFAULT_BASE_PORT + ".")
+    private int basePort = DEFAULT_BASE_PORT;
 
     @Option(
             names = "--config",
@@ -126,7 +126,7 @@ public final class DevCommand implements Callable<Integer> {
         }
         DevDirectory directory = new DevDirectory(
                 dataOptions == null || dataOptions.data == null ? Path.of("murmur-data") : dataOptions.data);
-        return number == null ? runAll(directory) : restartNode(directory, number);
+        return restartNumber == null ? runAll(directory) : restartNode(directory, restartNumber);
     }
 
     private ParameterException usageError(String message) {
@@ -134,7 +134,7 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private int runTemporary() throws Exception {
-        if (number != null) {
+        if (restartNumber != null) {
             throw usageError("--node starts a node of an existing cluster, and --temporary creates a new cluster;"
                     + " give only one of them");
         }
@@ -151,95 +151,95 @@ public final class DevCommand implements Callable<Integer> {
         if (sharedConfig != null) {
             ConfigurationFile.requireSettings(sharedConfig);
         }
-        List<DevNode> nodes = IntStream.rangeClosed(1, size(directory))
-                .mapToObj(each -> directory.node(each, DevNode.Ports.above(basePort, each)))
+        List<DevNode> nodes = IntStream.rangeClosed(1, chooseNodeCount(directory))
+                .mapToObj(nodeNumber -> directory.node(nodeNumber, DevNode.Ports.fromBase(basePort, nodeNumber)))
                 .toList();
         PortCheck.requireFree(
                 nodes,
                 "Stop the process that listens there (another 'bin/murmur dev'?), or choose other"
                         + " ports, for example --base-port 8000.");
-        boolean isNew = directory.size() == 0;
-        directory.write(nodes, sharedConfig, context.environment(), directory.hasPlayground());
+        boolean isNew = directory.nodeCount() == 0;
+        directory.writeConfigs(nodes, sharedConfig, context.environment(), directory.hasPlayground());
         for (DevNode node : nodes) {
-            check(node);
+            loadSettings(node);
         }
-        String ready = "All " + nodes.size() + " nodes are ready.\n";
-        String obstacle = obstacleToPlayground(nodes);
-        LocalCluster cluster = clusterOf(nodes, obstacle == null);
-        if (obstacle != null) {
-            String dashboard = dashboardOf(nodes.getFirst()) + " (no playground: " + obstacle + ")";
-            return supervise(directory, cluster, ready + connectionHints(nodes, directory, dashboard));
+        String readyMessage = "All " + nodes.size() + " nodes are ready.\n";
+        String noPlaygroundReason = findReasonAgainstPlayground(nodes);
+        LocalCluster cluster = clusterOf(nodes, noPlaygroundReason == null);
+        if (noPlaygroundReason != null) {
+            String dashboard = dashboardOf(nodes.getFirst()) + " (no playground: " + noPlaygroundReason + ")";
+            return supervise(directory, cluster, readyMessage + connectionHints(nodes, directory, dashboard));
         }
         if (isNew) {
             // Write the configurations again, with the playground. Only the complete settings could show that it is
             // usable.
-            directory.write(nodes, sharedConfig, context.environment(), true);
+            directory.writeConfigs(nodes, sharedConfig, context.environment(), true);
         }
         // No node has the number 0, so its HTTP port serves the dashboard. If that port is taken, port 0 picks a free
         // one.
-        int port = DevNode.Ports.above(basePort, 0).http();
+        int port = DevNode.Ports.fromBase(basePort, 0).http();
         try (PlaygroundServer server =
                 new PlaygroundServer(cluster, PortProbe.bindError(DevNode.HOST, port) == null ? port : 0)) {
             return supervise(
                     directory,
                     cluster,
-                    ready + connectionHints(nodes, directory, server.address() + " (with the playground)"));
+                    readyMessage + connectionHints(nodes, directory, server.url() + " (with the playground)"));
         }
     }
 
     /// Returns the reason why the playground cannot be used, or null if it can.
-    private @Nullable String obstacleToPlayground(List<DevNode> nodes) throws BadSettings {
-        NodeSettings settings = check(nodes.getFirst());
+    private @Nullable String findReasonAgainstPlayground(List<DevNode> nodes) throws BadSettings {
+        NodeSettings settings = loadSettings(nodes.getFirst());
         if (isWithoutPlayground) {
             return "--no-playground";
-        } else if (nodes.size() != NODES) {
-            return "it needs " + NODES + " nodes";
+        } else if (nodes.size() != DEFAULT_NODE_COUNT) {
+            return "it needs " + DEFAULT_NODE_COUNT + " nodes";
         } else if (settings.tls().isOn() || !settings.access().isOpen()) {
             return "it works only without TLS and without a password";
         }
         return null;
     }
 
-    private int size(DevDirectory directory) throws CommandFailed {
-        int before = directory.size();
-        int wanted = count != null ? count : before == 0 ? NODES : before;
-        if (wanted < 1 || wanted > DevDirectory.NODES_MAX) {
-            throw usageError("--nodes is " + wanted + "; it must be from 1 to " + DevDirectory.NODES_MAX);
+    private int chooseNodeCount(DevDirectory directory) throws CommandFailed {
+        int existingCount = directory.nodeCount();
+        int nodeCount = requestedNodeCount != null ? requestedNodeCount : existingCount == 0 ? DEFAULT_NODE_COUNT : existingCount;
+        if (nodeCount < 1 || nodeCount > DevDirectory.NODES_MAX) {
+            throw usageError("--nodes is " + nodeCount + "; it must be from 1 to " + DevDirectory.NODES_MAX);
         }
-        if (before != 0 && wanted != before) {
+        if (existingCount != 0 && nodeCount != existingCount) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--nodes is " + wanted + ", but " + directory.root() + " has a cluster of " + before
+                    "--nodes is " + nodeCount + ", but " + directory.root() + " has a cluster of " + existingCount
                             + " nodes. Leave out" + " --nodes, or choose another directory with --data.");
         }
-        return wanted;
+        return nodeCount;
     }
 
     private int restartNode(DevDirectory directory, int again) throws Exception {
-        if (again < 1 || again > directory.size()) {
+        if (again < 1 || again > directory.nodeCount()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "--node is " + again + ", but " + directory.root() + " has "
-                            + (directory.size() == 0
+                            + (directory.nodeCount() == 0
                                     ? "no cluster yet; start one with 'bin/murmur dev'"
-                                    : "the nodes 1 to " + directory.size()));
+                                    : "the nodes 1 to " + directory.nodeCount()));
         }
         // The ports passed here do not matter. The node's real ports come from its configuration file.
-        NodeSettings settings = check(directory.node(again, DevNode.Ports.above(basePort, again)));
-        var single = settings.redis().single();
+        NodeSettings settings = loadSettings(directory.node(again, DevNode.Ports.fromBase(basePort, again)));
+        var plainPort = settings.redis().single();
         DevNode.Ports ports = new DevNode.Ports(
                 settings.redis().port(),
-                single.isRequired() ? single.number() : 0,
+                plainPort.isRequired() ? plainPort.number() : 0,
                 settings.http().port(),
                 settings.place().internalPort());
         DevNode node = directory.node(again, ports);
         PortCheck.requireFree(List.of(node), "Is " + node.name() + " running already?");
-        String ready = node.name() + " is ready.\n" + connectionHints(List.of(node), directory, dashboardOf(node));
-        return supervise(directory, clusterOf(List.of(node), false), ready);
+        String readyMessage = node.name() + " is ready.\n" + connectionHints(List.of(node), directory, dashboardOf(node));
+        return supervise(directory, clusterOf(List.of(node), false), readyMessage);
     }
 
     /// Loads the configuration as the node will, so that problems are reported once here and not by every node.
-    private NodeSettings check(DevNode node) throws BadSettings {
+    private NodeSettings loadSettings(DevNode node) throws BadSettings {
         return NodeSettings.load(node.config(), nodeEnvironment());
     }
 
@@ -250,11 +250,11 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private String connectionHints(List<DevNode> nodes, DevDirectory directory, String dashboard) throws IOException {
-        DevNode.Ports first = nodes.getFirst().ports();
-        String plainPortHint = first.single() == 0
+        DevNode.Ports firstPorts = nodes.getFirst().ports();
+        String plainPortHint = firstPorts.single() == 0
                 ? ""
                 : "  connect   redis-cli -p %d, or any Redis client: %s%n"
-                        .formatted(first.single(), addresses(nodes, DevNode.Ports::single));
+                        .formatted(firstPorts.single(), addresses(nodes, DevNode.Ports::single));
         return plainPortHint
                 + """
                   cluster   redis-cli -c -p %d, or any Redis Cluster client: %s
@@ -263,9 +263,9 @@ public final class DevCommand implements Callable<Integer> {
                   logs      %s
                   stop      Ctrl-C\
                 """.formatted(
-                        first.redis(),
+                        firstPorts.redis(),
                         addresses(nodes, DevNode.Ports::redis),
-                        first.single() == 0 ? "" : directory.namespaces().examples(first.single()),
+                        firstPorts.single() == 0 ? "" : directory.namespaces().examples(firstPorts.single()),
                         dashboard,
                         directory.root(),
                         nodes.stream().map(node -> node.log().toString()).collect(Collectors.joining(", ")));
@@ -278,7 +278,7 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private NodeHttp httpOf(DevNode node) throws IOException, BadSettings {
-        return NodeHttp.anonymous(Certificates.forClientOf(check(node).tls()));
+        return NodeHttp.anonymous(Certificates.readForLocalClient(loadSettings(node).tls()));
     }
 
     private static String addresses(List<DevNode> nodes, ToIntFunction<DevNode.Ports> port) {
@@ -287,12 +287,12 @@ public final class DevCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    private int supervise(DevDirectory directory, LocalCluster cluster, String ready) throws Exception {
+    private int supervise(DevDirectory directory, LocalCluster cluster, String readyMessage) throws Exception {
         PrintWriter out = spec.commandLine().getOut();
         StatusDisplay display = new StatusDisplay(out, context.isTerminal());
         NodeHttp http = httpOf(cluster.nodes().getFirst());
         Supervisor supervisor =
-                new Supervisor(display, new Supervisor.Messages(ready, again(directory)), cluster, http);
+                new Supervisor(display, new Supervisor.Messages(readyMessage, again(directory)), cluster, http);
         GracefulExit exit = new GracefulExit(context.process());
         return exit.run(
                 () -> {
@@ -305,7 +305,7 @@ public final class DevCommand implements Callable<Integer> {
                     }
                 },
                 supervisor::stop,
-                STOP_MILLIS);
+                STOP_TIMEOUT_MILLIS);
     }
 
     private void deleteIfTemporary(DevDirectory directory) throws IOException {
@@ -315,7 +315,7 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private LocalCluster clusterOf(List<DevNode> nodes, boolean isProxied) throws IOException {
-        return new LocalCluster(nodes, JavaCommand.of(context.mainClass()), nodeEnvironment(), isProxied);
+        return new LocalCluster(nodes, JavaCommand.build(context.mainClass()), nodeEnvironment(), isProxied);
     }
 
     /// Returns a function from a node's number to the command that restarts that node.

@@ -11,30 +11,30 @@ final class ConsensusExplanationText {
 
     private ConsensusExplanationText() {}
 
-    static String text(Explanation explained, Explanation.ConsensusDetails led) {
+    static String text(Explanation explanation, Explanation.ConsensusDetails details) {
         StringBuilder text = new StringBuilder();
-        String database = explained.database() == 0 ? "" : " of database " + explained.database();
-        text.append("key \"" + explained.key() + "\"" + database + ", slot " + explained.slot() + ", partition "
-                + explained.partition() + ", replicas " + String.join(", ", explained.owners()) + "\n");
-        boolean isPaxos = Explanation.BY_MAJORITY.equals(explained.namespace().conflict());
-        String leader = led.leader() == null ? "no leader" : led.leader() + " is the leader";
-        text.append("namespace " + explained.namespace().name() + ": "
+        String database = explanation.database() == 0 ? "" : " of database " + explanation.database();
+        text.append("key \"" + explanation.key() + "\"" + database + ", slot " + explanation.slot() + ", partition "
+                + explanation.partition() + ", replicas " + String.join(", ", explanation.owners()) + "\n");
+        boolean isPaxos = Explanation.BY_MAJORITY.equals(explanation.namespace().conflict());
+        String leader = details.leader() == null ? "no leader" : details.leader() + " is the leader";
+        text.append("namespace " + explanation.namespace().name() + ": "
                 + (isPaxos ? "paxos, " + Explanation.BY_MAJORITY : leader) + "\n");
-        text.append("asked " + explained.node() + ", " + explained.at() + "\n\n");
-        text.append(outcome(explained) + ": " + explained.why() + ".\n\n");
-        TextTable replicas = new TextTable();
-        List<String> head = List.of(
+        text.append("asked " + explanation.node() + ", " + explanation.at() + "\n\n");
+        text.append(describeReadOutcome(explanation) + ": " + explanation.why() + ".\n\n");
+        TextTable table = new TextTable();
+        List<String> header = List.of(
                 "replica", "state", "bytes", "digest", isPaxos ? "version" : "log entry", "expires", "applied up to");
         // A `paxos` key has no log, so the last column is omitted.
-        int columns = head.size() - (isPaxos ? 1 : 0);
-        replicas.row(head.subList(0, columns));
-        for (Explanation.Replica replica : explained.replicas()) {
-            Explanation.Row row = led.rows().stream()
-                    .filter(one -> one.owner().equals(replica.owner()))
+        int columns = header.size() - (isPaxos ? 1 : 0);
+        table.row(header.subList(0, columns));
+        for (Explanation.Replica replica : explanation.replicas()) {
+            Explanation.Row row = details.rows().stream()
+                    .filter(candidate -> candidate.owner().equals(replica.owner()))
                     .findFirst()
                     .orElse(MISSING_ROW);
             boolean exists = row.entry() != 0;
-            replicas.row(List.of(
+            table.row(List.of(
                             replica.owner(),
                             replica.state(),
                             exists ? Integer.toString(replica.bytes()) : "-",
@@ -44,27 +44,27 @@ final class ConsensusExplanationText {
                             Long.toString(replica.eventsApplied()))
                     .subList(0, columns));
         }
-        text.append(replicas.text());
-        explained.silent().forEach(replica -> text.append(replica).append(" did not answer\n"));
-        explained
+        text.append(table.text());
+        explanation.silent().forEach(replica -> text.append(replica).append(" did not answer\n"));
+        explanation
                 .declined()
-                .forEach((replica, why) -> text.append(replica + " cannot report the key: it is " + why + "\n"));
-        if (!led.agree()) {
+                .forEach((replica, reason) -> text.append(replica + " cannot report the key: it is " + reason + "\n"));
+        if (!details.agree()) {
             text.append("\nThe replicas differ, and no write explains it: bin/murmur verify says what to do.\n");
         }
         return text.toString();
     }
 
-    private static String outcome(Explanation explained) {
+    private static String describeReadOutcome(Explanation explanation) {
         // The silent replicas are those that did not reply. Reads work if they are a minority.
-        boolean isServed = 2 * explained.silent().size() < explained.owners().size();
-        String unserved = "Reads fail because too few replicas are reachable";
-        if (Explanation.UNDECIDED.equals(explained.type())) {
-            return isServed ? "The next read decides the value" : unserved;
+        boolean hasMajority = 2 * explanation.silent().size() < explanation.owners().size();
+        String noMajorityMessage = "Reads fail because too few replicas are reachable";
+        if (Explanation.UNDECIDED.equals(explanation.type())) {
+            return hasMajority ? "The next read decides the value" : noMajorityMessage;
         }
-        String shown = explained.shown() == null
-                ? ("nothing".equals(explained.type()) ? "" : "a ") + explained.type()
-                : "\"" + explained.shown() + "\"";
-        return (isServed ? "A read returns " : unserved + ". Otherwise a read would return ") + shown;
+        String valueText = explanation.shown() == null
+                ? ("nothing".equals(explanation.type()) ? "" : "a ") + explanation.type()
+                : "\"" + explanation.shown() + "\"";
+        return (hasMajority ? "A read returns " : noMajorityMessage + ". Otherwise a read would return ") + valueText;
     }
 }

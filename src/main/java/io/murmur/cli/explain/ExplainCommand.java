@@ -42,7 +42,7 @@ public final class ExplainCommand implements Callable<Integer> {
     private String key = "";
 
     @Option(names = "--hex", description = "Interpret KEY as hexadecimal, for binary keys.")
-    private boolean hex;
+    private boolean isHex;
 
     @Option(
             names = "--database",
@@ -52,34 +52,34 @@ public final class ExplainCommand implements Callable<Integer> {
     private int database;
 
     @Option(names = "--json", description = "Print one JSON document.")
-    private boolean json;
+    private boolean isJson;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     /// @param environment the environment variables
     public ExplainCommand(Map<String, String> environment) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
     }
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        try (NodeClient server = servers.open()) {
-            Explanation explanation = explain(server);
-            out.print(json ? Json.of(explanation) : ExplanationText.text(explanation));
+        try (NodeClient client = nodeOptions.connect()) {
+            Explanation explanation = fetchExplanation(client);
+            out.print(isJson ? Json.format(explanation) : ExplanationText.text(explanation));
             out.flush();
-            boolean all = explanation.silent().isEmpty()
+            boolean haveAllReplied = explanation.silent().isEmpty()
                     && explanation.declined().isEmpty()
                     && explanation.replicas().stream()
                             .noneMatch(replica -> replica.state().equals("unreadable"));
-            return all ? ExitCode.OK : ExitCode.FAILURE;
+            return haveAllReplied ? ExitCode.OK : ExitCode.FAILURE;
         }
     }
 
-    private Explanation explain(NodeClient server) throws CommandFailed, InterruptedException {
-        String parameter = hex ? "keyhex=" : "key=";
-        return server.get(
+    private Explanation fetchExplanation(NodeClient client) throws CommandFailed, InterruptedException {
+        String parameter = isHex ? "keyhex=" : "key=";
+        return client.get(
                 "/explain?" + parameter + URLEncoder.encode(key, StandardCharsets.UTF_8)
                         + (database == 0 ? "" : "&database=" + database),
                 StatusJson::readExplanation);

@@ -11,10 +11,10 @@ import java.util.Map;
 final class ExplanationText {
 
     /// The prefix of [Explanation.Version#kind] for a version that is a plain value.
-    private static final String VALUE = "value";
-    private static final String ADDED = "added in all";
-    private static final String FIELD = "field ";
-    private static final String MEMBER = "member ";
+    private static final String VALUE_PREFIX = "value";
+    private static final String COUNTER_PREFIX = "added in all";
+    private static final String FIELD_PREFIX = "field ";
+    private static final String MEMBER_PREFIX = "member ";
 
     /// Clearer wording for some values of [Explanation.Version#fate], which says what effect a version has on
     /// reads. The values themselves are fixed, because they are part of the JSON document.
@@ -36,9 +36,9 @@ final class ExplanationText {
     private ExplanationText() {}
 
     static String text(Explanation explanation) {
-        Explanation.ConsensusDetails led = explanation.led();
-        if (led != null) {
-            return ConsensusExplanationText.text(explanation, led);
+        Explanation.ConsensusDetails consensusDetails = explanation.led();
+        if (consensusDetails != null) {
+            return ConsensusExplanationText.text(explanation, consensusDetails);
         }
         ExplanationText formatter = new ExplanationText();
         formatter.write(explanation);
@@ -49,27 +49,27 @@ final class ExplanationText {
         text.append(line).append('\n');
     }
 
-    private void write(Explanation explained) {
-        Explanation.NamespaceSettings rules = explained.namespace();
-        String database = explained.database() == 0 ? "" : " of database " + explained.database();
-        line("key \"" + explained.key() + "\"" + database + ", slot " + explained.slot() + ", partition "
-                + explained.partition() + ", replicas " + String.join(", ", explained.owners()));
-        line("namespace " + rules.name() + ": " + rules.owners() + " replicas, " + rules.writeOwners()
-                + " for a write, " + rules.readOwners() + " for a read, " + rules.conflict());
-        line("asked " + explained.node() + ", " + explained.at());
+    private void write(Explanation explanation) {
+        Explanation.NamespaceSettings settings = explanation.namespace();
+        String database = explanation.database() == 0 ? "" : " of database " + explanation.database();
+        line("key \"" + explanation.key() + "\"" + database + ", slot " + explanation.slot() + ", partition "
+                + explanation.partition() + ", replicas " + String.join(", ", explanation.owners()));
+        line("namespace " + settings.name() + ": " + settings.owners() + " replicas, " + settings.writeOwners()
+                + " for a write, " + settings.readOwners() + " for a read, " + settings.conflict());
+        line("asked " + explanation.node() + ", " + explanation.at());
         line("");
-        String shown = explained.shown() == null ? "nothing" : "\"" + explained.shown() + "\"";
-        String reader = isCollection(explained) ? "A read of a single value" : "A read";
-        line(reader + " returns " + shown + ": " + explained.why() + ".");
-        explained.versions().forEach(this::write);
-        if (explained.more() > 0) {
+        String valueText = explanation.shown() == null ? "nothing" : "\"" + explanation.shown() + "\"";
+        String subject = isCollection(explanation) ? "A read of a single value" : "A read";
+        line(subject + " returns " + valueText + ": " + explanation.why() + ".");
+        explanation.versions().forEach(this::write);
+        if (explanation.more() > 0) {
             line("");
-            line("and " + explained.more() + " more elements");
+            line("and " + explanation.more() + " more elements");
         }
         line("");
         TextTable replicas = new TextTable();
         replicas.row(List.of("replica", "state", "bytes", "digest", "came", "known writes"));
-        for (Explanation.Replica replica : explained.replicas()) {
+        for (Explanation.Replica replica : explanation.replicas()) {
             replicas.row(List.of(
                     replica.owner(),
                     replica.state(),
@@ -79,11 +79,11 @@ final class ExplanationText {
                     formatContext(replica)));
         }
         text.append(replicas.text());
-        for (Explanation.Replica replica : explained.replicas()) {
+        for (Explanation.Replica replica : explanation.replicas()) {
             replica.lost().forEach(event -> line(replica.owner() + " had applied " + event + " and has lost it"));
         }
-        explained.silent().forEach(replica -> line(replica + " did not answer"));
-        explained.declined().forEach((replica, why) -> line(replica + " refused the request: " + why));
+        explanation.silent().forEach(replica -> line(replica + " did not answer"));
+        explanation.declined().forEach((replica, reason) -> line(replica + " refused the request: " + reason));
     }
 
     private static String formatArrival(Explanation.Replica replica) {
@@ -92,22 +92,22 @@ final class ExplanationText {
 
     /// Formats the replica's version vector: the counter up to which it has seen the writes of each writer.
     private static String formatContext(Explanation.Replica replica) {
-        List<String> known = new ArrayList<>();
-        replica.knows().forEach((writer, counter) -> known.add(writer + " up to " + counter));
-        return known.isEmpty() ? "nothing" : String.join(", ", known);
+        List<String> counters = new ArrayList<>();
+        replica.knows().forEach((writer, counter) -> counters.add(writer + " up to " + counter));
+        return counters.isEmpty() ? "nothing" : String.join(", ", counters);
     }
 
     private void write(Explanation.Version version) {
         line("");
-        line(version.event() + ": " + describe(version) + " -- " + fate(version));
+        line(version.event() + ": " + describe(version) + " -- " + describeFate(version));
         line("  written on " + version.writer() + " at " + version.time() + " by its clock, operation "
                 + version.operation());
-        line("  stored on " + names(version.heldBy())
-                + (version.supersededAt().isEmpty() ? "" : "; superseded on " + names(version.supersededAt()))
-                + (version.missingAt().isEmpty() ? "" : "; has not reached " + names(version.missingAt())));
+        line("  stored on " + joinNames(version.heldBy())
+                + (version.supersededAt().isEmpty() ? "" : "; superseded on " + joinNames(version.supersededAt()))
+                + (version.missingAt().isEmpty() ? "" : "; has not reached " + joinNames(version.missingAt())));
     }
 
-    private static String fate(Explanation.Version version) {
+    private static String describeFate(Explanation.Version version) {
         return FATE_DESCRIPTIONS
                 .getOrDefault(version.fate(), version.fate())
                 .replace("the last writer took the key for a", "the latest write made the key a");
@@ -116,28 +116,28 @@ final class ExplanationText {
     private static String describe(Explanation.Version version) {
         String kind = version.kind();
         String value = "\"" + version.preview() + "\", " + version.bytes() + " bytes";
-        if (kind.startsWith(ADDED)) {
-            return "added " + version.preview() + " in total" + kind.substring(ADDED.length());
+        if (kind.startsWith(COUNTER_PREFIX)) {
+            return "added " + version.preview() + " in total" + kind.substring(COUNTER_PREFIX.length());
         }
-        if (kind.startsWith(VALUE)) {
-            return value + kind.substring(VALUE.length());
+        if (kind.startsWith(VALUE_PREFIX)) {
+            return value + kind.substring(VALUE_PREFIX.length());
         }
-        if (kind.startsWith(FIELD)) {
+        if (kind.startsWith(FIELD_PREFIX)) {
             return kind + ": " + value;
         }
-        if (kind.startsWith(MEMBER) && !version.preview().isEmpty()) {
+        if (kind.startsWith(MEMBER_PREFIX) && !version.preview().isEmpty()) {
             return kind + ", score " + version.preview();
         }
         return kind.equals("delete") ? "a delete" : kind;
     }
 
-    private static boolean isCollection(Explanation explained) {
-        String type = explained.type();
+    private static boolean isCollection(Explanation explanation) {
+        String type = explanation.type();
         // The suffix matches both sets and sorted sets.
         return type != null && (type.endsWith("set") || type.equals("hash"));
     }
 
-    private static String names(List<String> replicas) {
+    private static String joinNames(List<String> replicas) {
         return replicas.isEmpty() ? "no replica" : String.join(", ", replicas);
     }
 }

@@ -46,13 +46,13 @@ public final class ExportCommand implements Callable<Integer> {
     private @Nullable String streamFormat;
 
     @Mixin
-    private final ReadOptions source;
+    private final ReadOptions readOptions;
 
     private final boolean isTerminal;
 
     /// @param environment the environment variables
     public ExportCommand(Map<String, String> environment, boolean isTerminal) {
-        this.source = new ReadOptions(environment);
+        this.readOptions = new ReadOptions(environment);
         this.isTerminal = isTerminal;
     }
 
@@ -73,9 +73,9 @@ public final class ExportCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.USAGE, "--stream-format must be old or new");
         }
         // Write to a temporary file first, so that a failed export never leaves a partial file under the final name.
-        try (UnfinishedFile unfinished = UnfinishedFile.createIn(directory)) {
-            String summary = write(unfinished.channel());
-            unfinished.moveTo(target);
+        try (UnfinishedFile temporaryFile = UnfinishedFile.createIn(directory)) {
+            String summary = write(temporaryFile.channel());
+            temporaryFile.moveTo(target);
             spec.commandLine().getOut().print(target + summary);
             spec.commandLine().getOut().flush();
             return ExitCode.OK;
@@ -87,7 +87,7 @@ public final class ExportCommand implements Callable<Integer> {
     /// Writes the keys to `channel`. Returns the summary to print after the file name.
     private String write(FileChannel channel) throws IOException, CommandFailed, InterruptedException {
         ProgressLine progress = new ProgressLine(spec.commandLine().getOut(), isTerminal);
-        try (ClusterReader cluster = source.open(progress)) {
+        try (ClusterReader cluster = readOptions.open(progress)) {
             return new RdbExport(streamFormat).write(cluster, channel);
         } finally {
             progress.clear();

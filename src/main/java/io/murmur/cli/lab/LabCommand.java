@@ -38,11 +38,11 @@ import picocli.CommandLine.Spec;
         })
 public final class LabCommand implements Callable<Integer> {
 
-    private static final long STOP_MILLIS = 15_000;
+    private static final long STOP_TIMEOUT_MILLIS = 15_000;
 
     /// The JVM flag that turns off the optimising compiler in a quick run. The compilers of several new JVMs would
     /// keep a small machine busy for the whole run and distort the measurements.
-    private static final String QUICK_COMPILER = "-XX:CompilationMode=quick-only";
+    private static final String QUICK_COMPILER_FLAG = "-XX:CompilationMode=quick-only";
 
     @Mixin
     private final LabOptions options = new LabOptions();
@@ -51,7 +51,7 @@ public final class LabCommand implements Callable<Integer> {
             names = "--report",
             paramLabel = "FILE",
             description = "The file for the HTML report. An existing file is replaced. Default: murmur-lab.html.")
-    private Path report = Path.of("murmur-lab.html");
+    private Path reportFile = Path.of("murmur-lab.html");
 
     @Option(names = "--json", description = "Print the result as JSON instead of tables.")
     private boolean isJson;
@@ -60,7 +60,7 @@ public final class LabCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "DIR",
             description = "Create the nodes' temporary directory in DIR. Default: the system's temporary directory.")
-    private Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+    private Path dataParent = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -73,18 +73,18 @@ public final class LabCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Lab lab = options.lab(spec.root().commandLine().getParseResult().originalArgs());
-        requireWritable(parent, "--data");
-        if (Files.exists(report) && !(Files.isRegularFile(report) && Files.isWritable(report))) {
+        Lab lab = options.toLab(spec.root().commandLine().getParseResult().originalArgs());
+        requireWritable(dataParent, "--data");
+        if (Files.exists(reportFile) && !(Files.isRegularFile(reportFile) && Files.isWritable(reportFile))) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "--report is " + report + ", which is not a file that can be written");
-        } else if (!Files.exists(report)) {
-            requireWritable(Objects.requireNonNull(report.toAbsolutePath().getParent()), "--report");
-        } else if (options.isInput(report)) {
+                    ExitCode.USAGE, "--report is " + reportFile + ", which is not a file that can be written");
+        } else if (!Files.exists(reportFile)) {
+            requireWritable(Objects.requireNonNull(reportFile.toAbsolutePath().getParent()), "--report");
+        } else if (options.isRoundTripFile(reportFile)) {
             throw new CommandFailed(ExitCode.USAGE, "--report would overwrite the file of --round-trips");
         }
         // On Ctrl-C, interrupt this thread, so that the lab stops its nodes and deletes their directory.
-        return new GracefulExit(context.process()).run(() -> run(lab), Thread.currentThread()::interrupt, STOP_MILLIS);
+        return new GracefulExit(context.process()).run(() -> run(lab), Thread.currentThread()::interrupt, STOP_TIMEOUT_MILLIS);
     }
 
     private static void requireWritable(Path directory, String option) throws CommandFailed {
@@ -96,15 +96,15 @@ public final class LabCommand implements Callable<Integer> {
 
     private int run(Lab lab) throws IOException {
         PrintWriter err = spec.commandLine().getErr();
-        Progress progress = new Progress(err, context.isTerminal(), lab.steps());
-        Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "murmur-lab-");
-        List<String> program = lab.isQuick()
-                ? JavaCommand.of(context.mainClass(), QUICK_COMPILER)
-                : JavaCommand.of(context.mainClass());
+        Progress progress = new Progress(err, context.isTerminal(), lab.stepCount());
+        Path directory = Files.createTempDirectory(dataParent.toAbsolutePath(), "murmur-lab-");
+        List<String> javaCommand = lab.isQuick()
+                ? JavaCommand.build(context.mainClass(), QUICK_COMPILER_FLAG)
+                : JavaCommand.build(context.mainClass());
         LabResult result;
         try {
-            result = lab.run(directory, program, context.environment(), progress);
-        } catch (InterruptedException stopped) {
+            result = lab.run(directory, javaCommand, context.environment(), progress);
+        } catch (InterruptedException interrupted) {
             progress.clear();
             err.println("murmur: the lab was stopped before it had a result");
             return ExitCode.FAILURE;
@@ -113,10 +113,10 @@ public final class LabCommand implements Callable<Integer> {
             Directories.delete(directory);
         }
         PrintWriter out = spec.commandLine().getOut();
-        out.print(isJson ? Json.of(result) : LabText.of(result));
+        out.print(isJson ? Json.format(result) : LabText.render(result));
         out.flush();
-        Files.writeString(report, LabPage.of(result));
-        err.println("\nThe report with graphs is " + report.toAbsolutePath());
+        Files.writeString(reportFile, LabPage.render(result));
+        err.println("\nThe report with graphs is " + reportFile.toAbsolutePath());
         if (!result.isPassed()) {
             err.println("murmur: a protocol has failed its checks; please report that with this result");
         }

@@ -42,51 +42,51 @@ final class LabOptions {
     @Option(
             names = "--latency",
             paramLabel = "TIME",
-            converter = Millis.class,
+            converter = MillisConverter.class,
             description = "Use three locations with this round-trip time between them, such as 20ms.")
-    private @Nullable Double latency;
+    private @Nullable Double latencyMillis;
 
     @Option(
             names = "--round-trips",
             paramLabel = "FILE",
             description = "A file with your own 3 to 5 locations. Each line has two locations and their round-trip"
                     + " time in ms, such as: Paris, Berlin, 18")
-    private @Nullable Path roundTrips;
+    private @Nullable Path roundTripFile;
 
     @Option(
             names = "--jitter",
             paramLabel = "TIME",
-            converter = Millis.class,
+            converter = MillisConverter.class,
             description = "Each round trip varies by up to this much. Default: 0ms.")
-    private double jitter;
+    private double jitterMillis;
 
     @Option(
             names = "--loss",
             paramLabel = "PERCENT",
-            converter = Percent.class,
+            converter = PercentConverter.class,
             description = "The share of lost packets, up to 10%%. TCP delivers them late. Default: 0%%.")
-    private double loss;
+    private double lossPercent;
 
     @Option(
             names = "--reads",
             paramLabel = "PERCENT",
-            converter = Percent.class,
+            converter = PercentConverter.class,
             description = "The share of reads. Default: 50%%.")
-    private double reads = 50;
+    private double readPercent = 50;
 
     @Option(
             names = "--value-size",
             paramLabel = "SIZE",
-            converter = ValueBytes.class,
+            converter = ValueBytesConverter.class,
             description = "Bytes per value, such as 4KiB. Default: 100.")
     private int valueBytes = 100;
 
     @Option(
             names = "--contention",
             paramLabel = "PERCENT",
-            converter = Percent.class,
+            converter = PercentConverter.class,
             description = "The share of commands that go to one hot key. Default: 2%%.")
-    private double contention = 2;
+    private double contentionPercent = 2;
 
     @Option(
             names = "--connections",
@@ -121,21 +121,21 @@ final class LabOptions {
             description = "Finish within three minutes, with fewer samples. A full run takes about eight.")
     private boolean isQuick;
 
-    static final class Millis implements ITypeConverter<Double> {
+    static final class MillisConverter implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
             return parse(text, Amounts::millis);
         }
     }
 
-    static final class Percent implements ITypeConverter<Double> {
+    static final class PercentConverter implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
             return parse(text, Amounts::percent);
         }
     }
 
-    static final class ValueBytes implements ITypeConverter<Integer> {
+    static final class ValueBytesConverter implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String text) {
             return parse(text, Amounts::valueBytes);
@@ -154,53 +154,53 @@ final class LabOptions {
     /// Validates the options and returns the run that they describe.
     ///
     /// @param command the command-line arguments, which the report shows
-    Lab lab(List<String> command) throws CommandFailed {
-        require(loss <= LOSS_PERCENT_MAX, "--loss must be from 0% to 10%");
+    Lab toLab(List<String> command) throws CommandFailed {
+        require(lossPercent <= LOSS_PERCENT_MAX, "--loss must be from 0% to 10%");
         require(
                 connections >= 1 && connections <= CONNECTIONS_MAX,
                 "--connections must be from 1 to " + CONNECTIONS_MAX);
         require(key.length() <= KEY_CHARS_MAX, "--key must have at most " + KEY_CHARS_MAX + " characters");
-        Set<Protocol> chosen = protocols.isEmpty() ? EnumSet.allOf(Protocol.class) : EnumSet.noneOf(Protocol.class);
+        Set<Protocol> selectedProtocols = protocols.isEmpty() ? EnumSet.allOf(Protocol.class) : EnumSet.noneOf(Protocol.class);
         for (String word : protocols) {
-            chosen.add(choice("--protocols", word, Protocol.values(), Protocol::word));
+            selectedProtocols.add(parseChoice("--protocols", word, Protocol.values(), Protocol::displayName));
         }
         return new Lab(
-                network().with(jitter, loss),
-                new Mix(reads, valueBytes, contention, connections, key),
-                List.copyOf(chosen),
-                choice("--needs", need, Need.values(), Need::word),
+                network().withJitterAndLoss(jitterMillis, lossPercent),
+                new Mix(readPercent, valueBytes, contentionPercent, connections, key),
+                List.copyOf(selectedProtocols),
+                parseChoice("--needs", need, Need.values(), Need::word),
                 isQuick ? Durations.QUICK : Durations.FULL,
                 command);
     }
 
     /// Returns whether `file`, which must exist, is the file given with `--round-trips`.
-    boolean isInput(Path file) throws IOException {
-        return roundTrips != null && Files.isSameFile(file, roundTrips);
+    boolean isRoundTripFile(Path file) throws IOException {
+        return roundTripFile != null && Files.isSameFile(file, roundTripFile);
     }
 
     private Network network() throws CommandFailed {
         require(
-                Stream.of(profile, latency, roundTrips).filter(Objects::nonNull).count() <= 1,
+                Stream.of(profile, latencyMillis, roundTripFile).filter(Objects::nonNull).count() <= 1,
                 "give only one of --profile, --latency and --round-trips");
-        if (latency != null) {
-            return Network.uniform(latency);
-        } else if (roundTrips != null) {
-            return RoundTripFile.read(roundTrips);
+        if (latencyMillis != null) {
+            return Network.uniform(latencyMillis);
+        } else if (roundTripFile != null) {
+            return RoundTripFile.read(roundTripFile);
         }
-        Network named = Network.profile(profile == null ? "zones" : profile.toLowerCase(Locale.ROOT));
-        if (named == null) {
+        Network profileNetwork = Network.profile(profile == null ? "zones" : profile.toLowerCase(Locale.ROOT));
+        if (profileNetwork == null) {
             throw usageError("--profile is \"" + profile + "\"; it must be one of " + Network.PROFILES
                     + ". For a file, use --round-trips");
         }
-        return named;
+        return profileNetwork;
     }
 
-    private static <T> T choice(String option, String given, T[] all, Function<T, String> word) throws CommandFailed {
-        return Stream.of(all)
-                .filter(one -> word.apply(one).equalsIgnoreCase(given.strip()))
+    private static <T> T parseChoice(String option, String given, T[] choices, Function<T, String> word) throws CommandFailed {
+        return Stream.of(choices)
+                .filter(candidate -> word.apply(candidate).equalsIgnoreCase(given.strip()))
                 .findFirst()
                 .orElseThrow(() -> usageError(option + " has \"" + given + "\"; it takes "
-                        + Stream.of(all).map(word).collect(Collectors.joining(", "))));
+                        + Stream.of(choices).map(word).collect(Collectors.joining(", "))));
     }
 
     private static void require(boolean condition, String message) throws CommandFailed {

@@ -58,7 +58,7 @@ public final class ImportCommand implements Callable<Integer> {
     private final ImportOptions options = new ImportOptions();
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     private final Map<String, String> environment;
     private final boolean isTerminal;
@@ -67,7 +67,7 @@ public final class ImportCommand implements Callable<Integer> {
     /// @param environment the environment variables
     /// @param input standard input, where the user presses Enter to start the cut-over
     public ImportCommand(Map<String, String> environment, boolean isTerminal, InputStream input) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
         this.environment = Map.copyOf(environment);
         this.isTerminal = isTerminal;
         this.input = input;
@@ -75,8 +75,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException, IOException {
-        CommandLine line = Objects.requireNonNull(spec).commandLine();
-        ImportOutput output = new ImportOutput(options.isJson() ? line.getErr() : line.getOut(), isTerminal);
+        CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
+        ImportOutput output = new ImportOutput(options.isJson() ? commandLine.getErr() : commandLine.getOut(), isTerminal);
         // The JSON document reports this text if an unexpected exception escapes.
         String error = "the import has failed; see standard error";
         try {
@@ -92,8 +92,8 @@ public final class ImportCommand implements Callable<Integer> {
         } finally {
             output.progress().clear();
             if (options.isJson()) {
-                line.getOut().print(Json.of(output.document(error)));
-                line.getOut().flush();
+                commandLine.getOut().print(Json.format(output.document(error)));
+                commandLine.getOut().flush();
             }
         }
     }
@@ -101,31 +101,31 @@ public final class ImportCommand implements Callable<Integer> {
     private void run(ImportOutput output) throws CommandFailed, InterruptedException, IOException {
         ImportSettings settings = options.settings();
         SourceUrl url = SourceUrl.isUrl(source)
-                ? SourceUrl.parse(source, environment.get(SourceUrl.PASSWORD_VARIABLE), settings.sourceAuthorities())
+                ? SourceUrl.parse(source, environment.get(SourceUrl.PASSWORD_VARIABLE), settings.sourceCaFile())
                 : null;
         checkOptions(settings, url != null);
         TargetCluster cluster;
-        try (NodeClient node = servers.open()) {
-            cluster = TargetCluster.of(node, output::printLine);
+        try (NodeClient node = nodeOptions.connect()) {
+            cluster = TargetCluster.discover(node, output::printLine);
         }
-        Import keys = new Import(cluster, settings, output);
+        Import importer = new Import(cluster, settings, output);
         if (url == null) {
-            keys.fromFile(source);
+            importer.fromFile(source);
         } else {
-            keys.fromServer(url, input);
+            importer.fromServer(url, input);
         }
     }
 
     private void checkOptions(ImportSettings settings, boolean isServer) throws CommandFailed {
         Path cutOverFile = settings.cutOver().file();
-        Path spool = settings.spool();
+        Path spool = settings.spoolDirectory();
         if (settings.replaces() && settings.keepsExisting()) {
             throw usageError("--replace and --keep-existing exclude each other");
         } else if (isServer && settings.keepsExisting()) {
             throw usageError("--keep-existing is only for files, because the changes of Redis would overwrite keys");
         } else if (!isServer && settings.needsServer()) {
             throw usageError("the options for cut-over, scan, spool and authorities need a redis:// URL");
-        } else if (settings.scans() && settings.cutOver().isGiven()) {
+        } else if (settings.usesScan() && settings.cutOver().isCustomized()) {
             throw usageError("--scan follows no changes, so it has no cut-over");
         } else if (cutOverFile != null && Files.exists(cutOverFile)) {
             throw usageError(cutOverFile + " exists already; remove it, or use --cut-over");

@@ -24,7 +24,7 @@ final class ImportOptions {
     private boolean keepsExisting;
 
     @Mixin
-    private final FitOptions fit = new FitOptions();
+    private final FitOptions fitOptions = new FitOptions();
 
     @Option(
             names = "--use-namespaces",
@@ -50,21 +50,21 @@ final class ImportOptions {
     private boolean stopsWrites;
 
     @Option(names = "--scan", description = "Copy with SCAN and DUMP, and follow no changes. Redis need not fork.")
-    private boolean scans;
+    private boolean usesScan;
 
     @Option(
             names = "--spool",
             paramLabel = "DIRECTORY",
             description = "The directory that buffers the snapshot and the changes of Redis."
                     + " Default: the temporary directory.")
-    private @Nullable Path spool;
+    private @Nullable Path spoolDirectory;
 
     @Option(
             names = "--source-authorities",
             paramLabel = "FILE",
             description = "The certificates (PEM) of the authorities for a rediss:// server."
                     + " Default: those that Java trusts.")
-    private @Nullable Path sourceAuthorities;
+    private @Nullable Path sourceCaFile;
 
     boolean isJson() {
         return isJson;
@@ -75,11 +75,11 @@ final class ImportOptions {
                 isDryRun,
                 replaces,
                 keepsExisting,
-                fit.settings(),
+                fitOptions.settings(),
                 usesNamespaces,
                 new ImportSettings.CutOverSettings(cutsOverAtOnce, cutOverFile, stopsWrites),
-                scans,
-                spool,
-                sourceAuthorities);
+                usesScan,
+                spoolDirectory,
+                sourceCaFile);
     }
 }

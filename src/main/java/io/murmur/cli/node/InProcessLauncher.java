@@ -17,9 +17,9 @@ public final class InProcessLauncher implements NodeLauncher {
 
     @Override
     public RunningNode start(NodeSettings settings, boolean acceptLoss) throws RefusedStart, IOException {
-        new Fatal().watchThreads();
+        new Fatal().installUncaughtExceptionHandler();
         HeapGrowth.limit();
-        return new Running(settings, startNode(settings, acceptLoss));
+        return new RestartingNode(settings, startNode(settings, acceptLoss));
     }
 
     private static MurmurNode startNode(NodeSettings settings, boolean acceptLoss) throws RefusedStart, IOException {
@@ -38,13 +38,13 @@ public final class InProcessLauncher implements NodeLauncher {
 
     /// A running node. If the node stops because it has replaced a lost node, this class starts it again in the
     /// same process.
-    private static final class Running implements RunningNode {
+    private static final class RestartingNode implements RunningNode {
 
         private final NodeSettings settings;
         private MurmurNode node;
         private boolean isStopping;
 
-        Running(NodeSettings settings, MurmurNode node) {
+        RestartingNode(NodeSettings settings, MurmurNode node) {
             this.settings = settings;
             this.node = node;
         }
@@ -52,10 +52,10 @@ public final class InProcessLauncher implements NodeLauncher {
         @Override
         public boolean awaitEnd() throws InterruptedException {
             while (true) {
-                MurmurNode running = current();
-                boolean clean = running.awaitEnd();
-                if (!running.wantsRestart() || !restart()) {
-                    return clean;
+                MurmurNode currentNode = current();
+                boolean hasStoppedCleanly = currentNode.awaitEnd();
+                if (!currentNode.wantsRestart() || !restart()) {
+                    return hasStoppedCleanly;
                 }
             }
         }

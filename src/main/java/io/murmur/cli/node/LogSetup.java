@@ -26,21 +26,21 @@ public final class LogSetup {
 
     static void apply(LogSettings settings, LoggerContext context) {
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        root.setLevel(levelOf(settings.levelOfLibraries()));
-        context.getLogger(MURMUR_LOGGER).setLevel(levelOf(settings.level()));
+        root.setLevel(toLogbackLevel(settings.levelOfLibraries()));
+        context.getLogger(MURMUR_LOGGER).setLevel(toLogbackLevel(settings.level()));
         switch (settings.format()) {
             case TEXT -> {
                 // Already set by `logback.xml`.
             }
             case JSON -> {
-                ConsoleAppender<ILoggingEvent> console = jsonConsole(context);
+                ConsoleAppender<ILoggingEvent> console = createJsonAppender(context);
                 root.detachAndStopAllAppenders();
                 root.addAppender(console);
             }
         }
     }
 
-    private static ConsoleAppender<ILoggingEvent> jsonConsole(LoggerContext context) {
+    private static ConsoleAppender<ILoggingEvent> createJsonAppender(LoggerContext context) {
         JsonEncoder encoder = new JsonEncoder();
         encoder.setContext(context);
         encoder.setWithSequenceNumber(false);
@@ -60,7 +60,7 @@ public final class LogSetup {
         return console;
     }
 
-    private static Level levelOf(LogSettings.Level level) {
+    private static Level toLogbackLevel(LogSettings.Level level) {
         return switch (level) {
             case ERROR -> Level.ERROR;
             case WARN -> Level.WARN;

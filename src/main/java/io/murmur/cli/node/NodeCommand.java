@@ -44,7 +44,7 @@ public final class NodeCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FILE",
             description = "The configuration file, in HOCON. It overrides reference.conf.")
-    private Path config = Path.of("");
+    private Path configFile = Path.of("");
 
     @Option(
             names = "--accept-loss",
@@ -59,37 +59,37 @@ public final class NodeCommand implements Callable<Integer> {
     private final NodeLauncher launcher;
     private final Map<String, String> environment;
     private final ProcessControl process;
-    private final Consumer<LogSettings> log;
+    private final Consumer<LogSettings> logConfigurer;
 
     /// Creates the command.
     ///
     /// @param environment the environment variables, which can override settings
-    /// @param log applies the log settings before anything is logged
+    /// @param logConfigurer applies the log settings before anything is logged
     public NodeCommand(
-            NodeLauncher launcher, Map<String, String> environment, ProcessControl process, Consumer<LogSettings> log) {
+            NodeLauncher launcher, Map<String, String> environment, ProcessControl process, Consumer<LogSettings> logConfigurer) {
         this.launcher = launcher;
         this.environment = environment;
         this.process = process;
-        this.log = log;
+        this.logConfigurer = logConfigurer;
     }
 
     @Override
     public Integer call() throws Exception {
-        NodeSettings settings = NodeSettings.load(config, environment);
-        log.accept(settings.log());
-        NetworkCheck.require(settings, Network.SYSTEM);
+        NodeSettings settings = NodeSettings.load(configFile, environment);
+        logConfigurer.accept(settings.log());
+        NetworkCheck.validate(settings, Network.SYSTEM);
         requireCertificates(settings);
-        OpenNodeCheck.require(settings, Network.SYSTEM).forEach(LOG::warn);
+        OpenNodeCheck.check(settings, Network.SYSTEM).forEach(LOG::warn);
         requireFreePorts(settings.place());
         if (stopWithParent) {
             ParentWatch.start(process);
         }
-        CompletableFuture<RunningNode> started = new CompletableFuture<>();
+        CompletableFuture<RunningNode> startedNode = new CompletableFuture<>();
         return new GracefulExit(process)
                 .run(
-                        () -> run(settings, started),
+                        () -> run(settings, startedNode),
                         // A signal can arrive during startup. The node is then stopped as soon as it has started.
-                        () -> started.thenAccept(RunningNode::stop).join(),
+                        () -> startedNode.thenAccept(RunningNode::stop).join(),
                         settings.shutdown().limitMillis());
     }
 
@@ -101,7 +101,7 @@ public final class NodeCommand implements Callable<Integer> {
     private static void requireCertificates(NodeSettings settings) throws BadSettings, CommandFailed {
         boolean isNew = !OpenNodeCheck.hasData(settings.place().dataLocation());
         try {
-            CertificateWatch.requireForStart(settings, isNew);
+            CertificateWatch.validateForStart(settings, isNew);
         } catch (BadSettings unusable) {
             if (isNew) {
                 throw unusable;
@@ -123,21 +123,21 @@ public final class NodeCommand implements Callable<Integer> {
         requireFree("murmur.ports.links", place.bindHost(), place.linkListenPort());
     }
 
-    private static void requireFree(String key, String host, int port) throws CommandFailed {
-        String obstacle = PortProbe.bindError(host, port);
-        if (obstacle != null) {
+    private static void requireFree(String settingKey, String host, int port) throws CommandFailed {
+        String bindError = PortProbe.bindError(host, port);
+        if (bindError != null) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    key + " is " + port + ", but this node cannot listen there on " + host + " (murmur.node.bind): "
-                            + obstacle + ". Stop the process that uses the port, or choose another one.");
+                    settingKey + " is " + port + ", but this node cannot listen there on " + host + " (murmur.node.bind): "
+                            + bindError + ". Stop the process that uses the port, or choose another one.");
         }
     }
 
-    private int run(NodeSettings settings, CompletableFuture<RunningNode> started)
+    private int run(NodeSettings settings, CompletableFuture<RunningNode> startedNode)
             throws CommandFailed, IOException, InterruptedException {
         try {
             RunningNode node = launcher.start(settings, acceptLoss);
-            started.complete(node);
+            startedNode.complete(node);
             return node.awaitEnd() ? ExitCode.OK : ExitCode.FAILURE;
         } catch (RefusedStart refused) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(refused.getMessage()));

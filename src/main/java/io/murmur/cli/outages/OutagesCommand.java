@@ -41,25 +41,25 @@ import picocli.CommandLine.Spec;
         })
 public final class OutagesCommand implements Callable<Integer> {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     @Spec
     private @Nullable CommandSpec spec;
 
     @Option(names = "--json", description = "Print one JSON document with what each node saw.")
-    private boolean json;
+    private boolean isJson;
 
     @Option(
             names = "--starts",
             description = "Also show the catch-up after each node start, even if no data was missing.")
-    private boolean starts;
+    private boolean showsStarts;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     /// @param environment the environment variables
     public OutagesCommand(Map<String, String> environment) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
     }
 
     /// The output of `murmur outages --json`.
@@ -72,9 +72,9 @@ public final class OutagesCommand implements Callable<Integer> {
         List<OutageDocument> histories = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         NodeStatus status;
-        try (NodeClient first = servers.open()) {
-            histories.add(first.get("/cuts", StatusJson::readOutages));
-            status = first.status();
+        try (NodeClient firstClient = nodeOptions.connect()) {
+            histories.add(firstClient.get("/cuts", StatusJson::readOutages));
+            status = firstClient.status();
             for (NodeStatus.Member member : status.members()) {
                 if (!member.self()) {
                     fetchHistory(member, histories, silent);
@@ -82,7 +82,7 @@ public final class OutagesCommand implements Callable<Integer> {
             }
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        out.print(json ? Json.of(new Document(histories, silent)) : text(histories, silent, status));
+        out.print(isJson ? Json.format(new Document(histories, silent)) : text(histories, silent, status));
         out.flush();
         return silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasConverged)
                 ? ExitCode.OK
@@ -99,7 +99,7 @@ public final class OutagesCommand implements Callable<Integer> {
                         .toList();
     }
 
-    private static String notCounted(String kind, List<String> namespaces) {
+    private static String notCountedNote(String kind, List<String> namespaces) {
         return namespaces.isEmpty()
                 ? ""
                 : "Not counted: writes in " + kind + " (" + String.join(", ", namespaces)
@@ -113,8 +113,8 @@ public final class OutagesCommand implements Callable<Integer> {
             silent.add(member.name() + " has no known HTTP address");
             return;
         }
-        try (NodeClient server = servers.open(address, TIMEOUT)) {
-            histories.add(server.get("/cuts", StatusJson::readOutages));
+        try (NodeClient client = nodeOptions.connect(address, REQUEST_TIMEOUT)) {
+            histories.add(client.get("/cuts", StatusJson::readOutages));
         } catch (CommandFailed failed) {
             silent.add(member.name() + " did not report its outages: " + failed.getMessage());
         }
@@ -122,40 +122,40 @@ public final class OutagesCommand implements Callable<Integer> {
 
     /// Returns whether the node has converged with every other node since their last outage.
     private static boolean hasConverged(OutageDocument history) {
-        Set<String> seen = new HashSet<>();
+        Set<String> seenPeers = new HashSet<>();
         return history.cuts().stream()
                 // The outages are listed newest first, so this keeps the latest outage of each peer.
-                .filter(outage -> seen.add(outage.peer()))
+                .filter(outage -> seenPeers.add(outage.peer()))
                 .allMatch(outage -> outage.agreedSeconds() != null);
     }
 
     private String text(List<OutageDocument> histories, List<String> silent, NodeStatus status) {
         StringBuilder text = new StringBuilder();
         List<SharedOutage> outages =
-                SharedOutage.of(histories.stream().map(this::shown).toList());
+                SharedOutage.groupByTime(histories.stream().map(this::withoutUneventfulStarts).toList());
         text.append(SharedOutageText.text(outages));
         if (!outages.isEmpty()) {
-            text.append(notCounted("namespaces with a leader", namespacesWith("raft", status)))
-                    .append(notCounted("paxos namespaces", namespacesWith("paxos", status)));
+            text.append(notCountedNote("namespaces with a leader", namespacesWith("raft", status)))
+                    .append(notCountedNote("paxos namespaces", namespacesWith("paxos", status)));
         }
-        silent.forEach(who -> text.append(who).append('\n'));
-        boolean all = silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasConverged);
+        silent.forEach(message -> text.append(message).append('\n'));
+        boolean haveAllConverged = silent.isEmpty() && histories.stream().allMatch(OutagesCommand::hasConverged);
         text.append(
-                outages.isEmpty() && all
+                outages.isEmpty() && haveAllConverged
                         ? "No node remembers a network partition.\n"
-                        : all ? "All nodes have converged again.\n" : "Not all nodes have converged again.\n");
+                        : haveAllConverged ? "All nodes have converged again.\n" : "Not all nodes have converged again.\n");
         return text.toString();
     }
 
     /// Removes the entries for node starts after which no data was missing, unless `--starts` is given.
-    private OutageDocument shown(OutageDocument history) {
+    private OutageDocument withoutUneventfulStarts(OutageDocument history) {
         return new OutageDocument(
                 history.format(),
                 history.node(),
                 history.cluster(),
                 history.at(),
                 history.cuts().stream()
-                        .filter(outage -> starts
+                        .filter(outage -> showsStarts
                                 || !outage.sinceStart()
                                 || outage.objects() > 0
                                 || outage.agreedSeconds() == null)

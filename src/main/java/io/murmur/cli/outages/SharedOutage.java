@@ -18,20 +18,20 @@ record SharedOutage(List<Observation> observations) {
     private static final Duration TOLERANCE = Duration.ofSeconds(3);
 
     /// One node's observation of an outage.
-    record Observation(String node, OutageDocument.PeerOutage cut) {
+    record Observation(String node, OutageDocument.PeerOutage peerOutage) {
 
         Instant from() {
-            return Instant.parse(cut.from());
+            return Instant.parse(peerOutage.from());
         }
 
         /// Returns the end of the outage, or [Instant#MAX] if it has not ended.
         Instant until() {
-            String until = cut.until();
+            String until = peerOutage.until();
             return until == null ? Instant.MAX : Instant.parse(until);
         }
 
         boolean isHealed() {
-            return cut.agreedSeconds() != null;
+            return peerOutage.agreedSeconds() != null;
         }
     }
 
@@ -40,25 +40,25 @@ record SharedOutage(List<Observation> observations) {
     }
 
     /// Groups the observations of all nodes into outages, newest first.
-    static List<SharedOutage> of(List<OutageDocument> histories) {
-        List<Observation> all = new ArrayList<>();
-        histories.forEach(history -> history.cuts().forEach(cut -> all.add(new Observation(history.node(), cut))));
-        all.sort(Comparator.comparing(Observation::from));
+    static List<SharedOutage> groupByTime(List<OutageDocument> histories) {
+        List<Observation> allObservations = new ArrayList<>();
+        histories.forEach(history -> history.cuts().forEach(peerOutage -> allObservations.add(new Observation(history.node(), peerOutage))));
+        allObservations.sort(Comparator.comparing(Observation::from));
         List<SharedOutage> outages = new ArrayList<>();
-        List<Observation> open = new ArrayList<>();
-        Instant end = Instant.MIN;
-        for (Observation observation : all) {
+        List<Observation> currentGroup = new ArrayList<>();
+        Instant groupEnd = Instant.MIN;
+        for (Observation observation : allObservations) {
             // The observation starts after the current group has ended, so it belongs to a new outage.
-            if (!open.isEmpty() && observation.from().minus(TOLERANCE).isAfter(end)) {
-                outages.addFirst(sorted(open));
-                open.clear();
-                end = Instant.MIN;
+            if (!currentGroup.isEmpty() && observation.from().minus(TOLERANCE).isAfter(groupEnd)) {
+                outages.addFirst(sorted(currentGroup));
+                currentGroup.clear();
+                groupEnd = Instant.MIN;
             }
-            open.add(observation);
-            end = observation.until().isAfter(end) ? observation.until() : end;
+            currentGroup.add(observation);
+            groupEnd = observation.until().isAfter(groupEnd) ? observation.until() : groupEnd;
         }
-        if (!open.isEmpty()) {
-            outages.addFirst(sorted(open));
+        if (!currentGroup.isEmpty()) {
+            outages.addFirst(sorted(currentGroup));
         }
         return outages;
     }
@@ -66,7 +66,7 @@ record SharedOutage(List<Observation> observations) {
     private static SharedOutage sorted(List<Observation> observations) {
         List<Observation> sorted = new ArrayList<>(observations);
         sorted.sort(Comparator.comparing(Observation::node)
-                .thenComparing(observation -> observation.cut().peer()));
+                .thenComparing(observation -> observation.peerOutage().peer()));
         return new SharedOutage(sorted);
     }
 
@@ -81,7 +81,7 @@ record SharedOutage(List<Observation> observations) {
     Map<String, String> conflicts() {
         Map<String, String> outcomes = new TreeMap<>();
         observations.forEach(
-                observation -> observation.cut().keys().forEach(key -> outcomes.put(key.key(), key.fate())));
+                observation -> observation.peerOutage().keys().forEach(key -> outcomes.put(key.key(), key.fate())));
         return outcomes;
     }
 
@@ -89,6 +89,6 @@ record SharedOutage(List<Observation> observations) {
     boolean hasMoreConflicts() {
         return observations.stream()
                 .anyMatch(observation ->
-                        observation.cut().conflicts() > observation.cut().keys().size());
+                        observation.peerOutage().conflicts() > observation.peerOutage().keys().size());
     }
 }

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 /// Formats outages as human-readable text.
 final class SharedOutageText {
 
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+    private static final DateTimeFormatter DATE_TIME_FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final int KEYS_MAX = 20;
+    private static final int LISTED_KEYS_MAX = 20;
 
     private final StringBuilder text = new StringBuilder();
 
@@ -35,7 +35,7 @@ final class SharedOutageText {
     }
 
     private void write(SharedOutage outage) {
-        line(DAY.format(outage.from()));
+        line(DATE_TIME_FORMAT.format(outage.from()));
         TextTable table = new TextTable();
         table.row(List.of(
                 "  node",
@@ -46,42 +46,42 @@ final class SharedOutageText {
                 "wrote meanwhile",
                 "then fetched",
                 "agreed after"));
-        outage.observations().forEach(observation -> table.row(row(observation)));
+        outage.observations().forEach(observation -> table.row(toRow(observation)));
         text.append(table.text());
-        conflicts(outage);
+        writeConflicts(outage);
         line("");
     }
 
-    private static List<String> row(SharedOutage.Observation observation) {
-        OutageDocument.PeerOutage cut = observation.cut();
-        Double agreed = cut.agreedSeconds();
+    private static List<String> toRow(SharedOutage.Observation observation) {
+        OutageDocument.PeerOutage peerOutage = observation.peerOutage();
+        Double convergenceSeconds = peerOutage.agreedSeconds();
         return List.of(
                 "  " + observation.node(),
-                cut.peer(),
+                peerOutage.peer(),
                 // "start" marks a gap that began with the node's start rather than with a lost connection.
-                (cut.sinceStart() ? "start " : "") + TIME.format(Instant.parse(cut.from())),
-                cut.until() == null ? "now" : TIME.format(observation.until()),
-                Texts.seconds(cut.seconds()),
-                Long.toString(cut.writes()),
-                cut.objects() + " (" + Texts.bytes(cut.bytes()) + ")",
-                agreed == null ? "-" : Texts.seconds(agreed));
+                (peerOutage.sinceStart() ? "start " : "") + TIME_FORMAT.format(Instant.parse(peerOutage.from())),
+                peerOutage.until() == null ? "now" : TIME_FORMAT.format(observation.until()),
+                Texts.seconds(peerOutage.seconds()),
+                Long.toString(peerOutage.writes()),
+                peerOutage.objects() + " (" + Texts.bytes(peerOutage.bytes()) + ")",
+                convergenceSeconds == null ? "-" : Texts.seconds(convergenceSeconds));
     }
 
-    private void conflicts(SharedOutage outage) {
+    private void writeConflicts(SharedOutage outage) {
         Map<String, String> outcomes = outage.conflicts();
         if (outcomes.isEmpty()) {
             return;
         }
-        Map<String, Integer> byOutcome = new TreeMap<>();
-        outcomes.values().forEach(outcome -> byOutcome.merge(outcome, 1, Integer::sum));
-        String more = outage.hasMoreConflicts() ? " at least" : "";
-        line("  written on both sides:" + more + " " + outcomes.size() + (outcomes.size() == 1 ? " key" : " keys"));
-        byOutcome.forEach((outcome, count) -> line("    " + count + " " + outcome));
+        Map<String, Integer> countByOutcome = new TreeMap<>();
+        outcomes.values().forEach(outcome -> countByOutcome.merge(outcome, 1, Integer::sum));
+        String qualifier = outage.hasMoreConflicts() ? " at least" : "";
+        line("  written on both sides:" + qualifier + " " + outcomes.size() + (outcomes.size() == 1 ? " key" : " keys"));
+        countByOutcome.forEach((outcome, count) -> line("    " + count + " " + outcome));
         outcomes.entrySet().stream()
-                .limit(KEYS_MAX)
+                .limit(LISTED_KEYS_MAX)
                 .forEach(key -> line("    \"" + key.getKey() + "\": " + key.getValue()));
-        if (outcomes.size() > KEYS_MAX) {
-            line("    and " + (outcomes.size() - KEYS_MAX) + " more: --json names them");
+        if (outcomes.size() > LISTED_KEYS_MAX) {
+            line("    and " + (outcomes.size() - LISTED_KEYS_MAX) + " more: --json names them");
         }
     }
 }

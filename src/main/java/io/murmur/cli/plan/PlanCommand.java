@@ -77,7 +77,7 @@ public final class PlanCommand implements Callable<Integer> {
     private List<String> arguments = List.of();
 
     @Option(names = "--lost", description = "With leave: the nodes are permanently gone.")
-    private boolean lost;
+    private boolean isLost;
 
     @Option(
             names = "--no-watch",
@@ -85,17 +85,17 @@ public final class PlanCommand implements Callable<Integer> {
     private boolean noWatch;
 
     @Option(names = "--json", description = "Print the plan as JSON.")
-    private boolean json;
+    private boolean isJson;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     private final boolean isTerminal;
 
     /// @param environment the environment variables
     /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
     public PlanCommand(Map<String, String> environment, boolean isTerminal) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
         this.isTerminal = isTerminal;
     }
 
@@ -103,25 +103,25 @@ public final class PlanCommand implements Callable<Integer> {
     public Integer call() throws CommandFailed, InterruptedException {
         requireArguments();
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        try (NodeClient server = servers.open()) {
-            PlanDocument plan = server.get(PATH, StatusJson::readPlan);
+        try (NodeClient client = nodeOptions.connect()) {
+            PlanDocument plan = client.get(PATH, StatusJson::readPlan);
             if (action.equals("token")) {
-                out.print(new String(server.post(actionPath(plan)), StandardCharsets.UTF_8));
+                out.print(new String(client.post(actionPath(plan)), StandardCharsets.UTF_8));
                 return ExitCode.OK;
             } else if (!action.isEmpty() && !action.equals(WATCH)) {
-                plan = server.post(actionPath(plan), StatusJson::readPlan);
+                plan = client.post(actionPath(plan), StatusJson::readPlan);
             }
-            boolean watches = plan.running() != null && (action.equals(WATCH) || (action.equals(COMMIT) && !noWatch));
-            plan = watches ? watch(server, plan, out) : plan;
-            out.print(json ? new String(StatusJson.write(plan), StandardCharsets.UTF_8) + "\n" : PlanText.of(plan));
-            return watches && plan.running() == null && !plan.succeeded() ? ExitCode.FAILURE : ExitCode.OK;
+            boolean shouldWatch = plan.running() != null && (action.equals(WATCH) || (action.equals(COMMIT) && !noWatch));
+            plan = shouldWatch ? watch(client, plan, out) : plan;
+            out.print(isJson ? new String(StatusJson.write(plan), StandardCharsets.UTF_8) + "\n" : PlanText.format(plan));
+            return shouldWatch && plan.running() == null && !plan.succeeded() ? ExitCode.FAILURE : ExitCode.OK;
         } finally {
             out.flush();
         }
     }
 
     private void requireArguments() {
-        boolean fits = switch (action) {
+        boolean isCountValid = switch (action) {
             case "", COMMIT, WATCH, "pause", "resume", "abort", "token", "balance" -> arguments.isEmpty();
             case "join" -> true;
             case "leave", "namespace" -> !arguments.isEmpty();
@@ -130,9 +130,9 @@ public final class PlanCommand implements Callable<Integer> {
             case "replicas" -> arguments.size() == 1;
             default -> throw usageError("There is no action " + action + ".");
         };
-        if (!fits) {
+        if (!isCountValid) {
             throw usageError("The action " + action + " takes other arguments.");
-        } else if (lost && !action.equals("leave")) {
+        } else if (isLost && !action.equals("leave")) {
             throw usageError("--lost can be used only with leave.");
         }
     }
@@ -144,31 +144,31 @@ public final class PlanCommand implements Callable<Integer> {
     private String actionPath(PlanDocument plan) {
         StringBuilder path =
                 // The HTTP API calls `leave --lost` the action `lose`.
-                new StringBuilder(PATH + "?cluster=" + plan.cluster() + "&action=" + (lost ? "lose" : action));
-        arguments.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
+                new StringBuilder(PATH + "?cluster=" + plan.cluster() + "&action=" + (isLost ? "lose" : action));
+        arguments.forEach(argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
         return path.toString();
     }
 
     /// Prints the progress until the plan has ended or the queried node has left the cluster. Returns the last
     /// state of the plan.
-    private PlanDocument watch(NodeClient server, PlanDocument first, PrintWriter out)
+    private PlanDocument watch(NodeClient client, PlanDocument initialPlan, PrintWriter out)
             throws CommandFailed, InterruptedException {
-        PlanDocument plan = first;
-        long lineNanos = System.nanoTime();
+        PlanDocument plan = initialPlan;
+        long nextLineNanos = System.nanoTime();
         while (plan.running() != null && plan.member()) {
             PlanDocument.Progress progress = Objects.requireNonNull(plan.running());
-            if (isTerminal && !json) {
+            if (isTerminal && !isJson) {
                 // Redraw the line: return to its start, and erase the rest after the new text.
-                out.print("\r" + PlanText.lineOf(progress) + "\u001b[K");
-            } else if (!json && System.nanoTime() - lineNanos >= 0) {
-                lineNanos += PROGRESS_INTERVAL.toNanos();
-                out.println(PlanText.lineOf(progress));
+                out.print("\r" + PlanText.formatProgress(progress) + "\u001b[K");
+            } else if (!isJson && System.nanoTime() - nextLineNanos >= 0) {
+                nextLineNanos += PROGRESS_INTERVAL.toNanos();
+                out.println(PlanText.formatProgress(progress));
             }
             out.flush();
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            plan = server.get(PATH, StatusJson::readPlan);
+            plan = client.get(PATH, StatusJson::readPlan);
         }
-        out.print(isTerminal && !json ? "\r\u001b[K" : "");
+        out.print(isTerminal && !isJson ? "\r\u001b[K" : "");
         return plan;
     }
 }

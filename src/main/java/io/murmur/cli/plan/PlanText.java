@@ -14,20 +14,20 @@ final class PlanText {
 
     private PlanText() {}
 
-    static String of(PlanDocument plan) {
+    static String format(PlanDocument plan) {
         if (!plan.member()) {
             return "This node has left the cluster, and may be stopped. Ask another one for the rest of the plan.\n";
         }
-        StringBuilder text = new StringBuilder(tableOf(plan)).append('\n');
+        StringBuilder text = new StringBuilder(formatMembers(plan)).append('\n');
         PlanDocument.Progress running = plan.running();
         PlanDocument.Draft draft = plan.draft();
         if (running != null) {
-            text.append("Running: " + String.join(", ", running.changes()) + "\n" + lineOf(running) + "\n");
+            text.append("Running: " + String.join(", ", running.changes()) + "\n" + formatProgress(running) + "\n");
         } else if (draft == null) {
             text.append((plan.outcome() + " Nothing is planned.").strip()).append('\n');
         }
         if (draft != null) {
-            text.append(running == null ? "" : "\n").append(of(draft));
+            text.append(running == null ? "" : "\n").append(format(draft));
         } else if (running == null
                 && plan.nodes().stream().anyMatch(node -> node.state().equals("waiting"))) {
             text.append("Waiting nodes hold no data; murmur plan join gives them their share.\n");
@@ -39,7 +39,7 @@ final class PlanText {
         return text.toString();
     }
 
-    private static String tableOf(PlanDocument plan) {
+    private static String formatMembers(PlanDocument plan) {
         TextTable table = new TextTable();
         table.row(List.of("NODE", "ADDRESS", "ZONE", "WEIGHT", "STATE", "REPLICAS"));
         for (PlanDocument.Node node : plan.nodes()) {
@@ -55,7 +55,7 @@ final class PlanText {
         return "Epoch " + plan.epoch() + ", " + plan.replicas() + " replicas of each partition\n\n" + table.text();
     }
 
-    private static String of(PlanDocument.Draft draft) {
+    private static String format(PlanDocument.Draft draft) {
         StringBuilder text = new StringBuilder("Draft: " + String.join(", ", draft.changes()) + "\n");
         if (draft.refusal() != null) {
             return text + "It cannot be committed at the moment: " + draft.refusal() + ".\n";
@@ -64,7 +64,7 @@ final class PlanText {
             text.append("No replica moves.\n");
         } else {
             String rate = Texts.bytes((long) draft.bytesPerSecond()) + "/s";
-            String time = Texts.span(Math.max(1, draft.seconds()));
+            String time = Texts.duration(Math.max(1, draft.seconds()));
             text.append(draft.moves() + " replicas move, about " + Texts.bytes(draft.bytes()) + ": "
                     + (draft.measured()
                             ? "about " + time + " at the " + rate + " of the last moves"
@@ -79,10 +79,10 @@ final class PlanText {
     }
 
     /// Formats the progress of a plan as one line.
-    static String lineOf(PlanDocument.Progress progress) {
-        int done = progress.moves() - progress.movesLeft();
-        int filled = progress.moves() == 0 ? 0 : BAR_WIDTH * done / progress.moves();
-        StringBuilder line = new StringBuilder("[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + done
+    static String formatProgress(PlanDocument.Progress progress) {
+        int completedMoves = progress.moves() - progress.movesLeft();
+        int filledWidth = progress.moves() == 0 ? 0 : BAR_WIDTH * completedMoves / progress.moves();
+        StringBuilder line = new StringBuilder("[" + "#".repeat(filledWidth) + "-".repeat(BAR_WIDTH - filledWidth) + "] " + completedMoves
                 + " of " + progress.moves() + " moves");
         Double secondsLeft = progress.secondsLeft();
         if (progress.paused()) {
@@ -90,7 +90,7 @@ final class PlanText {
         } else if (!progress.waitsFor().isEmpty()) {
             line.append(", waits for " + String.join("; ", progress.waitsFor()));
         } else if (secondsLeft != null && progress.movesLeft() > 0) {
-            line.append(", " + Texts.bytes((long) progress.bytesPerSecond()) + "/s, about " + Texts.span(secondsLeft)
+            line.append(", " + Texts.bytes((long) progress.bytesPerSecond()) + "/s, about " + Texts.duration(secondsLeft)
                     + " left");
         }
         return line.toString();

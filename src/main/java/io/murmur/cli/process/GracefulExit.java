@@ -19,41 +19,41 @@ import java.util.concurrent.TimeoutException;
 public final class GracefulExit {
 
     private final ProcessControl process;
-    private final CompletableFuture<Integer> ended = new CompletableFuture<>();
+    private final CompletableFuture<Integer> exitCodeFuture = new CompletableFuture<>();
 
     public GracefulExit(ProcessControl process) {
         this.process = process;
     }
 
-    /// Runs `body` to completion and returns its exit code.
+    /// Runs `task` to completion and returns its exit code.
     ///
-    /// @param stop asks `body` to return soon; called at most once, from another thread
-    /// @param timeoutMillis how long `body` may take to return after `stop` was called
-    public int run(Callable<Integer> body, Runnable stop, long timeoutMillis) throws Exception {
+    /// @param stop asks `task` to return soon; called at most once, from another thread
+    /// @param timeoutMillis how long `task` may take to return after `stop` was called
+    public int run(Callable<Integer> task, Runnable stop, long timeoutMillis) throws Exception {
         process.onShutdown(() -> shutDown(stop, timeoutMillis));
         try {
-            int code = body.call();
-            ended.complete(code);
+            int code = task.call();
+            exitCodeFuture.complete(code);
             return code;
         } finally {
             // Has no effect if the body has returned.
-            ended.complete(ExitCode.FAILURE);
+            exitCodeFuture.complete(ExitCode.FAILURE);
         }
     }
 
     private void shutDown(Runnable stop, long timeoutMillis) {
-        if (ended.isDone()) {
+        if (exitCodeFuture.isDone()) {
             return;
         }
         Thread.ofPlatform().name("murmur-stop").daemon(true).start(stop);
         // Only `halt` can set the exit code from within a shutdown hook. `exit` would block forever.
-        process.halt(exitCode(timeoutMillis));
+        process.halt(awaitExitCode(timeoutMillis));
     }
 
-    private int exitCode(long timeoutMillis) {
+    private int awaitExitCode(long timeoutMillis) {
         try {
-            return ended.get(timeoutMillis, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException | InterruptedException late) {
+            return exitCodeFuture.get(timeoutMillis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException | InterruptedException notStopped) {
             process.printError("murmur: did not stop within " + timeoutMillis + " ms; exiting anyway");
             return ExitCode.FAILURE;
         }

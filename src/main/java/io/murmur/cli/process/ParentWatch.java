@@ -16,13 +16,13 @@ public final class ParentWatch {
 
     private static void watch(ProcessControl process) {
         try {
-            int read = process.readByte();
-            while (read >= 0) {
+            int nextByte = process.readByte();
+            while (nextByte >= 0) {
                 // Ignore the input.
-                read = process.readByte();
+                nextByte = process.readByte();
             }
-        } catch (IOException gone) {
-            process.printError("murmur: standard input is gone: " + gone.getMessage());
+        } catch (IOException failure) {
+            process.printError("murmur: standard input is gone: " + failure.getMessage());
         }
         process.exit(ExitCode.OK);
     }

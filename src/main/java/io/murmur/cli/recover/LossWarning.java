@@ -21,21 +21,21 @@ final class LossWarning {
     /// Returns a table of the nodes, followed by a description of the writes that will be lost.
     ///
     /// @param remaining the reports of the remaining nodes
-    /// @param gone the names of all other nodes
-    static String text(List<RecoveryDocument> remaining, List<String> gone) {
+    /// @param lostNodes the names of all other nodes
+    static String text(List<RecoveryDocument> remaining, List<String> lostNodes) {
         TextTable table = new TextTable();
         table.row(List.of("node", "newest write it holds", "data directory"));
         remaining.forEach(node -> table.row(
                 List.of(node.node(), formatTime(node.newestWriteMillis()), node.lacksData() ? "lost data" : "whole")));
-        gone.forEach(name -> table.row(List.of(name, "-", "permanently lost")));
-        LongSummaryStatistics newest = remaining.stream()
+        lostNodes.forEach(name -> table.row(List.of(name, "-", "permanently lost")));
+        LongSummaryStatistics newestWrites = remaining.stream()
                 .mapToLong(RecoveryDocument::newestWriteMillis)
                 .summaryStatistics();
         return table.text()
-                + "Permanently lost: any writes and deletes after " + formatTime(newest.getMax())
+                + "Permanently lost: any writes and deletes after " + formatTime(newestWrites.getMax())
                 + ", and earlier ones that none of these nodes holds"
                 // If no node is lost, every write up to the time of the oldest data directory is still there.
-                + (gone.isEmpty() ? " (none before " + formatTime(newest.getMin()) + ")" : "")
+                + (lostNodes.isEmpty() ? " (none before " + formatTime(newestWrites.getMin()) + ")" : "")
                 + ".\nKeys whose delete was lost will reappear.\n";
     }
 

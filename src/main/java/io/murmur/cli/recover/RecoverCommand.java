@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
         })
 public final class RecoverCommand implements Callable<Integer> {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     @Spec
@@ -56,7 +56,7 @@ public final class RecoverCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             description = "The names of the remaining nodes.")
-    private List<String> nodes = List.of();
+    private List<String> remainingNames = List.of();
 
     @Option(
             names = "--accept-loss",
@@ -76,44 +76,44 @@ public final class RecoverCommand implements Callable<Integer> {
     private int waitSeconds = 300;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     /// @param environment the environment variables
     public RecoverCommand(Map<String, String> environment) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
     }
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        String query = "/recover?nodes=" + URLEncoder.encode(String.join(",", nodes), StandardCharsets.UTF_8);
-        try (NodeClient server = servers.open()) {
+        String query = "/recover?nodes=" + URLEncoder.encode(String.join(",", remainingNames), StandardCharsets.UTF_8);
+        try (NodeClient client = nodeOptions.connect()) {
             try {
                 // A GET changes nothing. It only checks that the cluster would accept this recovery.
-                server.get(query);
+                client.get(query);
             } catch (CommandFailed refused) {
-                throw withBackupNote(refused, server.status());
+                throw withCopyNote(refused, client.status());
             }
-            List<Address> remaining = addressesOf(server.status());
-            List<RecoveryDocument> reports = fetchReports(remaining);
-            String superseded = SupersededBackups.refusal(reports);
-            if (superseded != null && !keepNewer) {
+            List<Address> remainingAddresses = addressesOf(client.status());
+            List<RecoveryDocument> reports = fetchReports(remainingAddresses);
+            String supersededReason = SupersededBackups.refusal(reports);
+            if (supersededReason != null && !keepNewer) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        "Not done: " + superseded + " To continue with the newer data instead, add --keep-newer.");
+                        "Not done: " + supersededReason + " To continue with the newer data instead, add --keep-newer.");
             }
-            out.print(LossWarning.text(reports, lostNodes(server.status())));
+            out.print(LossWarning.text(reports, lostNodes(client.status())));
             out.print(SupersededBackups.note(reports));
             if (!acceptLoss) {
                 out.println("Nothing was done. To continue with these nodes, add --accept-loss.");
                 out.flush();
                 return ExitCode.FAILURE;
             }
-            RecoveryDocument declared =
-                    server.post(query + "&cluster=" + reports.getFirst().cluster(), StatusJson::readRecovery);
+            RecoveryDocument declaration =
+                    client.post(query + "&cluster=" + reports.getFirst().cluster(), StatusJson::readRecovery);
             out.println("Declared. The nodes are exchanging their remaining data.");
             out.flush();
-            boolean isDone = awaitServing(remaining, declared.recoveries(), out);
+            boolean isDone = awaitServing(remainingAddresses, declaration.recoveries(), out);
             out.println(
                     isDone
                             ? "The nodes serve reads and writes again."
@@ -127,12 +127,12 @@ public final class RecoverCommand implements Callable<Integer> {
 
     /// Extends a refusal with what has happened to restored copies of data directories, because the operator may
     /// expect this command to bring their data back.
-    private CommandFailed withBackupNote(CommandFailed refused, NodeStatus status) throws InterruptedException {
+    private CommandFailed withCopyNote(CommandFailed refused, NodeStatus status) throws InterruptedException {
         try {
             List<RecoveryDocument> reports = fetchReports(addressesOf(status));
-            String superseded = SupersededBackups.refusal(reports);
-            String more = superseded == null ? SupersededBackups.note(reports).strip() : "But " + superseded;
-            return new CommandFailed(refused.exitCode(), (refused.getMessage() + " " + more).strip());
+            String supersededReason = SupersededBackups.refusal(reports);
+            String note = supersededReason == null ? SupersededBackups.note(reports).strip() : "But " + supersededReason;
+            return new CommandFailed(refused.exitCode(), (refused.getMessage() + " " + note).strip());
         } catch (CommandFailed unanswered) {
             return refused;
         }
@@ -142,9 +142,9 @@ public final class RecoverCommand implements Callable<Integer> {
         List<Address> addresses = new ArrayList<>();
         for (NodeStatus.Member member : status.members()) {
             Address address = Address.ofMember(member);
-            if (nodes.contains(member.name()) && address == null) {
+            if (remainingNames.contains(member.name()) && address == null) {
                 throw new CommandFailed(ExitCode.FAILURE, "the HTTP address of " + member.name() + " is not known yet");
-            } else if (nodes.contains(member.name()) && address != null) {
+            } else if (remainingNames.contains(member.name()) && address != null) {
                 addresses.add(address);
             }
         }
@@ -154,15 +154,15 @@ public final class RecoverCommand implements Callable<Integer> {
     private List<String> lostNodes(NodeStatus status) {
         return status.members().stream()
                 .map(NodeStatus.Member::name)
-                .filter(name -> !nodes.contains(name))
+                .filter(name -> !remainingNames.contains(name))
                 .toList();
     }
 
-    private List<RecoveryDocument> fetchReports(List<Address> remaining) throws CommandFailed, InterruptedException {
+    private List<RecoveryDocument> fetchReports(List<Address> remainingAddresses) throws CommandFailed, InterruptedException {
         List<RecoveryDocument> reports = new ArrayList<>();
-        for (Address address : remaining) {
-            try (NodeClient server = servers.open(address, TIMEOUT)) {
-                reports.add(server.get("/recover", StatusJson::readRecovery));
+        for (Address address : remainingAddresses) {
+            try (NodeClient client = nodeOptions.connect(address, REQUEST_TIMEOUT)) {
+                reports.add(client.get("/recover", StatusJson::readRecovery));
             }
         }
         return reports;
@@ -170,21 +170,21 @@ public final class RecoverCommand implements Callable<Integer> {
 
     /// Waits until the remaining nodes serve, and returns false if they do not in time. Prints what the nodes are
     /// waiting for whenever that changes.
-    private boolean awaitServing(List<Address> remaining, long recoveries, PrintWriter out)
+    private boolean awaitServing(List<Address> remainingAddresses, long recoveries, PrintWriter out)
             throws InterruptedException {
-        long until = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
-        Set<String> printed = Set.of();
-        while (System.nanoTime() < until && !Thread.currentThread().isInterrupted()) {
-            Set<String> waits = new TreeSet<>();
-            for (Address address : remaining) {
-                waits.addAll(waitsOf(address, recoveries));
+        long deadlineNanos = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+        Set<String> printedReasons = Set.of();
+        while (System.nanoTime() < deadlineNanos && !Thread.currentThread().isInterrupted()) {
+            Set<String> waitReasons = new TreeSet<>();
+            for (Address address : remainingAddresses) {
+                waitReasons.addAll(fetchWaitReasons(address, recoveries));
             }
-            if (waits.isEmpty()) {
+            if (waitReasons.isEmpty()) {
                 return true;
-            } else if (!waits.equals(printed)) {
-                out.println("Waiting for " + String.join("; ", waits) + ".");
+            } else if (!waitReasons.equals(printedReasons)) {
+                out.println("Waiting for " + String.join("; ", waitReasons) + ".");
                 out.flush();
-                printed = waits;
+                printedReasons = waitReasons;
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
@@ -194,16 +194,16 @@ public final class RecoverCommand implements Callable<Integer> {
     /// Returns what a node is still waiting for, or an empty list if it serves again.
     ///
     /// @param recoveries the number of recoveries that the cluster has had, including this one
-    private List<String> waitsOf(Address address, long recoveries) throws InterruptedException {
-        try (NodeClient server = servers.open(address, TIMEOUT)) {
-            RecoveryDocument node = server.get("/recover?progress=true", StatusJson::readRecovery);
-            List<String> waits = new ArrayList<>(Objects.requireNonNullElse(node.waitsFor(), List.of()));
+    private List<String> fetchWaitReasons(Address address, long recoveries) throws InterruptedException {
+        try (NodeClient client = nodeOptions.connect(address, REQUEST_TIMEOUT)) {
+            RecoveryDocument node = client.get("/recover?progress=true", StatusJson::readRecovery);
+            List<String> waitReasons = new ArrayList<>(Objects.requireNonNullElse(node.waitsFor(), List.of()));
             if (node.recoveries() < recoveries) {
                 return List.of(node.node() + " to learn of the recovery");
             } else if (node.lacksData()) {
-                waits.add(node.node() + " to be filled");
+                waitReasons.add(node.node() + " to be filled");
             }
-            return waits;
+            return waitReasons;
         } catch (CommandFailed unreachable) {
             return List.of("an answer from " + address);
         }

@@ -19,9 +19,9 @@ final class SupersededBackups {
 
     /// Returns the reason why the command should stop, or null if it may continue. If every remaining node was
     /// restored, the operator presumably wants the state of the copies, so a superseded copy is such a reason.
-    static @Nullable String refusal(List<RecoveryDocument> named) {
-        String superseded = namesOf(named, SupersededBackups::isSuperseded);
-        return superseded.isEmpty() || !named.stream().allMatch(SupersededBackups::isRestored)
+    static @Nullable String refusal(List<RecoveryDocument> remainingNodes) {
+        String superseded = namesOf(remainingNodes, SupersededBackups::isSuperseded);
+        return superseded.isEmpty() || !remainingNodes.stream().allMatch(SupersededBackups::isRestored)
                 ? null
                 : "nodes that were still running have superseded the copies restored on " + superseded
                         + " with their newer data. " + ROLLBACK_ADVICE;
@@ -29,12 +29,12 @@ final class SupersededBackups {
 
     /// Returns a note if only some of the nodes were restored, and otherwise an empty string. In that case the
     /// operator presumably wants the newest data.
-    static String note(List<RecoveryDocument> named) {
-        String intact = namesOf(named, node -> !isRestored(node));
-        String restored = namesOf(named, SupersededBackups::isRestored);
-        return intact.isEmpty() || restored.isEmpty()
+    static String note(List<RecoveryDocument> remainingNodes) {
+        String notRestored = namesOf(remainingNodes, node -> !isRestored(node));
+        String restored = namesOf(remainingNodes, SupersededBackups::isRestored);
+        return notRestored.isEmpty() || restored.isEmpty()
                 ? ""
-                : "The newer data of " + intact + " supersedes what was restored on " + restored + ". "
+                : "The newer data of " + notRestored + " supersedes what was restored on " + restored + ". "
                         + ROLLBACK_ADVICE + "\n";
     }
 
@@ -48,7 +48,7 @@ final class SupersededBackups {
         return node.lacksData() || isSuperseded(node);
     }
 
-    private static String namesOf(List<RecoveryDocument> nodes, Predicate<RecoveryDocument> wanted) {
-        return nodes.stream().filter(wanted).map(RecoveryDocument::node).collect(Collectors.joining(", "));
+    private static String namesOf(List<RecoveryDocument> nodes, Predicate<RecoveryDocument> filter) {
+        return nodes.stream().filter(filter).map(RecoveryDocument::node).collect(Collectors.joining(", "));
     }
 }

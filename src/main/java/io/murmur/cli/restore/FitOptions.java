@@ -17,9 +17,9 @@ public final class FitOptions {
             names = "--all-names",
             description = "Name all keys that do not fit or that differ. Default: " + Findings.EXAMPLES_MAX
                     + " for each reason.")
-    private boolean namesAll;
+    private boolean listsAllNames;
 
     public FitSettings settings() {
-        return new FitSettings(skipsUnfit, namesAll);
+        return new FitSettings(skipsUnfit, listsAllNames);
     }
 }

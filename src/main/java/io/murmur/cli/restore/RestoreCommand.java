@@ -61,7 +61,7 @@ public final class RestoreCommand implements Callable<Integer> {
             names = "--backup",
             paramLabel = "NAME",
             description = "A name that 'murmur backup list' shows. Default: the newest backup.")
-    private @Nullable String name;
+    private @Nullable String backupName;
 
     @Mixin
     private final SelectionOptions selectionOptions = new SelectionOptions();
@@ -70,46 +70,46 @@ public final class RestoreCommand implements Callable<Integer> {
     private final RestoreOptions options = new RestoreOptions();
 
     @Mixin
-    private final ArchiveOptions archives;
+    private final ArchiveOptions archiveOptions;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     private final boolean isTerminal;
 
     /// @param environment the environment variables
     /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
     public RestoreCommand(Map<String, String> environment, boolean isTerminal) {
-        this.archives = new ArchiveOptions(environment);
-        this.servers = new NodeAddressOptions(environment);
+        this.archiveOptions = new ArchiveOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
         this.isTerminal = isTerminal;
     }
 
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
-        selectionOptions.check(spec.commandLine());
+        selectionOptions.validate(spec.commandLine());
         RestoreSettings settings = options.settings();
-        if (settings.wantsUsers() && (settings.skipsUsers() || !selectionOptions.selectsAll())) {
+        if (settings.forcesUsers() && (settings.skipsUsers() || !selectionOptions.selectsAll())) {
             throw new ParameterException(
                     spec.commandLine(), "--users cannot be combined with --skip-users, or with a selection of keys.");
         }
         PrintWriter out = spec.commandLine().getOut();
-        try (Archive archive = archives.opener().open(target);
-                NodeClient node = servers.open()) {
+        try (Archive archive = archiveOptions.opener().open(target);
+                NodeClient node = nodeOptions.connect()) {
             NodeStatus.Cluster cluster = node.status().cluster();
             String clusterId = cluster == null ? "" : cluster.id();
-            Manifest backup = name == null ? DefaultBackup.of(archive, clusterId) : archive.find(name);
+            Manifest backup = backupName == null ? DefaultBackup.choose(archive, clusterId) : archive.find(backupName);
             out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
                     + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
-            if (name == null) {
+            if (backupName == null) {
                 // Name the backup. Before the user runs the restore again, a scheduled backup may save the
                 // half-restored cluster, and would then be chosen as the newest backup.
                 out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
             }
             out.flush();
-            SelectedKeys keys = new SelectedKeys(archive, backup, selectionOptions.of(backup.state()));
+            SelectedKeys selectedKeys = new SelectedKeys(archive, backup, selectionOptions.toSelection(backup.state()));
             ProgressLine progress = new ProgressLine(out, isTerminal);
-            new Restore(keys, TargetCluster.of(node, progress::printLine), settings, out, progress)
+            new Restore(selectedKeys, TargetCluster.discover(node, progress::printLine), settings, out, progress)
                     .run(clusterId.equals(backup.clusterId()));
             return ExitCode.OK;
         } catch (DamagedFile damaged) {

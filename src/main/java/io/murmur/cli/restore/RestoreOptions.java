@@ -19,18 +19,18 @@ final class RestoreOptions {
             names = "--users",
             description = "Restore users even into the cluster that the backup was made from."
                     + " This recreates deleted users.")
-    private boolean wantsUsers;
+    private boolean forcesUsers;
 
     @Option(names = "--skip-users", description = "Do not restore users.")
     private boolean skipsUsers;
 
     @Mixin
-    private final FitOptions fit = new FitOptions();
+    private final FitOptions fitOptions = new FitOptions();
 
     @Option(
             names = "--into-default",
             description = "Put the keys of namespaces that the cluster lacks into its default namespace.")
-    private boolean allowsDefault;
+    private boolean allowsDefaultNamespace;
 
     @Option(
             names = "--allow-lower-tokens",
@@ -39,6 +39,6 @@ final class RestoreOptions {
 
     RestoreSettings settings() {
         return new RestoreSettings(
-                replaces, isDryRun, wantsUsers, skipsUsers, fit.settings(), allowsDefault, allowsLowerTokens);
+                replaces, isDryRun, forcesUsers, skipsUsers, fitOptions.settings(), allowsDefaultNamespace, allowsLowerTokens);
     }
 }

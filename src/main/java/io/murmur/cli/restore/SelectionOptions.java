@@ -29,7 +29,7 @@ final class SelectionOptions {
     private @Nullable String key;
 
     @Option(names = "--as", paramLabel = "NEW", description = "Replace the namespace, prefix or key with NEW.")
-    private @Nullable String renamed;
+    private @Nullable String newName;
 
     @Option(names = "--hex", description = "The values of --prefix, --key and --as are hexadecimal, for binary keys.")
     private boolean isHex;
@@ -45,57 +45,57 @@ final class SelectionOptions {
     }
 
     /// Rejects invalid values and combinations of these options.
-    void check(CommandLine command) {
-        long given = Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
-        if (given > 1) {
+    void validate(CommandLine command) {
+        long selectorCount = Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
+        if (selectorCount > 1) {
             throw new ParameterException(command, "Give only one of --namespace, --prefix and --key.");
-        } else if (given == 0 && renamed != null) {
+        } else if (selectorCount == 0 && newName != null) {
             throw new ParameterException(command, "--as needs --namespace, --prefix or --key.");
-        } else if (namespace != null && renamed != null && (renamed.isEmpty() || renamed.contains(":"))) {
+        } else if (namespace != null && newName != null && (newName.isEmpty() || newName.contains(":"))) {
             throw new ParameterException(
                     command, "With --namespace, --as takes the name of a namespace, without a colon.");
         // An empty prefix is useful only with `--as`, which then adds a prefix to every key.
-        } else if ("".equals(prefix) && (renamed == null || renamed.isEmpty())) {
+        } else if ("".equals(prefix) && (newName == null || newName.isEmpty())) {
             throw new ParameterException(command, "--prefix is empty. Leave it out to restore all keys.");
-        } else if (key != null && "".equals(renamed)) {
+        } else if (key != null && "".equals(newName)) {
             throw new ParameterException(command, "--as is empty.");
         } else if (isHex
                 && ((prefix == null && key == null)
-                        || !Stream.of(prefix, key, renamed).allMatch(SelectionOptions::isHexOrAbsent))) {
+                        || !Stream.of(prefix, key, newName).allMatch(SelectionOptions::isHexOrAbsent))) {
             throw new ParameterException(command, "--hex needs --prefix or --key, with two digits for each byte.");
         } else if (database != null && (database < 0 || database >= Key.DATABASES)) {
             throw new ParameterException(command, "--database must be from 0 to " + (Key.DATABASES - 1) + ".");
         }
     }
 
-    Selection of(ClusterState backup) throws CommandFailed {
-        int databases = database == null ? Key.ALL_DATABASES : 1 << database;
-        List<String> all =
+    Selection toSelection(ClusterState backup) throws CommandFailed {
+        int databaseMask = database == null ? Key.ALL_DATABASES : 1 << database;
+        List<String> allNamespaces =
                 backup.namespaces().stream().map(ClusterState.Namespace::name).toList();
         if (namespace != null) {
-            if (!all.contains(namespace)) {
+            if (!allNamespaces.contains(namespace)) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        "the backup has no namespace " + namespace + ", only " + String.join(", ", all));
+                        "the backup has no namespace " + namespace + ", only " + String.join(", ", allNamespaces));
             }
-            String to = Objects.requireNonNullElse(renamed, namespace);
+            String newNamespace = Objects.requireNonNullElse(newName, namespace);
             return new Selection(
                     Selection.Kind.NAMESPACE,
                     List.of(namespace),
                     Selection.prefixOf(namespace),
-                    Selection.prefixOf(to),
-                    databases);
+                    Selection.prefixOf(newNamespace),
+                    databaseMask);
         }
-        String start = key == null ? prefix : key;
-        if (start == null) {
-            return new Selection(Selection.Kind.ALL, all, Value.EMPTY, Value.EMPTY, databases);
+        String keyOrPrefix = key == null ? prefix : key;
+        if (keyOrPrefix == null) {
+            return new Selection(Selection.Kind.ALL, allNamespaces, Value.EMPTY, Value.EMPTY, databaseMask);
         }
         return new Selection(
                 key == null ? Selection.Kind.PREFIX : Selection.Kind.KEY,
-                namespacesWith(new String(bytesOf(start).bytes(), StandardCharsets.UTF_8), all),
-                bytesOf(start),
-                bytesOf(Objects.requireNonNullElse(renamed, start)),
-                databases);
+                namespacesMatching(new String(bytesOf(keyOrPrefix).bytes(), StandardCharsets.UTF_8), allNamespaces),
+                bytesOf(keyOrPrefix),
+                bytesOf(Objects.requireNonNullElse(newName, keyOrPrefix)),
+                databaseMask);
     }
 
     private static boolean isHexOrAbsent(@Nullable String text) {
@@ -106,16 +106,16 @@ final class SelectionOptions {
         return isHex ? Value.ofOwned(HexFormat.of().parseHex(text)) : Value.of(text);
     }
 
-    /// Returns the namespaces that can contain keys with the prefix `start`.
-    private static List<String> namespacesWith(String start, List<String> all) {
-        int colon = start.indexOf(':');
+    /// Returns the namespaces that can contain keys with the prefix `keyOrPrefix`.
+    private static List<String> namespacesMatching(String keyOrPrefix, List<String> allNamespaces) {
+        int colon = keyOrPrefix.indexOf(':');
         if (colon >= 0) {
-            String named = start.substring(0, colon);
-            return List.of(all.contains(named) ? named : Selection.DEFAULT);
+            String prefixNamespace = keyOrPrefix.substring(0, colon);
+            return List.of(allNamespaces.contains(prefixNamespace) ? prefixNamespace : Selection.DEFAULT_NAMESPACE);
         }
         // Without a colon, the text may be the start of a namespace's name, or of a key in the default namespace.
-        return all.stream()
-                .filter(name -> name.equals(Selection.DEFAULT) || name.startsWith(start))
+        return allNamespaces.stream()
+                .filter(name -> name.equals(Selection.DEFAULT_NAMESPACE) || name.startsWith(keyOrPrefix))
                 .toList();
     }
 }

@@ -38,21 +38,21 @@ record ClusterOverview(List<Row> rows) {
 
     /// Combines the results of all requests.
     ///
-    /// @param guessed the default addresses that were tried without the user naming them. Such an address gets no
-    ///     row if it did not respond, unless another node names it or no node responded at all
-    static ClusterOverview of(List<StatusResult> answers, Collection<Address> guessed) {
-        return new ClusterOverview(new RowBuilder(answers).rows(guessed));
+    /// @param defaultAddresses the default addresses that were tried without the user naming them. Such an address
+    ///     gets no row if it did not respond, unless another node names it or no node responded at all
+    static ClusterOverview of(List<StatusResult> results, Collection<Address> defaultAddresses) {
+        return new ClusterOverview(new RowBuilder(results).rows(defaultAddresses));
     }
 
     /// Returns the status of each node that replied.
-    List<NodeStatus> answered() {
-        List<NodeStatus> answered = new ArrayList<>();
+    List<NodeStatus> statuses() {
+        List<NodeStatus> statuses = new ArrayList<>();
         for (Row row : rows) {
             if (row.status() != null) {
-                answered.add(row.status());
+                statuses.add(row.status());
             }
         }
-        return answered;
+        return statuses;
     }
 
     /// Returns whether any server responded, even with an error.
@@ -68,7 +68,7 @@ record ClusterOverview(List<Row> rows) {
     /// Returns the number of partitions that have a replica on a lost node. The rows do not show this, because a
     /// lost node is not a member.
     int partitionsWithLostReplica() {
-        return answered().stream()
+        return statuses().stream()
                 .map(NodeStatus::partitions)
                 .mapToInt(partitions ->
                         partitions == null ? 0 : Objects.requireNonNullElse(partitions.withLostReplica(), 0))
@@ -76,11 +76,11 @@ record ClusterOverview(List<Row> rows) {
                 .orElse(0);
     }
 
-    /// Returns the entry for the node `seen` in the member list of `viewer`, or null if `viewer` does not know that
+    /// Returns the entry for the node `subject` in the member list of `viewer`, or null if `viewer` does not know that
     /// node.
-    static @Nullable Member memberSeenBy(NodeStatus viewer, Row seen) {
+    static @Nullable Member memberSeenBy(NodeStatus viewer, Row subject) {
         return viewer.members().stream()
-                .filter(member -> isSameNode(member, seen))
+                .filter(member -> isSameNode(member, subject))
                 .findFirst()
                 .orElse(null);
     }
@@ -99,30 +99,30 @@ record ClusterOverview(List<Row> rows) {
     private static final class RowBuilder {
 
         private final Map<String, StatusResult.Received> receivedById = new TreeMap<>();
-        private final Map<String, StatusResult.Failed> silentByAddress = new TreeMap<>();
+        private final Map<String, StatusResult.Failed> failedByAddress = new TreeMap<>();
 
-        RowBuilder(List<StatusResult> answers) {
-            for (StatusResult answer : answers) {
-                switch (answer) {
+        RowBuilder(List<StatusResult> results) {
+            for (StatusResult result : results) {
+                switch (result) {
                     case StatusResult.Received received ->
                         receivedById.putIfAbsent(received.status().node().id(), received);
                     case StatusResult.Failed silent ->
-                        silentByAddress.put(silent.address().toString(), silent);
+                        failedByAddress.put(silent.address().toString(), silent);
                 }
             }
         }
 
-        List<Row> rows(Collection<Address> guessed) {
+        List<Row> rows(Collection<Address> defaultAddresses) {
             List<Row> rows = new ArrayList<>();
             for (StatusResult.Received received : receivedById.values()) {
                 rows.add(new Row(
                         received.status().node().name(), received.address().toString(), received.status(), "", true));
             }
-            rows.addAll(silentMembers().values());
-            for (StatusResult.Failed silent : silentByAddress.values()) {
-                if (receivedById.isEmpty() || !guessed.contains(silent.address())) {
+            rows.addAll(unresponsiveMembers().values());
+            for (StatusResult.Failed silent : failedByAddress.values()) {
+                if (receivedById.isEmpty() || !defaultAddresses.contains(silent.address())) {
                     String address = silent.address().toString();
-                    rows.add(new Row(address, address, null, silent.reason(), silent.isThere()));
+                    rows.add(new Row(address, address, null, silent.reason(), silent.hasResponded()));
                 }
             }
             rows.sort(Comparator.comparing(Row::name).thenComparing(Row::address));
@@ -130,25 +130,25 @@ record ClusterOverview(List<Row> rows) {
         }
 
         /// Returns a row for each member that other nodes know but that did not reply. Removes the addresses of
-        /// these members from [#silentByAddress], so that they do not get a second row.
-        private Map<String, Row> silentMembers() {
+        /// these members from [#failedByAddress], so that they do not get a second row.
+        private Map<String, Row> unresponsiveMembers() {
             Map<String, Row> silent = new TreeMap<>();
             for (StatusResult.Received received : receivedById.values()) {
                 for (Member member : received.status().members()) {
-                    if (!hasAnswered(member)) {
+                    if (!hasReplied(member)) {
                         // Several nodes can list the same member. Prefer an entry that has its address.
                         silent.merge(
                                 member.name(),
                                 row(member),
-                                (known, other) -> known.address().isEmpty() ? other : known);
+                                (existing, other) -> existing.address().isEmpty() ? other : existing);
                     }
                 }
             }
-            silent.values().forEach(row -> silentByAddress.remove(row.address()));
+            silent.values().forEach(row -> failedByAddress.remove(row.address()));
             return silent;
         }
 
-        private boolean hasAnswered(Member member) {
+        private boolean hasReplied(Member member) {
             String id = member.id();
             return id != null
                     ? receivedById.containsKey(id)
@@ -162,12 +162,12 @@ record ClusterOverview(List<Row> rows) {
             if (address == null) {
                 return new Row(member.name(), "", null, "its HTTP address is not known", false);
             }
-            StatusResult.Failed silent = silentByAddress.get(address.toString());
+            StatusResult.Failed silent = failedByAddress.get(address.toString());
             // The request to this address has not failed, so the reply there came from another node.
             return silent == null
                     ? new Row(
                             member.name(), address.toString(), null, "a different node responds at that address", false)
-                    : new Row(member.name(), address.toString(), null, silent.reason(), silent.isThere());
+                    : new Row(member.name(), address.toString(), null, silent.reason(), silent.hasResponded());
         }
     }
 }

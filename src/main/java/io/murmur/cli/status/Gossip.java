@@ -9,31 +9,31 @@ import org.jspecify.annotations.Nullable;
 /// the node itself did not reply to this command. Immutable.
 ///
 /// @param viewer the node that received the gossip
-record Gossip(NodeStatus viewer, NodeStatus.GossipReport heard) {
+record Gossip(NodeStatus viewer, NodeStatus.GossipReport report) {
 
     /// Returns the newest gossip about the node of `row` among all nodes that replied, or null if there is none.
-    static @Nullable Gossip newestOf(ClusterOverview overview, ClusterOverview.Row row) {
+    static @Nullable Gossip findNewest(ClusterOverview overview, ClusterOverview.Row row) {
         Gossip newest = null;
-        for (NodeStatus viewer : overview.answered()) {
-            NodeStatus.Member seen = ClusterOverview.memberSeenBy(viewer, row);
-            NodeStatus.GossipReport heard = seen == null || seen.self() ? null : seen.heard();
-            if (heard != null
-                    && (newest == null || heard.ageSeconds() < newest.heard().ageSeconds())) {
-                newest = new Gossip(viewer, heard);
+        for (NodeStatus viewer : overview.statuses()) {
+            NodeStatus.Member member = ClusterOverview.memberSeenBy(viewer, row);
+            NodeStatus.GossipReport report = member == null || member.self() ? null : member.heard();
+            if (report != null
+                    && (newest == null || report.ageSeconds() < newest.report().ageSeconds())) {
+                newest = new Gossip(viewer, report);
             }
         }
         return newest;
     }
 
-    List<String> cells(ClusterOverview.Row row) {
+    List<String> toTableCells(ClusterOverview.Row row) {
         Double roundTrip = roundTripTo(row.name());
         return List.of(
                 row.name(),
-                Texts.span(heard.ageSeconds()) + " ago",
+                Texts.duration(report.ageSeconds()) + " ago",
                 viewer.node().name(),
-                String.valueOf(heard.operationsPerSecond()),
-                String.valueOf(heard.inFlight()),
-                Texts.bytes(heard.freeDiskBytes()),
+                String.valueOf(report.operationsPerSecond()),
+                String.valueOf(report.inFlight()),
+                Texts.bytes(report.freeDiskBytes()),
                 roundTrip == null ? "?" : Texts.seconds(roundTrip));
     }
 
@@ -42,9 +42,9 @@ record Gossip(NodeStatus viewer, NodeStatus.GossipReport heard) {
     private @Nullable Double roundTripTo(String name) {
         for (NodeStatus.Member member : viewer.members()) {
             // The viewer's own report contains the round-trip times that it has measured.
-            NodeStatus.GossipReport own = member.self() ? member.heard() : null;
-            if (own != null) {
-                return own.roundTripSeconds().get(name);
+            NodeStatus.GossipReport viewerReport = member.self() ? member.heard() : null;
+            if (viewerReport != null) {
+                return viewerReport.roundTripSeconds().get(name);
             }
         }
         return null;

@@ -34,15 +34,15 @@ public final class StatusCommand implements Callable<Integer> {
 
     /// The timeout of the first requests. On a busy machine, a JVM that has just started needs several seconds for
     /// its first TLS handshake.
-    private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration LATER_ROUND_TIMEOUT = Duration.ofSeconds(2);
 
     @Spec
     private @Nullable CommandSpec spec;
 
     @Option(names = "--json", description = "Print one JSON document instead of tables.")
-    private boolean json;
+    private boolean isJson;
 
     @Option(
             names = "--address",
@@ -50,7 +50,7 @@ public final class StatusCommand implements Callable<Integer> {
             arity = "1..*",
             split = ",",
             converter = AddressConverter.class,
-            description = "The HTTP addresses to query first. One responding node is enough." + Address.DEFAULTS)
+            description = "The HTTP addresses to query first. One responding node is enough." + Address.DEFAULTS_HELP)
     private List<Address> addresses = List.of();
 
     @Option(
@@ -72,21 +72,21 @@ public final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailed {
         boolean usesDefaults = addresses.isEmpty();
-        LoginOptions.Target target = login.target(addresses);
+        LoginOptions.Target target = login.resolveTarget(addresses);
         ClusterOverview overview;
         try (StatusQuery query = new StatusQuery(
                 target.http(),
-                Objects.requireNonNullElse(timeout, FIRST_TIMEOUT),
-                Objects.requireNonNullElse(timeout, TIMEOUT))) {
-            overview = usesDefaults ? query.find(target.groups()) : ClusterOverview.of(query.ask(addresses), List.of());
+                Objects.requireNonNullElse(timeout, FIRST_ROUND_TIMEOUT),
+                Objects.requireNonNullElse(timeout, LATER_ROUND_TIMEOUT))) {
+            overview = usesDefaults ? query.queryFirstRespondingGroup(target.addressGroups()) : ClusterOverview.of(query.queryAll(addresses), List.of());
         }
         if (usesDefaults && !overview.hasAnyResponse()) {
             PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
-            err.println("murmur: no node was found on this machine; " + Address.ADVICE);
+            err.println("murmur: no node was found on this machine; " + Address.NOT_FOUND_ADVICE);
             err.flush();
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        out.print(json ? StatusDocument.text(overview) : StatusText.text(overview));
+        out.print(isJson ? StatusDocument.text(overview) : StatusText.text(overview));
         out.flush();
         return overview.isHealthy() ? 0 : 1;
     }

@@ -16,6 +16,6 @@ record StatusDocument(boolean healthy, List<String> warnings, List<ClusterOvervi
     }
 
     static String text(ClusterOverview overview) {
-        return Json.of(new StatusDocument(overview.isHealthy(), Warnings.of(overview), overview.rows()));
+        return Json.format(new StatusDocument(overview.isHealthy(), Warnings.of(overview), overview.rows()));
     }
 }

@@ -27,8 +27,8 @@ import java.util.concurrent.CompletionException;
 final class StatusQuery implements AutoCloseable {
 
     private static final int ADDRESSES_MAX = 1_024;
-    private static final long BYTES_MAX = 16L << 20;
-    private static final String REFUSED = "connection refused";
+    private static final long RESPONSE_BYTES_MAX = 16L << 20;
+    private static final String CONNECTION_REFUSED = "connection refused";
 
     private final NodeHttp http;
     private final Duration firstTimeout;
@@ -48,67 +48,67 @@ final class StatusQuery implements AutoCloseable {
     ///
     /// If no node replies, the result lists all failures of the first group. It also lists the failures of the
     /// other groups, except for refused connections.
-    ClusterOverview find(List<List<Address>> groups) {
+    ClusterOverview queryFirstRespondingGroup(List<List<Address>> groups) {
         List<StatusResult> silent = new ArrayList<>();
         for (List<Address> group : groups) {
-            List<StatusResult> answers = ask(group);
-            ClusterOverview overview = ClusterOverview.of(answers, group);
-            if (!overview.answered().isEmpty()) {
+            List<StatusResult> results = queryAll(group);
+            ClusterOverview overview = ClusterOverview.of(results, group);
+            if (!overview.statuses().isEmpty()) {
                 return overview;
             }
-            boolean isFirst = silent.isEmpty();
-            answers.stream().filter(answer -> isFirst || !isRefused(answer)).forEach(silent::add);
+            boolean isFirstGroup = silent.isEmpty();
+            results.stream().filter(result -> isFirstGroup || !isRefused(result)).forEach(silent::add);
         }
         return ClusterOverview.of(silent, List.of());
     }
 
-    private static boolean isRefused(StatusResult answer) {
-        return answer instanceof StatusResult.Failed(_, var reason, _) && reason.equals(REFUSED);
+    private static boolean isRefused(StatusResult result) {
+        return result instanceof StatusResult.Failed(_, var reason, _) && reason.equals(CONNECTION_REFUSED);
     }
 
-    /// Queries the addresses in `first` and all members discovered through them. Returns the results in the order
-    /// of the requests.
-    List<StatusResult> ask(List<Address> first) {
-        Set<Address> asked = new LinkedHashSet<>();
-        List<StatusResult> answers = new ArrayList<>();
-        List<Address> next = first;
+    /// Queries the addresses in `seedAddresses` and all members discovered through them. Returns the results in the
+    /// order of the requests.
+    List<StatusResult> queryAll(List<Address> seedAddresses) {
+        Set<Address> queried = new LinkedHashSet<>();
+        List<StatusResult> results = new ArrayList<>();
+        List<Address> nextRound = seedAddresses;
         Duration requestTimeout = firstTimeout;
-        while (!next.isEmpty()) {
+        while (!nextRound.isEmpty()) {
             List<CompletableFuture<StatusResult>> requests = new ArrayList<>();
-            for (Address address : next) {
+            for (Address address : nextRound) {
                 // `add` returns false for an address that was already queried.
-                if (asked.size() < ADDRESSES_MAX && asked.add(address)) {
+                if (queried.size() < ADDRESSES_MAX && queried.add(address)) {
                     requests.add(requestStatus(address, requestTimeout));
                 }
             }
-            requests.forEach(requestStatus -> answers.add(requestStatus.join()));
-            next = pendingAddresses(answers, asked);
+            requests.forEach(requestStatus -> results.add(requestStatus.join()));
+            nextRound = pendingAddresses(results, queried);
             requestTimeout = timeout;
         }
-        return answers;
+        return results;
     }
 
     /// Returns the HTTP addresses that are still to be queried. Leaves out members that have already replied at
     /// another address.
-    private static List<Address> pendingAddresses(List<StatusResult> answers, Set<Address> asked) {
+    private static List<Address> pendingAddresses(List<StatusResult> results, Set<Address> queried) {
         Set<String> repliedIds = new TreeSet<>();
-        List<NodeStatus.Member> named = new ArrayList<>();
-        for (StatusResult answer : answers) {
-            if (answer instanceof StatusResult.Received(_, NodeStatus status)) {
+        List<NodeStatus.Member> listedMembers = new ArrayList<>();
+        for (StatusResult result : results) {
+            if (result instanceof StatusResult.Received(_, NodeStatus status)) {
                 repliedIds.add(status.node().id());
-                named.addAll(status.members());
+                listedMembers.addAll(status.members());
             }
         }
         Set<Address> pendingAddresses = new LinkedHashSet<>();
-        for (NodeStatus.Member member : named) {
+        for (NodeStatus.Member member : listedMembers) {
             String id = member.id();
             Address address = Address.ofMember(member);
             if (address != null && (id == null || !repliedIds.contains(id))) {
                 pendingAddresses.add(address);
             }
         }
-        pendingAddresses.removeAll(asked);
-        return asked.size() < ADDRESSES_MAX ? List.copyOf(pendingAddresses) : List.of();
+        pendingAddresses.removeAll(queried);
+        return queried.size() < ADDRESSES_MAX ? List.copyOf(pendingAddresses) : List.of();
     }
 
     private CompletableFuture<StatusResult> requestStatus(Address address, Duration requestTimeout) {
@@ -116,14 +116,14 @@ final class StatusQuery implements AutoCloseable {
                 .timeout(requestTimeout)
                 .header("Accept", "application/json")
                 .build();
-        return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), BYTES_MAX))
+        return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX))
                 .handle((response, failure) ->
-                        failure == null ? read(address, response) : silent(address, failure, requestTimeout));
+                        failure == null ? parseResponse(address, response) : silent(address, failure, requestTimeout));
     }
 
-    private StatusResult read(Address address, HttpResponse<byte[]> response) {
+    private StatusResult parseResponse(Address address, HttpResponse<byte[]> response) {
         if (response.statusCode() != 200) {
-            String advice = http.advice(response.statusCode());
+            String advice = http.adviceFor(response.statusCode());
             String reason = "HTTP " + response.statusCode() + (advice.isEmpty() ? "" : ". " + advice);
             // The `true` records that a server has responded, although without a status.
             return new StatusResult.Failed(address, reason, true);
@@ -141,10 +141,10 @@ final class StatusQuery implements AutoCloseable {
             case HttpTimeoutException _ ->
                 new StatusResult.Failed(address, "no answer within " + requestTimeout.toMillis() + " ms", false);
             case ConnectException refused -> {
-                boolean isUnknown = refused.getCause() instanceof UnresolvedAddressException;
-                yield new StatusResult.Failed(address, isUnknown ? "unknown host" : REFUSED, false);
+                boolean isHostUnknown = refused.getCause() instanceof UnresolvedAddressException;
+                yield new StatusResult.Failed(address, isHostUnknown ? "unknown host" : CONNECTION_REFUSED, false);
             }
-            default -> new StatusResult.Failed(address, http.reason(cause), true);
+            default -> new StatusResult.Failed(address, http.explainFailure(cause), true);
         };
     }
 

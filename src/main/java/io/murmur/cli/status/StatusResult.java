@@ -14,6 +14,6 @@ sealed interface StatusResult {
     /// The request did not return a status.
     ///
     /// @param reason a short description of the failure, such as "connection refused"
-    /// @param isThere whether any server responded at the address
-    record Failed(Address address, String reason, boolean isThere) implements StatusResult {}
+    /// @param hasResponded whether any server responded at the address
+    record Failed(Address address, String reason, boolean hasResponded) implements StatusResult {}
 }

@@ -22,7 +22,7 @@ final class StatusText {
         StringBuilder text = new StringBuilder();
         List<String> warnings = Warnings.of(overview);
         warnings.forEach(warning -> text.append("! ").append(warning).append('\n'));
-        if (overview.answered().isEmpty()) {
+        if (overview.statuses().isEmpty()) {
             return text.append(overview.hasAnyResponse() ? "No node returned its status.\n" : "No node answered.\n")
                     .toString();
         }
@@ -35,12 +35,12 @@ final class StatusText {
                 .append(nodes(overview))
                 .append('\n')
                 .append(reachabilityTable(overview))
-                .append(gossip(overview))
+                .append(gossipTable(overview))
                 .toString();
     }
 
     private static String cluster(ClusterOverview overview) {
-        for (NodeStatus status : overview.answered()) {
+        for (NodeStatus status : overview.statuses()) {
             NodeStatus.Cluster cluster = status.cluster();
             if (cluster != null) {
                 StringBuilder text = new StringBuilder("Cluster " + cluster.id() + ": " + cluster.partitions()
@@ -48,7 +48,7 @@ final class StatusText {
                         + (cluster.owners() == 1 ? " replica each" : " replicas each"));
                 cluster.namespaces()
                         .forEach(namespace ->
-                                text.append(", ").append(namespace.name()).append(rulesOf(namespace)));
+                                text.append(", ").append(namespace.name()).append(describeProtocol(namespace)));
                 return text.append('\n').append(leaders(overview)).append('\n').toString();
             }
         }
@@ -58,10 +58,10 @@ final class StatusText {
     /// Returns a line for each namespace that has a leader. No leader is elected until the first command needs one.
     private static String leaders(ClusterOverview overview) {
         Map<String, List<String>> leaders = new TreeMap<>();
-        for (NodeStatus status : overview.answered()) {
-            Map<String, Integer> leads =
+        for (NodeStatus status : overview.statuses()) {
+            Map<String, Integer> partitionsLed =
                     status.led() == null ? Map.of() : status.led().leads();
-            leads.forEach((namespace, count) -> leaders.computeIfAbsent(namespace, _ -> new ArrayList<>())
+            partitionsLed.forEach((namespace, count) -> leaders.computeIfAbsent(namespace, _ -> new ArrayList<>())
                     .add(status.node().name() + (count == 1 ? "" : " (" + count + " partitions)")));
         }
         StringBuilder text = new StringBuilder();
@@ -77,20 +77,20 @@ final class StatusText {
         double reads = 0;
         double writes = 0;
         long keys = 0;
-        long most = 0;
-        for (NodeStatus status : overview.answered()) {
+        long maxKeysOnOneNode = 0;
+        for (NodeStatus status : overview.statuses()) {
             reads += status.traffic().readsPerSecond();
             writes += status.traffic().writesPerSecond();
             // Count each key only at its first replica, so that it is not counted once for each replica.
             keys += status.keys().ownedFirst();
-            most = Math.max(most, status.keys().owned());
+            maxKeysOnOneNode = Math.max(maxKeysOnOneNode, status.keys().owned());
         }
         // The sum misses keys whose first replica did not reply. The cluster has at least as many keys as any single
         // node.
-        keys = Math.max(keys, most);
-        boolean complete = overview.answered().size() == overview.rows().size();
+        keys = Math.max(keys, maxKeysOnOneNode);
+        boolean haveAllReplied = overview.statuses().size() == overview.rows().size();
         table.row(
-                List.of("all", "", "", "", (complete ? "" : ">= ") + keys, Texts.rate(reads), Texts.rate(writes), ""));
+                List.of("all", "", "", "", (haveAllReplied ? "" : ">= ") + keys, Texts.rate(reads), Texts.rate(writes), ""));
         return table.text();
     }
 
@@ -115,13 +115,13 @@ final class StatusText {
 
     private static String reachabilityTable(ClusterOverview overview) {
         TextTable table = new TextTable();
-        List<String> head = new ArrayList<>(List.of("sees"));
-        overview.rows().forEach(row -> head.add(row.name()));
-        table.row(head);
+        List<String> header = new ArrayList<>(List.of("sees"));
+        overview.rows().forEach(row -> header.add(row.name()));
+        table.row(header);
         for (ClusterOverview.Row viewer : overview.rows()) {
             List<String> cells = new ArrayList<>(List.of(viewer.name()));
-            for (ClusterOverview.Row seen : overview.rows()) {
-                cells.add(reachability(viewer.status(), seen));
+            for (ClusterOverview.Row subject : overview.rows()) {
+                cells.add(reachability(viewer.status(), subject));
             }
             table.row(cells);
         }
@@ -130,23 +130,23 @@ final class StatusText {
 
     /// Formats the figures that nodes have published by gossip. This includes nodes that did not reply to this
     /// command.
-    private static String gossip(ClusterOverview overview) {
+    private static String gossipTable(ClusterOverview overview) {
         TextTable table = new TextTable();
         table.row(List.of("by gossip", "heard", "from", "ops/s", "in flight", "disk free", "round trip"));
-        boolean any = false;
+        boolean hasGossip = false;
         for (ClusterOverview.Row row : overview.rows()) {
-            Gossip newest = Gossip.newestOf(overview, row);
-            any |= newest != null;
-            table.row(newest == null ? List.of(row.name(), "nothing") : newest.cells(row));
+            Gossip newest = Gossip.findNewest(overview, row);
+            hasGossip |= newest != null;
+            table.row(newest == null ? List.of(row.name(), "nothing") : newest.toTableCells(row));
         }
-        return any ? "\n" + table.text() : "";
+        return hasGossip ? "\n" + table.text() : "";
     }
 
-    private static String reachability(@Nullable NodeStatus viewer, ClusterOverview.Row seen) {
+    private static String reachability(@Nullable NodeStatus viewer, ClusterOverview.Row subject) {
         if (viewer == null) {
             return UNKNOWN;
         }
-        NodeStatus.Member member = ClusterOverview.memberSeenBy(viewer, seen);
+        NodeStatus.Member member = ClusterOverview.memberSeenBy(viewer, subject);
         if (member == null) {
             return "unknown";
         }
@@ -157,10 +157,10 @@ final class StatusText {
             return "yes";
         }
         // Pekko does not communicate with a node that it has marked as down until that node joins again.
-        return member.pekko().equals("down") ? "down" : "no since " + Texts.span(member.forSeconds());
+        return member.pekko().equals("down") ? "down" : "no since " + Texts.duration(member.forSeconds());
     }
 
-    private static String rulesOf(NodeStatus.Namespace namespace) {
+    private static String describeProtocol(NodeStatus.Namespace namespace) {
         return "raft".equals(namespace.protocol()) || "paxos".equals(namespace.protocol())
                 ? " " + namespace.protocol() + (namespace.commit() == null ? "" : " " + namespace.commit())
                 : " W=" + namespace.writeOwners() + " R=" + namespace.readOwners()

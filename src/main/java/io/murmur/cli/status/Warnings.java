@@ -15,7 +15,7 @@ import java.util.function.Function;
 final class Warnings {
 
     private final ClusterOverview overview;
-    private final List<String> found = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     private Warnings(ClusterOverview overview) {
         this.overview = overview;
@@ -24,7 +24,7 @@ final class Warnings {
     static List<String> of(ClusterOverview overview) {
         Warnings warnings = new Warnings(overview);
         warnings.collect();
-        return List.copyOf(warnings.found);
+        return List.copyOf(warnings.messages);
     }
 
     private void collect() {
@@ -32,46 +32,46 @@ final class Warnings {
             if (row.status() == null) {
                 String where =
                         row.address().isEmpty() || row.address().equals(row.name()) ? "" : " at " + row.address();
-                found.add(row.name() + (row.isThere() ? " returned no status" : " does not answer") + where + ": "
+                messages.add(row.name() + (row.isThere() ? " returned no status" : " does not answer") + where + ": "
                         + row.silence());
             } else if (!row.isReady()) {
                 NodeStatus.Self node = row.status().node();
-                found.add(row.name() + " is not ready, it is " + node.state() + ": " + node.detail());
+                messages.add(row.name() + " is not ready, it is " + node.state() + ": " + node.detail());
             } else if (row.status().members().stream().anyMatch(member -> member.self() && !member.answers())) {
-                found.add(row.name() + " applies writes, but neither acknowledges them nor answers reads from its own"
+                messages.add(row.name() + " applies writes, but neither acknowledges them nor answers reads from its own"
                         + " disk: " + row.status().node().detail());
             }
         }
         if (overview.partitionsWithLostReplica() > 0) {
-            found.add(overview.partitionsWithLostReplica()
+            messages.add(overview.partitionsWithLostReplica()
                     + " partitions lack the replica of a lost node; until it is rebuilt,"
                     + " they tolerate fewer failures. murmur plan shows what the rebuild is waiting for");
         }
         checkAgreement("the cluster they belong to", NodeStatus.Cluster::id);
         checkAgreement("the epoch of the partition map", cluster -> String.valueOf(cluster.placementEpoch()));
 
-        overview.answered().forEach(this::overruled);
-        overview.answered().forEach(this::partitions);
-        for (NodeStatus viewer : overview.answered()) {
-            overview.rows().forEach(seen -> checkReachability(viewer, seen));
+        overview.statuses().forEach(this::addOverruledSettings);
+        overview.statuses().forEach(this::partitions);
+        for (NodeStatus viewer : overview.statuses()) {
+            overview.rows().forEach(subject -> checkReachability(viewer, subject));
         }
-        blockedTransactions();
-        found.addAll(NodeWarnings.of(overview.answered()));
+        checkBlockedTransactions();
+        messages.addAll(NodeWarnings.of(overview.statuses()));
     }
 
     /// Warns about blocked transactions. Every node knows all of them, so the reports of the nodes are merged and
     /// not added up.
-    private void blockedTransactions() {
+    private void checkBlockedTransactions() {
         Map<List<String>, NodeStatus.BlockedTransactions> merged = new LinkedHashMap<>();
-        overview.answered().stream()
+        overview.statuses().stream()
                 .map(NodeStatus::blockedTransactions)
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
-                .forEach(one -> merged.merge(List.of(one.coordinator(), one.namespace()), one, Warnings::worst));
-        merged.values().forEach(blocked -> found.add(NodeWarnings.of(blocked)));
+                .forEach(one -> merged.merge(List.of(one.coordinator(), one.namespace()), one, Warnings::mergeReports));
+        merged.values().forEach(blocked -> messages.add(NodeWarnings.of(blocked)));
     }
 
-    private static NodeStatus.BlockedTransactions worst(
+    private static NodeStatus.BlockedTransactions mergeReports(
             NodeStatus.BlockedTransactions one, NodeStatus.BlockedTransactions other) {
         return new NodeStatus.BlockedTransactions(
                 one.coordinator(),
@@ -84,7 +84,7 @@ final class Warnings {
     /// together.
     private void checkAgreement(String what, Function<NodeStatus.Cluster, String> value) {
         Map<String, List<String>> nodesByValue = new TreeMap<>();
-        for (NodeStatus status : overview.answered()) {
+        for (NodeStatus status : overview.statuses()) {
             if (status.cluster() != null) {
                 nodesByValue
                         .computeIfAbsent(value.apply(status.cluster()), _ -> new ArrayList<>())
@@ -92,17 +92,17 @@ final class Warnings {
             }
         }
         if (nodesByValue.size() > 1) {
-            List<String> sides = new ArrayList<>();
+            List<String> opinions = new ArrayList<>();
             nodesByValue.forEach(
-                    (said, names) -> sides.add(Texts.and(names) + (names.size() == 1 ? " says " : " say ") + said));
-            found.add("the nodes disagree about " + what + ": " + String.join(", ", sides));
+                    (reportedValue, names) -> opinions.add(Texts.joinWithAnd(names) + (names.size() == 1 ? " says " : " say ") + reportedValue));
+            messages.add("the nodes disagree about " + what + ": " + String.join(", ", opinions));
         }
     }
 
-    private void overruled(NodeStatus status) {
+    private void addOverruledSettings(NodeStatus status) {
         NodeStatus.Cluster cluster = status.cluster();
         if (cluster != null && cluster.overruled() != null) {
-            cluster.overruled().forEach(message -> found.add(status.node().name() + ": " + message));
+            cluster.overruled().forEach(message -> messages.add(status.node().name() + ": " + message));
         }
     }
 
@@ -120,26 +120,26 @@ final class Warnings {
                     + status.node().name() + " in namespace " + namespace.name() + ": it reaches fewer than ";
             int unwritable = partitions.withFewerThan(namespace.writeOwners());
             if (unwritable > 0) {
-                found.add("writes to " + unwritable + where + "W=" + namespace.writeOwners() + " replicas");
+                messages.add("writes to " + unwritable + where + "W=" + namespace.writeOwners() + " replicas");
             }
             int unreadable = partitions.withFewerThan(namespace.readOwners());
             if (unreadable > 0) {
-                found.add("reads from " + unreadable + where + "R=" + namespace.readOwners() + " replicas");
+                messages.add("reads from " + unreadable + where + "R=" + namespace.readOwners() + " replicas");
             }
         }
     }
 
-    /// Warns if `viewer` cannot reach the node `seen`. Skips a node that did not reply, because that node has its
+    /// Warns if `viewer` cannot reach the node `subject`. Skips a node that did not reply, because that node has its
     /// own warning.
-    private void checkReachability(NodeStatus viewer, ClusterOverview.Row seen) {
-        NodeStatus.Member view = ClusterOverview.memberSeenBy(viewer, seen);
+    private void checkReachability(NodeStatus viewer, ClusterOverview.Row subject) {
+        NodeStatus.Member memberView = ClusterOverview.memberSeenBy(viewer, subject);
         String name = viewer.node().name();
-        if (seen.status() == null || (view != null && (view.self() || view.reachable()))) {
+        if (subject.status() == null || (memberView != null && (memberView.self() || memberView.reachable()))) {
             return;
         }
-        found.add(
-                view == null
-                        ? name + " does not know " + seen.name()
-                        : name + " has not reached " + seen.name() + " for " + Texts.span(view.forSeconds()));
+        messages.add(
+                memberView == null
+                        ? name + " does not know " + subject.name()
+                        : name + " has not reached " + subject.name() + " for " + Texts.duration(memberView.forSeconds()));
     }
 }

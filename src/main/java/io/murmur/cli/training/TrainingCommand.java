@@ -66,15 +66,15 @@ public final class TrainingCommand implements Callable<Integer> {
     }
 
     private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
+        List<ServerSocket> sockets = new ArrayList<>();
         try {
             // Keep each socket open until all are bound, so that the ports differ.
             for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
+            return sockets.stream().map(ServerSocket::getLocalPort).toList();
         } finally {
-            for (ServerSocket socket : held) {
+            for (ServerSocket socket : sockets) {
                 socket.close();
             }
         }

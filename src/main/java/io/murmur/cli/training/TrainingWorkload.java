@@ -17,8 +17,8 @@ final class TrainingWorkload {
     private static final List<String> PREFIXES = List.of("key", "raft:", "paxos:");
     private static final int ROUNDS = 1_500;
     private static final int TIMEOUT_MILLIS = 5_000;
-    private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long READY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private TrainingWorkload() {}
 
@@ -41,24 +41,24 @@ final class TrainingWorkload {
             send(redis, "SCAN 0");
             send(redis, "INFO");
         }
-        for (String page : new String[] {"/health/ready", "/status", "/metrics"}) {
+        for (String path : new String[] {"/health/ready", "/status", "/metrics"}) {
             try (Socket http = connect(httpPort)) {
-                send(http, "GET " + page + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
+                send(http, "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
             }
         }
     }
 
     private static void awaitService(int port) throws IOException {
-        long limit = System.nanoTime() + READY_NANOS;
-        while (!serves(port)) {
-            if (System.nanoTime() > limit) {
+        long deadlineNanos = System.nanoTime() + READY_TIMEOUT_NANOS;
+        while (!isServing(port)) {
+            if (System.nanoTime() > deadlineNanos) {
                 throw new IOException("the node does not serve");
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 
-    private static boolean serves(int port) {
+    private static boolean isServing(int port) {
         try (Socket redis = connect(port)) {
             return send(redis, "SET key value").startsWith("+OK");
         } catch (IOException notYet) {
@@ -79,8 +79,8 @@ final class TrainingWorkload {
         out.write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
         out.flush();
         InputStream in = socket.getInputStream();
-        byte[] answer = new byte[8 * 1024];
-        int length = in.read(answer);
-        return length < 0 ? "" : new String(answer, 0, length, StandardCharsets.UTF_8);
+        byte[] response = new byte[8 * 1024];
+        int length = in.read(response);
+        return length < 0 ? "" : new String(response, 0, length, StandardCharsets.UTF_8);
     }
 }

@@ -49,42 +49,42 @@ public final class TransactionsCommand implements Callable<Integer> {
     private @Nullable String coordinator;
 
     @Option(names = "--json", description = "Print one JSON document instead of a table.")
-    private boolean json;
+    private boolean isJson;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     /// @param environment the environment variables
     public TransactionsCommand(Map<String, String> environment) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
     }
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException {
-        String node = coordinator;
-        if (node != null && node.isBlank()) {
+        String coordinatorName = coordinator;
+        if (coordinatorName != null && coordinatorName.isBlank()) {
             throw new CommandFailed(ExitCode.USAGE, "--resolve needs the name or the id of a node");
         }
-        try (NodeClient server = servers.open()) {
-            if (node == null) {
-                TransactionsDocument blocked = server.get(PATH, StatusJson::readTransactions);
-                print(json ? Json.of(blocked) : TransactionsText.listing(blocked));
+        try (NodeClient client = nodeOptions.connect()) {
+            if (coordinatorName == null) {
+                TransactionsDocument blocked = client.get(PATH, StatusJson::readTransactions);
+                print(isJson ? Json.format(blocked) : TransactionsText.formatBlocked(blocked));
                 return ExitCode.OK;
             }
-            TransactionsDocument resolved = resolve(server, node);
-            print(json ? Json.of(resolved) : TransactionsText.outcomes(resolved, node));
+            TransactionsDocument resolved = resolve(client, coordinatorName);
+            print(isJson ? Json.format(resolved) : TransactionsText.formatOutcomes(resolved, coordinatorName));
             return resolved.undecided() == 0 ? ExitCode.OK : ExitCode.FAILURE;
         }
     }
 
-    private static TransactionsDocument resolve(NodeClient server, String node)
+    private static TransactionsDocument resolve(NodeClient client, String coordinatorName)
             throws CommandFailed, InterruptedException {
-        NodeStatus.Cluster cluster = server.status().cluster();
+        NodeStatus.Cluster cluster = client.status().cluster();
         if (cluster == null) {
             throw new CommandFailed(ExitCode.FAILURE, "this node belongs to no cluster yet");
         }
-        return server.post(
-                PATH + "?cluster=" + cluster.id() + "&resolve=" + URLEncoder.encode(node, StandardCharsets.UTF_8),
+        return client.post(
+                PATH + "?cluster=" + cluster.id() + "&resolve=" + URLEncoder.encode(coordinatorName, StandardCharsets.UTF_8),
                 StatusJson::readTransactions);
     }
 

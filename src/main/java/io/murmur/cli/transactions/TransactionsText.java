@@ -9,44 +9,44 @@ import java.util.stream.Collectors;
 /// Formats blocked transactions and their outcomes as human-readable text.
 final class TransactionsText {
 
-    private static final String ADVICE = """
+    private static final String RESOLVE_ADVICE = """
         Their keys stay locked until the coordinator returns. To end them now: murmur transactions --resolve NODE
         """;
-    private static final String ENDED = """
+    private static final String ENDED_NOTE = """
         A transaction that had ended before has either committed or aborted. Its groups no longer know which.
         """;
-    private static final String UNDECIDED = """
+    private static final String UNDECIDED_ADVICE = """
         A Raft group has not answered. Check with murmur status that it has a majority, and run this command again.
         """;
 
     private TransactionsText() {}
 
-    static String listing(TransactionsDocument blocked) {
+    static String formatBlocked(TransactionsDocument blocked) {
         if (blocked.transactions().isEmpty()) {
             return "No transaction is blocked.\n";
         }
         TextTable table = new TextTable();
         table.row(List.of("transaction", "coordinator", "namespace", "blocked for", "groups"));
-        for (TransactionsDocument.Transaction one : blocked.transactions()) {
-            String groups = one.groups().stream().map(String::valueOf).collect(Collectors.joining(","));
-            table.row(List.of(one.id(), one.coordinator(), one.namespace(), Texts.span(one.ageSeconds()), groups));
+        for (TransactionsDocument.Transaction transaction : blocked.transactions()) {
+            String groups = transaction.groups().stream().map(String::valueOf).collect(Collectors.joining(","));
+            table.row(List.of(transaction.id(), transaction.coordinator(), transaction.namespace(), Texts.duration(transaction.ageSeconds()), groups));
         }
-        return table.text() + ADVICE;
+        return table.text() + RESOLVE_ADVICE;
     }
 
-    static String outcomes(TransactionsDocument resolved, String node) {
+    static String formatOutcomes(TransactionsDocument resolved, String coordinator) {
         if (resolved.transactions().isEmpty()) {
-            return "No transaction of " + node + " is blocked.\n";
+            return "No transaction of " + coordinator + " is blocked.\n";
         }
         TextTable table = new TextTable();
         table.row(List.of("transaction", "outcome"));
-        resolved.transactions().forEach(one -> table.row(List.of(one.id(), String.valueOf(one.outcome()))));
+        resolved.transactions().forEach(transaction -> table.row(List.of(transaction.id(), String.valueOf(transaction.outcome()))));
         // The outcome "ended" means that the transaction had already finished before this command.
-        long ended = resolved.count("ended");
+        long endedCount = resolved.count("ended");
         return table.text()
                 + resolved.count("committed") + " committed, " + resolved.count("aborted") + " aborted, "
-                + (ended == 0 ? "" : ended + " ended before, ") + resolved.undecided() + " undecided.\n"
-                + (ended == 0 ? "" : ENDED)
-                + (resolved.undecided() == 0 ? "" : UNDECIDED);
+                + (endedCount == 0 ? "" : endedCount + " ended before, ") + resolved.undecided() + " undecided.\n"
+                + (endedCount == 0 ? "" : ENDED_NOTE)
+                + (resolved.undecided() == 0 ? "" : UNDECIDED_ADVICE);
     }
 }

@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Formats one section of the output of `murmur verify`: the section for `raft` namespaces or the one for `paxos`
 /// namespaces.
-record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
+record ConsensusVerificationText(ConsensusVerification result, boolean isPaxos) {
 
-    private static final int PARTITIONS_MAX = 20;
+    private static final int SHOWN_PARTITIONS_MAX = 20;
     private static final String COMPARED = "compared";
 
     /// Returns a formatter for each section that the verification contains.
-    static List<ConsensusVerificationText> of(Verification found) {
+    static List<ConsensusVerificationText> sectionsOf(Verification verification) {
         List<ConsensusVerificationText> sections = new ArrayList<>();
-        if (found.led() != null) {
-            sections.add(new ConsensusVerificationText(found.led(), false));
+        if (verification.led() != null) {
+            sections.add(new ConsensusVerificationText(verification.led(), false));
         }
-        if (found.paxos() != null) {
-            sections.add(new ConsensusVerificationText(found.paxos(), true));
+        if (verification.paxos() != null) {
+            sections.add(new ConsensusVerificationText(verification.paxos(), true));
         }
         return sections;
     }
@@ -31,31 +31,31 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
     /// Returns the number of partitions with each verdict, such as "agreed" or "different", and the reasons why
     /// replicas could not be compared.
     ///
-    /// @param read whether rows were compared
-    String summary(boolean read) {
+    /// @param hasReadRows whether rows were compared
+    String summary(boolean hasReadRows) {
         List<String> counts = new ArrayList<>();
-        led.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
+        result.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
         int partitions =
-                led.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
-        String quick = isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
-        String compared = read ? led.rows() + " rows compared" : quick;
+                result.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
+        String quickModeNote = isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
+        String compared = hasReadRows ? result.rows() + " rows compared" : quickModeNote;
         StringBuilder text = new StringBuilder((isPaxos ? "paxos namespaces: " : "namespaces with a leader: ")
                 + partitions
                 + (partitions == 1 ? " partition, " : " partitions, ") + compared + "; " + String.join(", ", counts)
                 + "\n");
-        Map<String, Integer> obstacles = new TreeMap<>();
-        for (ConsensusVerification.Partition partition : led.partitions()) {
+        Map<String, Integer> partitionsByProblem = new TreeMap<>();
+        for (ConsensusVerification.Partition partition : result.partitions()) {
             for (ConsensusVerification.Replica replica : partition.replicas()) {
                 if (!replica.state().equals(COMPARED)) {
-                    obstacles.merge(replica.name() + " " + describeState(replica.state()), 1, Integer::sum);
+                    partitionsByProblem.merge(replica.name() + " " + describeState(replica.state()), 1, Integer::sum);
                 }
             }
             if (!partition.finished()) {
-                obstacles.merge("there was not enough time", 1, Integer::sum);
+                partitionsByProblem.merge("there was not enough time", 1, Integer::sum);
             }
         }
-        obstacles.forEach((what, count) -> text.append("  ")
-                .append(what)
+        partitionsByProblem.forEach((problem, count) -> text.append("  ")
+                .append(problem)
                 .append(count == 1 ? ", in 1 partition\n" : ", in " + count + " partitions\n"));
         return text.toString();
     }
@@ -74,13 +74,13 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
     /// Lists the partitions in which keys differ between replicas.
     String details() {
         StringBuilder text = new StringBuilder();
-        List<ConsensusVerification.Partition> shown = led.partitions().stream()
+        List<ConsensusVerification.Partition> differing = result.partitions().stream()
                 .filter(partition -> !partition.keys().isEmpty())
                 .toList();
-        shown.stream().limit(PARTITIONS_MAX).forEach(partition -> text.append(details(partition)));
-        int left = shown.size() - PARTITIONS_MAX;
+        differing.stream().limit(SHOWN_PARTITIONS_MAX).forEach(partition -> text.append(details(partition)));
+        int omitted = differing.size() - SHOWN_PARTITIONS_MAX;
         String kind = isPaxos ? "of paxos namespaces" : "with a leader";
-        return left > 0 ? text + "\nand " + left + " more " + kind + ": --json shows all\n" : text.toString();
+        return omitted > 0 ? text + "\nand " + omitted + " more " + kind + ": --json shows all\n" : text.toString();
     }
 
     private String details(ConsensusVerification.Partition partition) {
@@ -95,19 +95,19 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
                                 .subList(0, columns)));
         StringBuilder text = new StringBuilder("\nnamespace " + partition.namespace() + ", partition "
                 + partition.partition() + ": " + partition.verdict() + "\n" + replicas.text());
-        String source = isPaxos ? " of version " : " of entry ";
+        String versionLabel = isPaxos ? " of version " : " of entry ";
         for (ConsensusVerification.Key key : partition.keys()) {
-            List<String> held = new ArrayList<>();
+            List<String> digests = new ArrayList<>();
             for (ConsensusVerification.Replica replica : partition.replicas()) {
                 ConsensusVerification.Row row = key.held().get(replica.name());
                 if (replica.state().equals(COMPARED)) {
-                    held.add(replica.name() + (row == null ? " -" : " " + row.digest() + source + row.entry()));
+                    digests.add(replica.name() + (row == null ? " -" : " " + row.digest() + versionLabel + row.entry()));
                 }
             }
             text.append("  key \"")
                     .append(key.key())
                     .append("\": ")
-                    .append(String.join(", ", held))
+                    .append(String.join(", ", digests))
                     .append('\n');
         }
         return text.toString();
@@ -117,7 +117,7 @@ record ConsensusVerificationText(ConsensusVerification led, boolean isPaxos) {
     /// has that verdict, or if the general advice is enough.
     @Nullable
     String conclusion(String verdict) {
-        if (!led.byVerdict().containsKey(verdict)) {
+        if (!result.byVerdict().containsKey(verdict)) {
             return null;
         }
         return switch (verdict) {

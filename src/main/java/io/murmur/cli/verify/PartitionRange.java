@@ -13,13 +13,13 @@ import picocli.CommandLine.TypeConversionException;
 /// @param to the last partition, not less than `from`
 record PartitionRange(int from, int to) {
 
-    private static final Pattern TEXT = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
+    private static final Pattern RANGE_PATTERN = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
     /// Parses a range such as `7` or `0-15`.
     ///
     /// @throws IllegalArgumentException when the text has another form
     static PartitionRange parse(String text) {
-        Matcher matcher = TEXT.matcher(text);
+        Matcher matcher = RANGE_PATTERN.matcher(text);
         if (matcher.matches()) {
             int from = Integer.parseInt(matcher.group(1));
             int to = matcher.group(2) == null ? from : Integer.parseInt(matcher.group(2));
@@ -58,8 +58,8 @@ record PartitionRange(int from, int to) {
         public PartitionRange convert(String text) {
             try {
                 return parse(text);
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(wrong.getMessage());
+            } catch (IllegalArgumentException invalid) {
+                throw new TypeConversionException(invalid.getMessage());
             }
         }
     }

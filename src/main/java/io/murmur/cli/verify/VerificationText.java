@@ -13,15 +13,15 @@ import java.util.Set;
 /// Formats the result of `murmur verify` as human-readable text.
 final class VerificationText {
 
-    private static final int PARTITIONS_MAX = 20;
+    private static final int SHOWN_PARTITIONS_MAX = 20;
 
     private final StringBuilder text = new StringBuilder();
 
     private VerificationText() {}
 
-    static String text(Verification verification, Address asked) {
+    static String text(Verification verification, Address queriedAddress) {
         VerificationText formatter = new VerificationText();
-        formatter.write(verification, asked);
+        formatter.write(verification, queriedAddress);
         return formatter.text.toString();
     }
 
@@ -29,57 +29,57 @@ final class VerificationText {
         text.append(line).append('\n');
     }
 
-    private void write(Verification found, Address asked) {
-        line("cluster " + found.cluster() + ", asked " + found.node() + " at " + asked + ", " + found.at());
+    private void write(Verification result, Address queriedAddress) {
+        line("cluster " + result.cluster() + ", asked " + result.node() + " at " + queriedAddress + ", " + result.at());
         int partitions =
-                found.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
-        String read = found.read()
-                ? "; their replicas read " + found.rows() + " rows with " + Texts.bytes(found.bytes()) + " of objects"
+                result.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
+        String readSummary = result.read()
+                ? "; their replicas read " + result.rows() + " rows with " + Texts.bytes(result.bytes()) + " of objects"
                 : "; no rows were read";
-        line(counted(partitions, "partition") + " in " + Texts.seconds(found.seconds()) + read);
+        line(pluralize(partitions, "partition") + " in " + Texts.seconds(result.seconds()) + readSummary);
         List<String> counts = new ArrayList<>();
-        found.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
-        line(String.join(", ", counts) + "; " + found.node() + " last agreed with each peer about each partition "
-                + Texts.seconds(found.agreementAgeSeconds()) + " ago");
-        List<ConsensusVerificationText> sections = ConsensusVerificationText.of(found);
-        sections.forEach(section -> text.append(section.summary(found.read())));
-        writeOutages(found);
-        found.silent().forEach(node -> line(node + " did not answer"));
-        found.declined().forEach((node, why) -> line(node + " would not answer: " + why));
-        List<Verification.Partition> shown = found.partitions().stream()
+        result.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
+        line(String.join(", ", counts) + "; " + result.node() + " last agreed with each peer about each partition "
+                + Texts.seconds(result.agreementAgeSeconds()) + " ago");
+        List<ConsensusVerificationText> sections = ConsensusVerificationText.sectionsOf(result);
+        sections.forEach(section -> text.append(section.summary(result.read())));
+        writeOutages(result);
+        result.silent().forEach(node -> line(node + " did not answer"));
+        result.declined().forEach((node, reason) -> line(node + " would not answer: " + reason));
+        List<Verification.Partition> noteworthy = result.partitions().stream()
                 .filter(VerificationText::needsDetails)
                 .toList();
-        shown.stream().limit(PARTITIONS_MAX).forEach(this::write);
-        int left = shown.size() - PARTITIONS_MAX;
-        if (left > 0) {
+        noteworthy.stream().limit(SHOWN_PARTITIONS_MAX).forEach(this::write);
+        int omitted = noteworthy.size() - SHOWN_PARTITIONS_MAX;
+        if (omitted > 0) {
             line("");
-            line("and " + counted(left, "partition") + " more: --json shows all");
+            line("and " + pluralize(omitted, "partition") + " more: --json shows all");
         }
         sections.forEach(section -> text.append(section.details()));
         line("");
-        line(conclusion(found));
+        line(conclusion(result));
     }
 
     /// Prints the most recent outage between the queried node and each other node.
-    private void writeOutages(Verification found) {
+    private void writeOutages(Verification result) {
         Set<String> printedPeers = new HashSet<>();
-        for (OutageDocument.PeerOutage outage : found.cuts()) {
+        for (OutageDocument.PeerOutage outage : result.cuts()) {
             // The outages are listed newest first, so this takes the latest outage of each peer.
             if (!outage.sinceStart() && printedPeers.add(outage.peer())) {
-                line(found.node() + " could not reach " + outage.peer() + " from " + outage.from() + " "
-                        + howItEnded(outage) + (printedPeers.size() == 1 ? "; see murmur outages" : ""));
+                line(result.node() + " could not reach " + outage.peer() + " from " + outage.from() + " "
+                        + describeEnd(outage) + (printedPeers.size() == 1 ? "; see murmur outages" : ""));
             }
         }
     }
 
-    private static String howItEnded(OutageDocument.PeerOutage outage) {
-        Double agreed = outage.agreedSeconds();
+    private static String describeEnd(OutageDocument.PeerOutage outage) {
+        Double convergenceSeconds = outage.agreedSeconds();
         if (outage.until() == null) {
             return "until now";
         }
         String agreement =
-                agreed == null ? "has not agreed with it since" : "agreed with it " + Texts.seconds(agreed) + " later";
-        return "to " + outage.until() + " and " + agreement + ", " + counted((int) outage.conflicts(), "conflict");
+                convergenceSeconds == null ? "has not agreed with it since" : "agreed with it " + Texts.seconds(convergenceSeconds) + " later";
+        return "to " + outage.until() + " and " + agreement + ", " + pluralize((int) outage.conflicts(), "conflict");
     }
 
     /// Returns whether to print the details of a partition. Incomplete partitions are left out, because the
@@ -88,8 +88,8 @@ final class VerificationText {
         return !List.of(Verification.AGREED, Verification.INCOMPLETE).contains(partition.verdict());
     }
 
-    private static String counted(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
+    private static String pluralize(int count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     private void write(Verification.Partition partition) {
@@ -104,9 +104,9 @@ final class VerificationText {
         }
         text.append(replicas.text());
         for (Verification.DifferingKey key : partition.keys()) {
-            List<String> held = new ArrayList<>();
-            key.digests().forEach((replica, digest) -> held.add(replica + " " + (digest.isEmpty() ? "-" : digest)));
-            line("  key \"" + key.key() + "\": " + String.join(", ", held));
+            List<String> digests = new ArrayList<>();
+            key.digests().forEach((replica, digest) -> digests.add(replica + " " + (digest.isEmpty() ? "-" : digest)));
+            line("  key \"" + key.key() + "\": " + String.join(", ", digests));
         }
         for (Verification.Damage damage : partition.damage()) {
             String where = damage.key() == null ? "segment " + damage.segment() : "key \"" + damage.key() + "\"";
@@ -117,15 +117,15 @@ final class VerificationText {
         }
     }
 
-    private static String conclusion(Verification found) {
-        for (ConsensusVerificationText section : ConsensusVerificationText.of(found)) {
-            String advice = section.conclusion(found.verdict());
+    private static String conclusion(Verification result) {
+        for (ConsensusVerificationText section : ConsensusVerificationText.sectionsOf(result)) {
+            String advice = section.conclusion(result.verdict());
             // Use a section's advice only if no leaderless partition has the same verdict.
-            if (advice != null && found.byVerdict().getOrDefault(found.verdict(), 0) == 0) {
+            if (advice != null && result.byVerdict().getOrDefault(result.verdict(), 0) == 0) {
                 return advice;
             }
         }
-        return switch (found.verdict()) {
+        return switch (result.verdict()) {
             case Verification.AGREED -> "All replicas agree.";
             case Verification.INCOMPLETE ->
                 "The replicas that were checked agree. Start the nodes that are down, or check fewer partitions"

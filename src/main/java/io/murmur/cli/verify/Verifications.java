@@ -24,16 +24,16 @@ final class Verifications {
     /// Combines several results into one.
     ///
     /// @param parts at least one result, all from the same node
-    static Verification joined(List<Verification> parts) {
+    static Verification merge(List<Verification> parts) {
         Verification last = parts.getLast();
         Map<String, Integer> byVerdict = new TreeMap<>();
         Map<String, String> declined = new TreeMap<>();
-        TreeSet<String> silent = new TreeSet<>();
+        TreeSet<String> unresponsiveNodes = new TreeSet<>();
         List<Verification.Partition> partitions = new ArrayList<>();
         for (Verification part : parts) {
             part.byVerdict().forEach((verdict, count) -> byVerdict.merge(verdict, count, Integer::sum));
             declined.putAll(part.declined());
-            silent.addAll(part.silent());
+            unresponsiveNodes.addAll(part.silent());
             partitions.addAll(part.partitions());
         }
         boolean finished = parts.stream().allMatch(Verification::finished);
@@ -43,24 +43,24 @@ final class Verifications {
                 last.cluster(),
                 last.at(),
                 parts.stream().mapToDouble(Verification::seconds).sum(),
-                worst(parts, finished),
+                worstVerdict(parts, finished),
                 finished,
                 last.read(),
                 parts.stream().mapToLong(Verification::rows).sum(),
                 parts.stream().mapToLong(Verification::bytes).sum(),
                 last.agreementAgeSeconds(),
                 byVerdict,
-                List.copyOf(silent),
+                List.copyOf(unresponsiveNodes),
                 declined,
                 partitions,
                 last.cuts(),
-                joinedConsensus(parts, Verification::led),
-                joinedConsensus(parts, Verification::paxos));
+                mergeConsensus(parts, Verification::led),
+                mergeConsensus(parts, Verification::paxos));
     }
 
     /// Returns the result of a request that continued an earlier request. `last` already includes everything from
     /// `earlier` except its duration, so only the durations are added.
-    static Verification continued(Verification earlier, Verification last) {
+    static Verification mergeContinuation(Verification earlier, Verification last) {
         return new Verification(
                 last.format(),
                 last.node(),
@@ -82,31 +82,31 @@ final class Verifications {
                 last.paxos());
     }
 
-    private static @Nullable ConsensusVerification joinedConsensus(
+    private static @Nullable ConsensusVerification mergeConsensus(
             List<Verification> parts, Function<Verification, @Nullable ConsensusVerification> section) {
         Map<String, Integer> byVerdict = new TreeMap<>();
         List<ConsensusVerification.Partition> partitions = new ArrayList<>();
         long rows = 0;
         for (Verification part : parts) {
-            ConsensusVerification led = section.apply(part);
-            if (led != null) {
-                led.byVerdict().forEach((verdict, count) -> byVerdict.merge(verdict, count, Integer::sum));
-                partitions.addAll(led.partitions());
-                rows += led.rows();
+            ConsensusVerification sectionResult = section.apply(part);
+            if (sectionResult != null) {
+                sectionResult.byVerdict().forEach((verdict, count) -> byVerdict.merge(verdict, count, Integer::sum));
+                partitions.addAll(sectionResult.partitions());
+                rows += sectionResult.rows();
             }
         }
         return byVerdict.isEmpty() ? null : new ConsensusVerification(rows, byVerdict, partitions);
     }
 
     /// Returns the worst verdict of all parts. An unfinished verification is at best incomplete.
-    private static String worst(List<Verification> parts, boolean finished) {
+    private static String worstVerdict(List<Verification> parts, boolean finished) {
         List<String> verdicts = new ArrayList<>(List.of(finished ? Verification.AGREED : Verification.INCOMPLETE));
         parts.forEach(part -> verdicts.add(part.verdict()));
         return Collections.max(verdicts, Comparator.comparingInt(Verifications::severity));
     }
 
     private static int severity(String verdict) {
-        int place = VERDICTS.indexOf(verdict);
-        return place < 0 ? VERDICTS.size() : place;
+        int index = VERDICTS.indexOf(verdict);
+        return index < 0 ? VERDICTS.size() : index;
     }
 }

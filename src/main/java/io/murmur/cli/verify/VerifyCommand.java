@@ -45,7 +45,7 @@ public final class VerifyCommand implements Callable<Integer> {
     /// The number of partitions per request if rows are read. It limits the duration of a request.
     private static final int PARTITIONS_PER_REQUEST = 8;
 
-    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -58,28 +58,28 @@ public final class VerifyCommand implements Callable<Integer> {
     private @Nullable PartitionRange range;
 
     @Option(names = "--quick", description = "Compare only clocks, Merkle roots and log positions. Do not read rows.")
-    private boolean quick;
+    private boolean isQuick;
 
     @Option(names = "--json", description = "Print one JSON document with each replica's result for each partition.")
-    private boolean json;
+    private boolean isJson;
 
     @Mixin
-    private final NodeAddressOptions servers;
+    private final NodeAddressOptions nodeOptions;
 
     /// @param environment the environment variables
     public VerifyCommand(Map<String, String> environment) {
-        this.servers = new NodeAddressOptions(environment);
+        this.nodeOptions = new NodeAddressOptions(environment);
     }
 
     @Override
     public Integer call() throws CommandFailed, InterruptedException {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        try (NodeClient server = servers.open()) {
-            NodeStatus status = server.status();
-            Verification whole = Verifications.joined(verifyRange(server, partitionsOf(status)));
-            out.print(json ? Json.of(whole) : VerificationText.text(whole, server.address()));
+        try (NodeClient client = nodeOptions.connect()) {
+            NodeStatus status = client.status();
+            Verification merged = Verifications.merge(verifyRange(client, partitionsOf(status)));
+            out.print(isJson ? Json.format(merged) : VerificationText.text(merged, client.address()));
             out.flush();
-            return whole.verdict().equals(Verification.AGREED) ? ExitCode.OK : ExitCode.FAILURE;
+            return merged.verdict().equals(Verification.AGREED) ? ExitCode.OK : ExitCode.FAILURE;
         }
     }
 
@@ -91,39 +91,39 @@ public final class VerifyCommand implements Callable<Integer> {
                     "node " + status.node().name() + " belongs to no cluster yet: "
                             + status.node().detail());
         }
-        int last = cluster.partitions() - 1;
-        PartitionRange wanted = range == null ? new PartitionRange(0, last) : range;
-        if (wanted.to() > last) {
+        int lastPartition = cluster.partitions() - 1;
+        PartitionRange requested = range == null ? new PartitionRange(0, lastPartition) : range;
+        if (requested.to() > lastPartition) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "--range is " + wanted + "; this cluster has partitions 0 to " + last);
+                    ExitCode.USAGE, "--range is " + requested + "; this cluster has partitions 0 to " + lastPartition);
         }
-        return wanted;
+        return requested;
     }
 
-    private Verification verify(NodeClient server, PartitionRange part) throws CommandFailed, InterruptedException {
-        String query = "/verify?partitions=" + part + "&read=" + !quick + "&all=" + json + "&ticket="
+    private Verification verify(NodeClient client, PartitionRange part) throws CommandFailed, InterruptedException {
+        String query = "/verify?partitions=" + part + "&read=" + !isQuick + "&all=" + isJson + "&ticket="
                 + RandomGenerator.getDefault().nextLong(1, Long.MAX_VALUE);
-        Verification answer = server.get(query, StatusJson::readVerification);
+        Verification result = client.get(query, StatusJson::readVerification);
         // A Raft group can hold a whole namespace, which may be too much for one request. Send the request again
         // while it makes progress. The node recognizes the random ticket, and continues where it stopped.
         long rows = 0;
-        while (rowsOfUnfinished(answer) > rows) {
-            rows = rowsOfUnfinished(answer);
-            String kind = answer.paxos() == null ? " rows with a leader" : " rows";
+        while (comparedRowsIfUnfinished(result) > rows) {
+            rows = comparedRowsIfUnfinished(result);
+            String kind = result.paxos() == null ? " rows with a leader" : " rows";
             printProgress("compared " + rows + kind + " in partitions " + part);
-            answer = Verifications.continued(answer, server.get(query, StatusJson::readVerification));
+            result = Verifications.mergeContinuation(result, client.get(query, StatusJson::readVerification));
         }
-        return answer;
+        return result;
     }
 
     /// Returns the number of rows of Raft and Paxos groups that were compared so far, or 0 if all groups are
     /// finished.
-    private static long rowsOfUnfinished(Verification answer) {
+    private static long comparedRowsIfUnfinished(Verification result) {
         long rows = 0;
         boolean isFinished = true;
-        for (ConsensusVerificationText section : ConsensusVerificationText.of(answer)) {
-            rows += section.led().rows();
-            isFinished &= section.led().partitions().stream().allMatch(ConsensusVerification.Partition::finished);
+        for (ConsensusVerificationText section : ConsensusVerificationText.sectionsOf(result)) {
+            rows += section.result().rows();
+            isFinished &= section.result().partitions().stream().allMatch(ConsensusVerification.Partition::finished);
         }
         return isFinished ? 0 : rows;
     }
@@ -134,26 +134,26 @@ public final class VerifyCommand implements Callable<Integer> {
         progress.flush();
     }
 
-    private List<Verification> verifyRange(NodeClient server, PartitionRange wanted)
+    private List<Verification> verifyRange(NodeClient client, PartitionRange requested)
             throws CommandFailed, InterruptedException {
-        List<Verification> answers = new ArrayList<>();
-        int partitionsPerRequest = quick ? Integer.MAX_VALUE : PARTITIONS_PER_REQUEST;
+        List<Verification> results = new ArrayList<>();
+        int partitionsPerRequest = isQuick ? Integer.MAX_VALUE : PARTITIONS_PER_REQUEST;
         long lastProgressNanos = System.nanoTime();
-        ArrayDeque<PartitionRange> left = new ArrayDeque<>(wanted.split(partitionsPerRequest));
-        while (!left.isEmpty()) {
-            PartitionRange part = left.remove();
-            Verification answer = verify(server, part);
-            if (!answer.finished() && part.from() < part.to()) {
+        ArrayDeque<PartitionRange> pendingRanges = new ArrayDeque<>(requested.split(partitionsPerRequest));
+        while (!pendingRanges.isEmpty()) {
+            PartitionRange part = pendingRanges.remove();
+            Verification result = verify(client, part);
+            if (!result.finished() && part.from() < part.to()) {
                 // Split the range, so that each partition has more time.
-                part.halves().reversed().forEach(left::addFirst);
+                part.halves().reversed().forEach(pendingRanges::addFirst);
                 continue;
             }
-            answers.add(answer);
-            if (System.nanoTime() - lastProgressNanos > PROGRESS_NANOS) {
+            results.add(result);
+            if (System.nanoTime() - lastProgressNanos > PROGRESS_INTERVAL_NANOS) {
                 lastProgressNanos = System.nanoTime();
-                printProgress("verified partitions " + wanted.from() + " to " + part.to() + " of " + wanted.to());
+                printProgress("verified partitions " + requested.from() + " to " + part.to() + " of " + requested.to());
             }
         }
-        return answers;
+        return results;
     }
 }

@@ -15,10 +15,10 @@ public sealed interface BootstrapCommand {
     record Tick() implements BootstrapCommand {}
 
     /// A request from another node has arrived. The reply carries `correlation`, which routes it to the sender.
-    record Asked(long correlation, BootstrapMessage.Request question) implements BootstrapCommand {}
+    record RequestReceived(long correlation, BootstrapMessage.Request request) implements BootstrapCommand {}
 
     /// A reply from another node has arrived.
-    record Answered(BootstrapMessage.Answer answer) implements BootstrapCommand {}
+    record ReplyReceived(BootstrapMessage.Answer answer) implements BootstrapCommand {}
 
     /// A member has sent an epoch of the cluster that this node has asked to join.
     record Admitted(FormedCluster formed) implements BootstrapCommand {}

@@ -33,7 +33,7 @@ final class BootstrapConflicts {
         this.remembersVotes = safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED);
     }
 
-    static List<String> of(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
+    static List<String> find(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
         BootstrapConflicts conflicts = new BootstrapConflicts(self, terms, state, safeguards);
         conflicts.checkAll();
         return conflicts.reasons;
@@ -44,9 +44,9 @@ final class BootstrapConflicts {
         checkUniqueIds();
         state.answers().rivals().forEach(this::checkRival);
         state.answers().heard().forEach(this::checkPeer);
-        Proposal own = ownProposal();
-        if (own != null && remembersVotes) {
-            checkProposerExists("this node", own);
+        Proposal ownProposal = ownProposal();
+        if (ownProposal != null && remembersVotes) {
+            checkProposerExists("this node", ownProposal);
         }
     }
 
@@ -54,22 +54,22 @@ final class BootstrapConflicts {
     /// and the settings of that cluster were fixed at the time of the vote.
     private void checkOwnVote() {
         switch (state.phase()) {
-            case BootstrapPhase.Proposed(_, var agreed) ->
-                add(terms.differenceTo(agreed, "in what this node proposed"));
-            case BootstrapPhase.Voted(_, var agreed) ->
-                add(terms.differenceTo(agreed, "in what this node voted for"));
+            case BootstrapPhase.Proposed(_, var agreedTerms) ->
+                addIfPresent(terms.differenceTo(agreedTerms, "in what this node proposed"));
+            case BootstrapPhase.Voted(_, var agreedTerms) ->
+                addIfPresent(terms.differenceTo(agreedTerms, "in what this node voted for"));
             case BootstrapPhase.Blank _, BootstrapPhase.Barred _, BootstrapPhase.Member _ -> {}
         }
     }
 
     private void checkUniqueIds() {
-        TreeMap<NodeId, String> seen = new TreeMap<>();
-        seen.put(self.node(), self.name());
-        for (PeerAnswers.Heard heard : state.answers().heard().values()) {
+        TreeMap<NodeId, String> namesById = new TreeMap<>();
+        namesById.put(self.node(), self.name());
+        for (PeerAnswers.PeerReply heard : state.answers().heard().values()) {
             Introduction peer = heard.peer();
-            String other = seen.putIfAbsent(peer.node(), peer.name());
-            if (other != null && !other.equals(peer.name())) {
-                reasons.add("nodes " + other + " and " + peer.name() + " have the same id " + peer.node()
+            String otherName = namesById.putIfAbsent(peer.node(), peer.name());
+            if (otherName != null && !otherName.equals(peer.name())) {
+                reasons.add("nodes " + otherName + " and " + peer.name() + " have the same id " + peer.node()
                         + ": the data directory of one is a copy of the other's; empty the copy");
             }
         }
@@ -80,7 +80,7 @@ final class BootstrapConflicts {
                 + "; murmur.node.name must be different on every node");
     }
 
-    private void checkPeer(String name, PeerAnswers.Heard heard) {
+    private void checkPeer(String name, PeerAnswers.PeerReply heard) {
         Introduction peer = heard.peer();
         if (!peer.name().equals(name)) {
             reasons.add("the address of node " + name + " in murmur.cluster.nodes leads to node " + peer.name()
@@ -88,34 +88,34 @@ final class BootstrapConflicts {
             return;
         }
         // The settings and the vote of a node that the cluster is formed without do not matter.
-        boolean counts = !terms.leftOut().contains(name);
-        String difference = counts ? terms.differenceTo(heard.terms(), "on node " + name) : null;
+        boolean isFounder = !terms.leftOut().contains(name);
+        String difference = isFounder ? terms.differenceTo(heard.terms(), "on node " + name) : null;
         switch (heard.phase()) {
-            case BootstrapPhase.Blank _ -> add(difference);
-            case BootstrapPhase.Proposed(var proposal, var agreed) ->
-                checkVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
-            case BootstrapPhase.Voted(var proposal, var agreed) ->
-                checkVote(name, proposal, counts, difference != null ? difference : differenceIn(name, agreed));
+            case BootstrapPhase.Blank _ -> addIfPresent(difference);
+            case BootstrapPhase.Proposed(var proposal, var agreedTerms) ->
+                checkVote(name, proposal, isFounder, difference != null ? difference : differenceToVotedTerms(name, agreedTerms));
+            case BootstrapPhase.Voted(var proposal, var agreedTerms) ->
+                checkVote(name, proposal, isFounder, difference != null ? difference : differenceToVotedTerms(name, agreedTerms));
             case BootstrapPhase.Barred(var cluster, var missing) -> checkBarred(name, cluster, missing);
             case BootstrapPhase.Member(var formed) -> checkCluster(name, formed);
         }
     }
 
-    private @Nullable String differenceIn(String name, ClusterTerms agreed) {
-        return terms.differenceTo(agreed, "in what node " + name + " voted for");
+    private @Nullable String differenceToVotedTerms(String name, ClusterTerms agreedTerms) {
+        return terms.differenceTo(agreedTerms, "in what node " + name + " voted for");
     }
 
-    private void add(@Nullable String reason) {
+    private void addIfPresent(@Nullable String reason) {
         if (reason != null) {
             reasons.add(reason);
         }
     }
 
-    private void checkVote(String name, Proposal proposal, boolean counts, @Nullable String difference) {
-        if (counts) {
-            add(difference);
+    private void checkVote(String name, Proposal proposal, boolean isFounder, @Nullable String difference) {
+        if (isFounder) {
+            addIfPresent(difference);
         }
-        if (counts && difference == null && remembersVotes) {
+        if (isFounder && difference == null && remembersVotes) {
             checkProposerExists("node " + name, proposal);
             checkProposal(name, proposal);
         }
@@ -124,29 +124,29 @@ final class BootstrapConflicts {
     /// Checks that the data directory that proposed the cluster still exists.
     private void checkProposerExists(String voter, Proposal proposal) {
         // Null if the proposer has not replied recently, so that nothing can be said about it.
-        NodeId proposerNow = proposal.proposer().equals(self.name()) ? self.node() : heardIdOf(proposal.proposer());
-        if (proposerNow != null && !proposerNow.equals(proposal.proposerId())) {
+        NodeId currentProposerId = proposal.proposer().equals(self.name()) ? self.node() : reportedIdOf(proposal.proposer());
+        if (currentProposerId != null && !currentProposerId.equals(proposal.proposerId())) {
             reasons.add(voter + " has voted for " + proposal + ", but the data directory of " + proposal.proposer()
-                    + " now has the id " + proposerNow + ". Restore the data directory " + proposal.proposerId()
+                    + " now has the id " + currentProposerId + ". Restore the data directory " + proposal.proposerId()
                     + "; if no data directory of that cluster is left anywhere, empty the data directory of " + voter);
         }
     }
 
-    private @Nullable NodeId heardIdOf(String name) {
-        PeerAnswers.Heard heard = state.answers().heard().get(name);
+    private @Nullable NodeId reportedIdOf(String name) {
+        PeerAnswers.PeerReply heard = state.answers().heard().get(name);
         return heard == null || !heard.peer().name().equals(name)
                 ? null
                 : heard.peer().node();
     }
 
     private void checkProposal(String name, Proposal proposal) {
-        Proposal own = ownProposal();
+        Proposal ownProposal = ownProposal();
         // The peer has voted for a proposal that this data directory does not remember. That is possible only if a
         // data directory was replaced by an older copy.
-        if (own == null && proposal.proposerId().equals(self.node())) {
+        if (ownProposal == null && proposal.proposerId().equals(self.node())) {
             reasons.add(oldCopyMessage(name, proposal, "nothing"));
-        } else if (own != null && own.proposerId().equals(proposal.proposerId()) && !own.equals(proposal)) {
-            reasons.add(oldCopyMessage(name, proposal, "only cluster " + own.cluster()));
+        } else if (ownProposal != null && ownProposal.proposerId().equals(proposal.proposerId()) && !ownProposal.equals(proposal)) {
+            reasons.add(oldCopyMessage(name, proposal, "only cluster " + ownProposal.cluster()));
         }
     }
 

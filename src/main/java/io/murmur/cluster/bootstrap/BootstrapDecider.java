@@ -39,13 +39,13 @@ import org.jspecify.annotations.Nullable;
 /// publishes [BootstrapStatus.SecondCluster].
 ///
 /// Node ids are not known during the bootstrap. The receiver of a `Send` is therefore the *position* of a name in the
-/// configuration ([ClusterTerms#placeOf]). The message is always a [BootstrapMessage.Request], which also contains
-/// the name.
+/// configuration ([ClusterTerms#placeholderIdOf]). The message is always a [BootstrapMessage.Request], which also
+/// contains the name.
 public final class BootstrapDecider
         implements Decider<BootstrapState, BootstrapCommand, BootstrapEvent, BootstrapMessage.Answer> {
 
     /// The receiver name in a request to a caller, whose real name is unknown. No node has this name.
-    private static final String CALLER = "";
+    private static final String UNKNOWN_CALLER_NAME = "";
 
     private final Introduction self;
     private final String replyTo;
@@ -94,9 +94,9 @@ public final class BootstrapDecider
                     beginRound(draft, now, false);
                 }
             }
-            case BootstrapCommand.Asked(var correlation, var question) -> answer(draft, correlation, question);
-            case BootstrapCommand.Answered(var answer) -> {
-                if (answer.asked().equals(CALLER)) {
+            case BootstrapCommand.RequestReceived(var correlation, var request) -> answer(draft, correlation, request);
+            case BootstrapCommand.ReplyReceived(var answer) -> {
+                if (answer.requestedName().equals(UNKNOWN_CALLER_NAME)) {
                     onCallerReply(draft, answer);
                 } else {
                     onReply(draft, answer);
@@ -111,25 +111,25 @@ public final class BootstrapDecider
         if (draft.hasEvents()) {
             advance(draft);
         }
-        publishChange(draft, state, command instanceof BootstrapCommand.Start);
-        return draft.finish();
+        publishStatusIfChanged(draft, state, command instanceof BootstrapCommand.Start);
+        return draft.toDecision();
     }
 
     @Override
     public BootstrapState evolve(BootstrapState state, BootstrapEvent event) {
         return switch (event) {
-            case BootstrapEvent.ClusterProposed(var proposal, var agreed) ->
-                state.with(new BootstrapPhase.Proposed(proposal, agreed));
-            case BootstrapEvent.VoteCast(var proposal, var agreed) ->
-                state.with(new BootstrapPhase.Voted(proposal, agreed));
+            case BootstrapEvent.ClusterProposed(var proposal, var agreedTerms) ->
+                state.with(new BootstrapPhase.Proposed(proposal, agreedTerms));
+            case BootstrapEvent.VoteCast(var proposal, var agreedTerms) ->
+                state.with(new BootstrapPhase.Voted(proposal, agreedTerms));
             case BootstrapEvent.ClusterSeen(var cluster, var missing) ->
                 state.with(new BootstrapPhase.Barred(cluster, missing));
             case BootstrapEvent.ClusterFormed(var formed) -> state.with(new BootstrapPhase.Member(formed));
             case BootstrapEvent.ClusterJoined(var formed) -> state.with(new BootstrapPhase.Member(formed));
             case BootstrapEvent.CallersChanged(var callers) -> state.with(callers);
-            case BootstrapEvent.RoundBegun begun -> state.with(state.answers().begin(begun));
+            case BootstrapEvent.RoundBegun begun -> state.with(state.answers().beginRound(begun));
             case BootstrapEvent.PeerHeard(var name, var heard) ->
-                state.with(state.answers().with(name, heard));
+                state.with(state.answers().withReply(name, heard));
             case BootstrapEvent.RivalHeard(var name, var node) ->
                 state.with(state.answers().withRival(name, node));
         };
@@ -140,10 +140,10 @@ public final class BootstrapDecider
         return viewOf(state).status();
     }
 
-    private void publishChange(BootstrapDraft draft, BootstrapState before, boolean always) {
-        if (always || draft.hasEvents()) {
+    private void publishStatusIfChanged(BootstrapDraft draft, BootstrapState previousState, boolean isForced) {
+        if (isForced || draft.hasEvents()) {
             BootstrapStatus status = statusOf(draft.state());
-            if (always || !status.equals(statusOf(before))) {
+            if (isForced || !status.equals(statusOf(previousState))) {
                 draft.publishAfterDurable(status);
             }
         }
@@ -165,41 +165,41 @@ public final class BootstrapDecider
         if (!isForming(draft.state())) {
             return;
         }
-        long millis = Math.max(limits.roundMillisMin(), draft.state().answers().nextMillis());
+        long roundMillis = Math.max(limits.roundMillisMin(), draft.state().answers().nextMillis());
         // The lowest bit is set because round 0 means that no round has begun.
         draft.record(new BootstrapEvent.RoundBegun(
-                random.nextLong() | 1, now.nanosAfterMillis(millis), Math.min(limits.roundMillisMax(), 2 * millis)));
-        askAll(draft, hasNews);
+                random.nextLong() | 1, now.nanosAfterMillis(roundMillis), Math.min(limits.roundMillisMax(), 2 * roundMillis)));
+        sendRequestToAll(draft, hasNews);
     }
 
-    private void askAll(BootstrapDraft draft, boolean hasNews) {
+    private void sendRequestToAll(BootstrapDraft draft, boolean hasNews) {
         for (String name : terms.nodes()) {
             if (!name.equals(self.name())) {
-                ask(draft, name, hasNews);
+                sendRequest(draft, name, hasNews);
             }
         }
     }
 
-    private void ask(BootstrapDraft draft, String name, boolean hasNews) {
+    private void sendRequest(BootstrapDraft draft, String name, boolean hasNews) {
         draft.sendAfterDurable(
-                terms.placeOf(name),
+                terms.placeholderIdOf(name),
                 new BootstrapMessage.Request(name, self, draft.state().answers().round(), hasNews, replyTo));
     }
 
     /// Replies to another node's request. If the data directory belongs to another node name, no reply is sent,
     /// because the directory's earlier replies were given under that name.
-    private void answer(BootstrapDraft draft, long correlation, BootstrapMessage.Request question) {
+    private void answer(BootstrapDraft draft, long correlation, BootstrapMessage.Request request) {
         BootstrapState state = draft.state();
-        if (!BootstrapView.isOwn(state.record(), self)) {
+        if (!BootstrapView.belongsTo(state.record(), self)) {
             return;
         }
         draft.answerNow(
-                correlation, new BootstrapMessage.Answer(question.to(), self, terms, state.phase(), question.round()));
+                correlation, new BootstrapMessage.Answer(request.to(), self, terms, state.phase(), request.round()));
         if (viewOf(state).isForming() && state.answers().round() != 0) {
-            noticeRival(draft, question.from());
-            if (question.news() && isConfiguredPeer(question.from().name())) {
+            detectRival(draft, request.from());
+            if (request.hasNews() && isConfiguredPeer(request.from().name())) {
                 // This request announces no news. Otherwise the two nodes would prompt each other forever.
-                ask(draft, question.from().name(), false);
+                sendRequest(draft, request.from().name(), false);
             }
         }
     }
@@ -209,8 +209,8 @@ public final class BootstrapDecider
     }
 
     /// Records a *rival*: a second data directory that uses the name of this node or of a peer.
-    private void noticeRival(BootstrapDraft draft, Introduction sender) {
-        PeerAnswers.Heard heard = draft.state().answers().inCurrentRound(sender.name());
+    private void detectRival(BootstrapDraft draft, Introduction sender) {
+        PeerAnswers.PeerReply heard = draft.state().answers().inCurrentRound(sender.name());
         boolean claimsOwnName =
                 sender.name().equals(self.name()) && !sender.node().equals(self.node());
         boolean claimsPeerName = heard != null && !heard.peer().node().equals(sender.node());
@@ -221,9 +221,9 @@ public final class BootstrapDecider
 
     private void onReply(BootstrapDraft draft, BootstrapMessage.Answer answer) {
         long round = draft.state().answers().round();
-        if (viewOf(draft.state()).isForming() && answer.round() == round && isConfiguredPeer(answer.asked())) {
-            var heard = new PeerAnswers.Heard(round, answer.from(), answer.terms(), answer.phase());
-            draft.record(new BootstrapEvent.PeerHeard(answer.asked(), heard));
+        if (viewOf(draft.state()).isForming() && answer.round() == round && isConfiguredPeer(answer.requestedName())) {
+            var heard = new PeerAnswers.PeerReply(round, answer.from(), answer.terms(), answer.phase());
+            draft.record(new BootstrapEvent.PeerHeard(answer.requestedName(), heard));
         }
     }
 
@@ -242,8 +242,8 @@ public final class BootstrapDecider
     private void callBack(BootstrapDraft draft, ClusterId cluster, String address, Now now) {
         BootstrapState state = draft.state();
         // A member asks only while its cluster still consists of its founders, and so could be a duplicate.
-        boolean needsAnswer = state.phase() instanceof BootstrapPhase.Member(var own)
-                ? !own.cluster().equals(cluster) && Founders.areAllMembers(own)
+        boolean needsAnswer = state.phase() instanceof BootstrapPhase.Member(var ownCluster)
+                ? !ownCluster.cluster().equals(cluster) && Founders.hasOnlyFounders(ownCluster)
                 : isForming(state) && !state.answers().hasHeardOf(cluster);
         if (needsAnswer
                 && !state.callers().unrelated().contains(cluster)
@@ -251,51 +251,51 @@ public final class BootstrapDecider
             awaitCallers(draft, now);
             draft.publishAfterDurable(new CallBack(
                     address,
-                    new BootstrapMessage.Request(CALLER, self, state.answers().round(), false, replyTo)));
+                    new BootstrapMessage.Request(UNKNOWN_CALLER_NAME, self, state.answers().round(), false, replyTo)));
         }
     }
 
     private void onCallerReply(BootstrapDraft draft, BootstrapMessage.Answer answer) {
         BootstrapState state = draft.state();
-        if (!(answer.phase() instanceof BootstrapPhase.Member(var other))) {
+        if (!(answer.phase() instanceof BootstrapPhase.Member(var callerCluster))) {
             return;
         }
         String caller = answer.from().name();
-        boolean hasClaim = !terms.nodes().contains(caller) && Founders.memberOrLostNamed(other, self.name()) != null;
-        if (state.phase() instanceof BootstrapPhase.Member(var own)) {
-            hasClaim &= !own.cluster().equals(other.cluster())
-                    && Founders.areAllMembers(own)
-                    && Founders.isDuplicateOf(own, other, self.name(), replyTo);
-            if (hasClaim) {
+        boolean expectsThisNode = !terms.nodes().contains(caller) && Founders.memberOrLostNamed(callerCluster, self.name()) != null;
+        if (state.phase() instanceof BootstrapPhase.Member(var ownCluster)) {
+            expectsThisNode &= !ownCluster.cluster().equals(callerCluster.cluster())
+                    && Founders.hasOnlyFounders(ownCluster)
+                    && Founders.isDuplicateOf(ownCluster, callerCluster, self.name(), replyTo);
+            if (expectsThisNode) {
                 draft.publishAfterDurable(new BootstrapStatus.SecondCluster("this node has formed the new cluster "
-                        + own.cluster() + " on an empty data directory, but node " + caller + " knows "
-                        + self.name() + " at this address as a founder of cluster " + other.cluster()));
+                        + ownCluster.cluster() + " on an empty data directory, but node " + caller + " knows "
+                        + self.name() + " at this address as a founder of cluster " + callerCluster.cluster()));
             }
-        } else if (hasClaim && answer.round() == state.answers().round()) {
+        } else if (expectsThisNode && answer.round() == state.answers().round()) {
             draft.record(new BootstrapEvent.PeerHeard(
-                    caller, new PeerAnswers.Heard(answer.round(), answer.from(), answer.terms(), answer.phase())));
+                    caller, new PeerAnswers.PeerReply(answer.round(), answer.from(), answer.terms(), answer.phase())));
         }
-        if (!hasClaim) {
-            draft.record(new BootstrapEvent.CallersChanged(state.callers().withUnrelated(other.cluster())));
+        if (!expectsThisNode) {
+            draft.record(new BootstrapEvent.CallersChanged(state.callers().withUnrelated(callerCluster.cluster())));
         }
     }
 
     /// Takes all steps that are currently possible. A cluster of one node takes two steps at once. After each step,
     /// this node notifies the nodes that wait for it.
     private void advance(BootstrapDraft draft) {
-        BootstrapEvent.Persistent moved = next(draft.state());
-        while (moved != null) {
-            draft.record(moved);
-            switch (moved) {
-                case BootstrapEvent.ClusterProposed _, BootstrapEvent.ClusterFormed _ -> askAll(draft, true);
-                case BootstrapEvent.VoteCast(var proposal, _) -> ask(draft, proposal.proposer(), true);
+        BootstrapEvent.Persistent transition = nextTransition(draft.state());
+        while (transition != null) {
+            draft.record(transition);
+            switch (transition) {
+                case BootstrapEvent.ClusterProposed _, BootstrapEvent.ClusterFormed _ -> sendRequestToAll(draft, true);
+                case BootstrapEvent.VoteCast(var proposal, _) -> sendRequest(draft, proposal.proposer(), true);
                 case BootstrapEvent.ClusterJoined _, BootstrapEvent.ClusterSeen _ -> {}
             }
-            moved = next(draft.state());
+            transition = nextTransition(draft.state());
         }
     }
 
-    private BootstrapEvent.@Nullable Persistent next(BootstrapState state) {
+    private BootstrapEvent.@Nullable Persistent nextTransition(BootstrapState state) {
         BootstrapView view = viewOf(state);
         if (!view.isForming() || state.answers().round() == 0) {
             return null;
@@ -305,24 +305,24 @@ public final class BootstrapDecider
             return new BootstrapEvent.ClusterJoined(cluster);
         }
         return switch (state.phase()) {
-            case BootstrapPhase.Blank _ -> firstOf(bar(view), view.isClear() ? proposeOrVote(state) : null);
+            case BootstrapPhase.Blank _ -> firstNonNull(barIfNameIsTaken(view), view.isFreeOfConflicts() ? proposeOrVote(state) : null);
             case BootstrapPhase.Proposed(var proposal, _) ->
-                firstOf(bar(view), view.isClear() ? form(state, proposal) : null);
+                firstNonNull(barIfNameIsTaken(view), view.isFreeOfConflicts() ? formIfAllVoted(state, proposal) : null);
             case BootstrapPhase.Voted(var proposal, _) ->
                 // A vote is final. Only tests switch the safeguard off, to show that voting twice is unsafe.
-                safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED) || !view.isClear()
+                safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED) || !view.isFreeOfConflicts()
                         ? null
                         : voteForAnother(state, proposal);
             case BootstrapPhase.Barred _, BootstrapPhase.Member _ -> null;
         };
     }
 
-    private static BootstrapEvent.@Nullable Persistent firstOf(
+    private static BootstrapEvent.@Nullable Persistent firstNonNull(
             BootstrapEvent.@Nullable Persistent first, BootstrapEvent.@Nullable Persistent second) {
         return first != null ? first : second;
     }
 
-    private BootstrapEvent.@Nullable Persistent bar(BootstrapView view) {
+    private BootstrapEvent.@Nullable Persistent barIfNameIsTaken(BootstrapView view) {
         FormedCluster cluster = view.clusterExpectingOtherDirectory();
         var missing = cluster == null ? null : Founders.memberOrLostNamed(cluster, self.name());
         return cluster == null || missing == null || !safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED)
@@ -337,7 +337,7 @@ public final class BootstrapDecider
     private BootstrapEvent.@Nullable Persistent propose(BootstrapState state) {
         boolean strict = safeguards.has(Safeguard.BLANK_DOES_NOT_VOTE_IN_FORMED);
         VoteCount voteCount = new VoteCount(self, terms, safeguards);
-        return !state.callers().isAwaited() && voteCount.hasAll(voteCount.blank(state.answers(), strict))
+        return !state.callers().isAwaited() && voteCount.hasAll(voteCount.blankMembers(state.answers(), strict))
                 ? new BootstrapEvent.ClusterProposed(
                         new Proposal(new ClusterId(random.nextLong(), random.nextLong() | 1), self.name(), self.node()),
                         terms)
@@ -345,25 +345,25 @@ public final class BootstrapDecider
     }
 
     private BootstrapEvent.@Nullable Persistent vote(BootstrapState state) {
-        PeerAnswers.Heard proposer = state.answers().inCurrentRound(terms.proposer());
+        PeerAnswers.PeerReply proposer = state.answers().inCurrentRound(terms.proposer());
         return proposer != null
-                        && proposer.phase() instanceof BootstrapPhase.Proposed(var proposal, var agreed)
-                        && agreed.equals(terms)
+                        && proposer.phase() instanceof BootstrapPhase.Proposed(var proposal, var agreedTerms)
+                        && agreedTerms.equals(terms)
                         && proposal.proposerId().equals(proposer.peer().node())
-                ? new BootstrapEvent.VoteCast(proposal, agreed)
+                ? new BootstrapEvent.VoteCast(proposal, agreedTerms)
                 : null;
     }
 
-    private BootstrapEvent.@Nullable Persistent voteForAnother(BootstrapState state, Proposal given) {
+    private BootstrapEvent.@Nullable Persistent voteForAnother(BootstrapState state, Proposal votedProposal) {
         BootstrapEvent.Persistent vote = vote(state);
-        return vote instanceof BootstrapEvent.VoteCast(var proposal, _) && !proposal.equals(given) ? vote : null;
+        return vote instanceof BootstrapEvent.VoteCast(var proposal, _) && !proposal.equals(votedProposal) ? vote : null;
     }
 
-    private BootstrapEvent.@Nullable Persistent form(BootstrapState state, Proposal proposal) {
+    private BootstrapEvent.@Nullable Persistent formIfAllVoted(BootstrapState state, Proposal proposal) {
         VoteCount voteCount = new VoteCount(self, terms, safeguards);
         List<FormedCluster.Member> members = voteCount.voters(state.answers(), proposal);
         return voteCount.hasAll(members)
-                ? new BootstrapEvent.ClusterFormed(FormedCluster.first(proposal.cluster(), terms, members))
+                ? new BootstrapEvent.ClusterFormed(FormedCluster.firstEpoch(proposal.cluster(), terms, members))
                 : null;
     }
 }

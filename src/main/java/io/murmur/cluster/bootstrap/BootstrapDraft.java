@@ -42,15 +42,15 @@ final class BootstrapDraft {
         sendNow.add(new Output.Answer<>(correlation, answer));
     }
 
-    void sendAfterDurable(NodeId place, Message message) {
-        afterDurable.add(new Output.Send<>(place, message));
+    void sendAfterDurable(NodeId receiver, Message message) {
+        afterDurable.add(new Output.Send<>(receiver, message));
     }
 
     void publishAfterDurable(Message message) {
         afterDurable.add(new Output.Publish<>(message));
     }
 
-    Decision<BootstrapEvent, BootstrapMessage.Answer> finish() {
+    Decision<BootstrapEvent, BootstrapMessage.Answer> toDecision() {
         return new Decision<>(events, sendNow, afterDurable);
     }
 }

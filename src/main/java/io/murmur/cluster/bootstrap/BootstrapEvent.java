@@ -36,7 +36,7 @@ public sealed interface BootstrapEvent extends Message {
     record RoundBegun(long round, long endsNanos, long nextMillis) implements Transient {}
 
     /// The node that is configured as `name` has replied in the current round.
-    record PeerHeard(String name, PeerAnswers.Heard heard) implements Transient {}
+    record PeerHeard(String name, PeerAnswers.PeerReply heard) implements Transient {}
 
     /// The data directory `node` claims a name under which another data directory replies.
     record RivalHeard(String name, NodeId node) implements Transient {}

@@ -17,15 +17,15 @@ public record BootstrapState(BootstrapRecord record, PeerAnswers answers, Caller
         return record.phase();
     }
 
-    public BootstrapState with(BootstrapPhase next) {
-        return new BootstrapState(record.with(next), answers, callers);
+    public BootstrapState with(BootstrapPhase replacement) {
+        return new BootstrapState(record.withPhase(replacement), answers, callers);
     }
 
-    BootstrapState with(PeerAnswers next) {
-        return new BootstrapState(record, next, callers);
+    BootstrapState with(PeerAnswers replacement) {
+        return new BootstrapState(record, replacement, callers);
     }
 
-    BootstrapState with(Callers next) {
-        return new BootstrapState(record, answers, next);
+    BootstrapState with(Callers replacement) {
+        return new BootstrapState(record, answers, replacement);
     }
 }

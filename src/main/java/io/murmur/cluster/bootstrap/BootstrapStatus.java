@@ -49,7 +49,7 @@ public sealed interface BootstrapStatus extends Message {
     record SecondCluster(String message) implements BootstrapStatus {}
 
     /// Returns the message that explains why a former member does not serve: it was declared lost, or it has left.
-    static String outside(NodeId node, FormedCluster formed) {
+    static String formerMemberMessage(NodeId node, FormedCluster formed) {
         return formed.lostNodes().contains(node)
                 ? "this data directory was declared lost (murmur plan), and the cluster runs without it; stop this"
                         + " node. To let it join again, empty its data directory"

@@ -19,37 +19,37 @@ final class BootstrapView {
     private final Introduction self;
     private final ClusterTerms terms;
     private final BootstrapState state;
-    private final @Nullable String conflict;
+    private final @Nullable String localConflict;
     private final List<String> peerConflicts;
 
     BootstrapView(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
         this.self = self;
         this.terms = terms;
         this.state = state;
-        this.conflict = conflict();
-        this.peerConflicts = BootstrapConflicts.of(self, terms, state, safeguards);
+        this.localConflict = localConflict();
+        this.peerConflicts = BootstrapConflicts.find(self, terms, state, safeguards);
     }
 
     /// Returns whether this node has no cluster yet, and its own data directory and configuration are valid.
     boolean isForming() {
-        return conflict == null && !(state.phase() instanceof BootstrapPhase.Member);
+        return localConflict == null && !(state.phase() instanceof BootstrapPhase.Member);
     }
 
     /// Returns whether no conflict prevents the next step.
-    boolean isClear() {
-        return conflict == null && peerConflicts.isEmpty();
+    boolean isFreeOfConflicts() {
+        return localConflict == null && peerConflicts.isEmpty();
     }
 
     /// Returns whether the record belongs to this data directory and this node name. A file copied from another node
     /// does not.
-    static boolean isOwn(BootstrapRecord record, Introduction self) {
+    static boolean belongsTo(BootstrapRecord record, Introduction self) {
         return record.node().equals(self.node()) && record.name().equals(self.name());
     }
 
     /// Returns the problem with the node's own data directory or configuration, or null if there is none.
-    private @Nullable String conflict() {
+    private @Nullable String localConflict() {
         BootstrapRecord record = state.record();
-        if (!isOwn(record, self)) {
+        if (!belongsTo(record, self)) {
             return "the bootstrap record of this data directory belongs to node"
                     + " " + record.name() + " with id " + record.node()
                     + ", but murmur.node.name is " + self.name() + " and the data directory's id is " + self.node()
@@ -68,17 +68,17 @@ final class BootstrapView {
     private @Nullable String conflictWith(FormedCluster formed) {
         // After the first epoch, members may have been replaced, so the configured names prove nothing.
         if (formed.epoch() > 1) {
-            return formed.nameOf(self.node()) == null ? BootstrapStatus.outside(self.node(), formed) : null;
+            return formed.nameOf(self.node()) == null ? BootstrapStatus.formerMemberMessage(self.node(), formed) : null;
         }
-        List<String> others = formed.members().stream()
+        List<String> otherMembers = formed.members().stream()
                 .map(FormedCluster.Member::name)
                 .filter(name -> !name.equals(self.name()))
                 .toList();
-        return others.isEmpty() || others.stream().anyMatch(terms.nodes()::contains)
+        return otherMembers.isEmpty() || otherMembers.stream().anyMatch(terms.nodes()::contains)
                 ? null
                 : "murmur.cluster.nodes is " + terms.nodes()
                         + ", but the data directory of this node belongs to cluster "
-                        + formed.cluster() + ", whose other members are " + others
+                        + formed.cluster() + ", whose other members are " + otherMembers
                         + "; name them, or give this node the data directory that belongs to its configuration";
     }
 
@@ -94,14 +94,14 @@ final class BootstrapView {
 
     /// Returns whether this node may become a member of a running cluster that has admitted it.
     boolean mayEnter(FormedCluster formed) {
-        if (!isOwn(state.record(), self) || !self.node().equals(formed.idOf(self.name()))) {
+        if (!belongsTo(state.record(), self) || !self.node().equals(formed.idOf(self.name()))) {
             return false;
         }
         // A former member may enter only a later epoch of the cluster that it has left.
-        return state.phase() instanceof BootstrapPhase.Member(var last)
-                ? last.cluster().equals(formed.cluster())
-                        && last.epoch() < formed.epoch()
-                        && last.nameOf(self.node()) == null
+        return state.phase() instanceof BootstrapPhase.Member(var previousEpoch)
+                ? previousEpoch.cluster().equals(formed.cluster())
+                        && previousEpoch.epoch() < formed.epoch()
+                        && previousEpoch.nameOf(self.node()) == null
                 : BootstrapConflicts.mayJoin(state.phase(), formed);
     }
 
@@ -109,7 +109,7 @@ final class BootstrapView {
     /// null if there is none.
     @Nullable
     FormedCluster clusterToJoin() {
-        for (PeerAnswers.Heard heard : state.answers().heard().values()) {
+        for (PeerAnswers.PeerReply heard : state.answers().heard().values()) {
             if (heard.round() == state.answers().round()
                     && heard.phase() instanceof BootstrapPhase.Member(var formed)
                     && self.node().equals(formed.idOf(self.name()))
@@ -127,7 +127,7 @@ final class BootstrapView {
     /// be one that was declared lost. Callers are not polled at each start, so this node must remember the cluster.
     @Nullable
     FormedCluster clusterExpectingOtherDirectory() {
-        for (PeerAnswers.Heard heard : state.answers().heard().values()) {
+        for (PeerAnswers.PeerReply heard : state.answers().heard().values()) {
             if (heard.round() == state.answers().round()
                     && heard.phase() instanceof BootstrapPhase.Member(var formed)
                     && (formed.idOf(self.name()) != null
@@ -140,8 +140,8 @@ final class BootstrapView {
     }
 
     BootstrapStatus status() {
-        if (conflict != null) {
-            return new BootstrapStatus.Refused(List.of(conflict));
+        if (localConflict != null) {
+            return new BootstrapStatus.Refused(List.of(localConflict));
         }
         return switch (state.phase()) {
             case BootstrapPhase.Member(var formed) -> new BootstrapStatus.Member(formed);
@@ -149,7 +149,7 @@ final class BootstrapView {
                 refused(isKnownAsLost(missing) ? null : BootstrapConflicts.missing(self, cluster, missing));
             case BootstrapPhase.Proposed(var proposal, _) ->
                 peerConflicts.isEmpty()
-                        ? new BootstrapStatus.Voting(proposal.cluster(), self.name(), withoutVote(proposal))
+                        ? new BootstrapStatus.Voting(proposal.cluster(), self.name(), namesWithoutVote(proposal))
                         : refused(null);
             case BootstrapPhase.Voted(var proposal, _) ->
                 peerConflicts.isEmpty()
@@ -157,7 +157,7 @@ final class BootstrapView {
                                 proposal.cluster(), proposal.proposer(), List.of(proposal.proposer()))
                         : refused(null);
             case BootstrapPhase.Blank _ ->
-                peerConflicts.isEmpty() ? new BootstrapStatus.WaitingFor(silent()) : refused(null);
+                peerConflicts.isEmpty() ? new BootstrapStatus.WaitingFor(awaitedNames()) : refused(null);
         };
     }
 
@@ -171,35 +171,35 @@ final class BootstrapView {
     }
 
     /// Returns the status for the current conflicts. A reason that several nodes cause is listed once.
-    private BootstrapStatus refused(@Nullable String first) {
+    private BootstrapStatus refused(@Nullable String firstReason) {
         SequencedSet<String> reasons = new LinkedHashSet<>(peerConflicts);
-        if (first != null) {
-            reasons.addFirst(first);
+        if (firstReason != null) {
+            reasons.addFirst(firstReason);
         }
         return new BootstrapStatus.Refused(List.copyOf(reasons));
     }
 
-    private List<String> withoutVote(Object proposal) {
-        return others().stream()
+    private List<String> namesWithoutVote(Object proposal) {
+        return otherMembers().stream()
                 .filter(name -> {
-                    PeerAnswers.Heard heard = state.answers().heard().get(name);
+                    PeerAnswers.PeerReply heard = state.answers().heard().get(name);
                     return heard == null
-                            || !(heard.phase() instanceof BootstrapPhase.Voted(var voted, _))
-                            || !voted.equals(proposal);
+                            || !(heard.phase() instanceof BootstrapPhase.Voted(var votedProposal, _))
+                            || !votedProposal.equals(proposal);
                 })
                 .toList();
     }
 
     /// Returns the nodes that have not replied recently. If all have replied, returns the proposer, which must take
     /// the next step.
-    private List<String> silent() {
-        List<String> silent = others().stream()
+    private List<String> awaitedNames() {
+        List<String> awaitedNames = otherMembers().stream()
                 .filter(name -> !state.answers().heard().containsKey(name))
                 .toList();
-        return !silent.isEmpty() || terms.proposer().equals(self.name()) ? silent : List.of(terms.proposer());
+        return !awaitedNames.isEmpty() || terms.proposer().equals(self.name()) ? awaitedNames : List.of(terms.proposer());
     }
 
-    private List<String> others() {
+    private List<String> otherMembers() {
         return terms.members().stream()
                 .filter(name -> !name.equals(self.name()))
                 .toList();

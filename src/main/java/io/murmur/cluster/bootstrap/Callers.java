@@ -30,8 +30,8 @@ public record Callers(boolean isAwaited, long untilNanos, List<ClusterId> unrela
 
     Callers withUnrelated(ClusterId cluster) {
         // Keep the newest entries, and leave space for the new one.
-        List<ClusterId> more = new ArrayList<>(unrelated.subList(0, Math.min(unrelated.size(), UNRELATED_MAX - 1)));
-        more.addFirst(cluster);
-        return new Callers(isAwaited, untilNanos, more);
+        List<ClusterId> updated = new ArrayList<>(unrelated.subList(0, Math.min(unrelated.size(), UNRELATED_MAX - 1)));
+        updated.addFirst(cluster);
+        return new Callers(isAwaited, untilNanos, updated);
     }
 }

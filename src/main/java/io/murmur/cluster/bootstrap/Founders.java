@@ -21,14 +21,14 @@ public final class Founders {
         return member != null
                 ? member
                 : formed.lost().reversed().stream()
-                        .map(FormedCluster.Lost::was)
+                        .map(FormedCluster.Lost::member)
                         .filter(lost -> lost.name().equals(name))
                         .findFirst()
                         .orElse(null);
     }
 
     /// Returns whether the members are exactly the founders, and no node was declared lost.
-    static boolean areAllMembers(FormedCluster formed) {
+    static boolean hasOnlyFounders(FormedCluster formed) {
         return formed.lost().isEmpty()
                 && formed.members().stream()
                         .map(FormedCluster.Member::name)
@@ -36,20 +36,20 @@ public final class Founders {
                         .equals(formed.terms().members());
     }
 
-    /// Returns whether `own` was formed as a duplicate of `other`. That is the case if both have the same founders,
-    /// and this node has the name and the address of one of them. The test is strict because a mere mistake in an
-    /// address must not stop a serving cluster.
-    static boolean isDuplicateOf(FormedCluster own, FormedCluster other, String name, String address) {
-        FormedCluster.Member founder = memberOrLostNamed(other, name);
+    /// Returns whether `ownCluster` was formed as a duplicate of `otherCluster`. That is the case if both have the
+    /// same founders, and this node has the name and the address of one of them. The test is strict because a mere
+    /// mistake in an address must not stop a serving cluster.
+    static boolean isDuplicateOf(FormedCluster ownCluster, FormedCluster otherCluster, String name, String address) {
+        FormedCluster.Member founder = memberOrLostNamed(otherCluster, name);
         return founder != null
                 && founder.address().equalsIgnoreCase(address)
-                && own.terms().nodes().equals(other.terms().nodes());
+                && ownCluster.terms().nodes().equals(otherCluster.terms().nodes());
     }
 
     /// Returns the address of the cluster's only founder if that node was declared lost, and otherwise null. Members
     /// keep contacting this address, because the founder gets no heartbeats and may be started again with an empty
     /// data directory.
-    public static @Nullable String addressOfLost(FormedCluster formed) {
+    public static @Nullable String addressOfLostFounder(FormedCluster formed) {
         List<String> founders = formed.terms().members();
         FormedCluster.Member founder = founders.size() == 1 ? memberOrLostNamed(formed, founders.getFirst()) : null;
         // A founder whose name or address belongs to a current member was not lost, or has been replaced.
@@ -69,7 +69,7 @@ public final class Founders {
     }
 
     /// Returns a warning with the configuration line that prevents such a second cluster.
-    public static String advice(String name, FormedCluster formed) {
+    public static String configurationAdvice(String name, FormedCluster formed) {
         String nodes = formed.members().stream()
                 .filter(member -> !member.address().isEmpty())
                 .map(member -> "\"" + member.name() + "=" + member.address() + "\"")

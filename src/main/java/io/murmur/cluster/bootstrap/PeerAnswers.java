@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /// @param heard the replies, by the node name to which the request was addressed
 /// @param rivals by node name, a data directory that claims the name although another one replies under it
 public record PeerAnswers(
-        long round, long endsNanos, long nextMillis, SortedMap<String, Heard> heard, SortedMap<String, Rival> rivals) {
+        long round, long endsNanos, long nextMillis, SortedMap<String, PeerReply> heard, SortedMap<String, Rival> rivals) {
 
     /// One reply, with the round in which it arrived.
-    public record Heard(long round, Introduction peer, ClusterTerms terms, BootstrapPhase phase) {}
+    public record PeerReply(long round, Introduction peer, ClusterTerms terms, BootstrapPhase phase) {}
 
     /// A second data directory that claims a node name.
     public record Rival(long round, NodeId node) {}
@@ -37,37 +37,37 @@ public record PeerAnswers(
 
     /// Returns the reply of `name` in the current round, or null if there is none.
     @Nullable
-    Heard inCurrentRound(String name) {
-        Heard last = heard.get(name);
+    PeerReply inCurrentRound(String name) {
+        PeerReply last = heard.get(name);
         return last != null && last.round() == round ? last : null;
     }
 
     /// Returns whether a member of `cluster` has replied in the current round.
     boolean hasHeardOf(ClusterId cluster) {
         return heard.values().stream()
-                .anyMatch(one -> one.round() == round
-                        && one.phase() instanceof BootstrapPhase.Member(var formed)
+                .anyMatch(reply -> reply.round() == round
+                        && reply.phase() instanceof BootstrapPhase.Member(var formed)
                         && formed.cluster().equals(cluster));
     }
 
-    PeerAnswers begin(BootstrapEvent.RoundBegun begun) {
+    PeerAnswers beginRound(BootstrapEvent.RoundBegun begun) {
         // Keep the replies of the round that ends now, and drop older ones.
-        TreeMap<String, Heard> recent = new TreeMap<>(heard);
+        TreeMap<String, PeerReply> recent = new TreeMap<>(heard);
         recent.values().removeIf(entry -> entry.round() != round);
         TreeMap<String, Rival> recentRivals = new TreeMap<>(rivals);
         recentRivals.values().removeIf(entry -> entry.round() != round);
         return new PeerAnswers(begun.round(), begun.endsNanos(), begun.nextMillis(), recent, recentRivals);
     }
 
-    PeerAnswers with(String name, Heard answer) {
-        TreeMap<String, Heard> more = new TreeMap<>(heard);
-        more.put(name, answer);
-        return new PeerAnswers(round, endsNanos, nextMillis, more, rivals);
+    PeerAnswers withReply(String name, PeerReply answer) {
+        TreeMap<String, PeerReply> updated = new TreeMap<>(heard);
+        updated.put(name, answer);
+        return new PeerAnswers(round, endsNanos, nextMillis, updated, rivals);
     }
 
     PeerAnswers withRival(String name, NodeId node) {
-        TreeMap<String, Rival> more = new TreeMap<>(rivals);
-        more.put(name, new Rival(round, node));
-        return new PeerAnswers(round, endsNanos, nextMillis, heard, more);
+        TreeMap<String, Rival> updated = new TreeMap<>(rivals);
+        updated.put(name, new Rival(round, node));
+        return new PeerAnswers(round, endsNanos, nextMillis, heard, updated);
     }
 }

@@ -27,25 +27,25 @@ final class VoteCount {
 
     /// Returns this node and the nodes that replied "blank".
     ///
-    /// @param strict false to also count data directories that have voted
-    List<FormedCluster.Member> blank(PeerAnswers answers, boolean strict) {
-        return selfAnd(
+    /// @param isStrict false to also count data directories that have voted
+    List<FormedCluster.Member> blankMembers(PeerAnswers answers, boolean isStrict) {
+        return selfAndPeersMatching(
                 answers,
-                phase -> phase instanceof BootstrapPhase.Blank || (!strict && phase instanceof BootstrapPhase.Voted));
+                phase -> phase instanceof BootstrapPhase.Blank || (!isStrict && phase instanceof BootstrapPhase.Voted));
     }
 
     /// Returns this node and the nodes that replied that their vote for `proposal` is durable.
     List<FormedCluster.Member> voters(PeerAnswers answers, Proposal proposal) {
-        return selfAnd(
+        return selfAndPeersMatching(
                 answers, phase -> phase instanceof BootstrapPhase.Voted(var voted, _) && voted.equals(proposal));
     }
 
-    private List<FormedCluster.Member> selfAnd(PeerAnswers answers, Predicate<BootstrapPhase> counts) {
+    private List<FormedCluster.Member> selfAndPeersMatching(PeerAnswers answers, Predicate<BootstrapPhase> isCounted) {
         List<FormedCluster.Member> counted = new ArrayList<>();
         counted.add(new FormedCluster.Member(self.name(), self.node()));
         for (String name : terms.members()) {
-            PeerAnswers.Heard heard = answers.inCurrentRound(name);
-            if (heard != null && counts.test(heard.phase())) {
+            PeerAnswers.PeerReply heard = answers.inCurrentRound(name);
+            if (heard != null && isCounted.test(heard.phase())) {
                 counted.add(new FormedCluster.Member(name, heard.peer().node()));
             }
         }
@@ -55,11 +55,11 @@ final class VoteCount {
     /// Returns whether `counted` contains every configured member. A majority is not enough: it could form a second
     /// cluster while other nodes still belong to the first.
     boolean hasAll(List<FormedCluster.Member> counted) {
-        int all = terms.members().size();
+        int memberCount = terms.members().size();
         // Only tests switch the safeguard off, to show that a majority is unsafe.
-        return counted.size() == all
+        return counted.size() == memberCount
                 || (!safeguards.has(Safeguard.FORMATION_NEEDS_ALL)
-                        && counted.size() > all / 2
+                        && counted.size() > memberCount / 2
                         && counted.size() >= terms.replicas());
     }
 }

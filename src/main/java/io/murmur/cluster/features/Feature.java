@@ -78,7 +78,7 @@ public enum Feature {
     }
 
     /// Returns whether all members of a cluster at `commonLevel` support this feature.
-    public boolean isIn(int commonLevel) {
+    public boolean isAvailableAt(int commonLevel) {
         return level <= commonLevel;
     }
 }

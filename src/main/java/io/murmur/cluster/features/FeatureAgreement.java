@@ -22,128 +22,128 @@ public final class FeatureAgreement {
     private record MemberLevels(long boot, int level, int supported) {}
 
     private final TreeMap<NodeId, MemberLevels> others = new TreeMap<>();
-    private final TreeMap<NodeId, Integer> applicants = new TreeMap<>();
+    private final TreeMap<NodeId, Integer> applicantLevels = new TreeMap<>();
     private int directoryLevel;
-    private int common;
-    private boolean databases;
+    private int commonLevel;
+    private boolean areDatabasesOn;
 
     /// Creates the agreement for one node.
     ///
     /// @param others all other members
-    /// @param common the common level stored by an earlier process of this node; 0 if there is none
-    /// @param databases whether that process knew that numbered databases are switched on
+    /// @param commonLevel the common level stored by an earlier process of this node; 0 if there is none
+    /// @param areDatabasesOn whether that process knew that numbered databases are switched on
     /// @param directoryLevel the highest level whose data this node's data directory may hold
-    public FeatureAgreement(Collection<NodeId> others, int common, boolean databases, int directoryLevel) {
+    public FeatureAgreement(Collection<NodeId> others, int commonLevel, boolean areDatabasesOn, int directoryLevel) {
         this.directoryLevel = directoryLevel;
-        this.common = common;
-        this.databases = databases;
+        this.commonLevel = commonLevel;
+        this.areDatabasesOn = areDatabasesOn;
         others.forEach(node -> this.others.put(node, new MemberLevels(0, 0, 0)));
-        raise();
+        raiseCommonLevel();
     }
 
     /// Replaces the set of other members with `nodes`.
-    public void follow(Collection<NodeId> nodes) {
+    public void updateMembers(Collection<NodeId> nodes) {
         others.keySet().retainAll(nodes);
         nodes.forEach(node -> others.putIfAbsent(node, new MemberLevels(0, 0, 0)));
-        raise();
+        raiseCommonLevel();
     }
 
     /// Records a heartbeat of a member's process. Until a new process reports its level, it counts as the first
     /// release.
     public void onHeartbeat(NodeId node, long boot) {
-        MemberLevels told = others.get(node);
-        if (told != null && told.boot() != boot) {
+        MemberLevels reported = others.get(node);
+        if (reported != null && reported.boot() != boot) {
             others.put(node, new MemberLevels(boot, 0, 0));
         }
     }
 
     /// Records the level that a member's process has reported.
-    public void told(NodeId node, long boot, LevelAnnouncement level) {
+    public void reported(NodeId node, long boot, LevelAnnouncement level) {
         onHeartbeat(node, boot);
-        MemberLevels before = others.get(node);
-        if (before != null) {
-            others.put(node, new MemberLevels(boot, level.own(), Math.max(level.own(), before.supported())));
+        MemberLevels previous = others.get(node);
+        if (previous != null) {
+            others.put(node, new MemberLevels(boot, level.own(), Math.max(level.own(), previous.supported())));
             // The common level never falls, so a higher value from any member is valid.
-            common = Math.max(common, level.common());
-            databases |= level.databases();
-            raise();
+            commonLevel = Math.max(commonLevel, level.common());
+            areDatabasesOn |= level.databases();
+            raiseCommonLevel();
         }
     }
 
     /// Records that a member's process supports a higher level than that of its data directory.
-    public void supports(NodeId node, long boot, LevelSupported supported) {
+    public void onLevelSupported(NodeId node, long boot, LevelSupported supported) {
         onHeartbeat(node, boot);
-        others.computeIfPresent(node, (_, told) -> new MemberLevels(boot, told.level(), supported.level()));
+        others.computeIfPresent(node, (_, reported) -> new MemberLevels(boot, reported.level(), supported.level()));
     }
 
     /// Returns the level that all members support. This node's data directory should be raised to it.
     public int supportedByAll() {
         int lowest =
                 others.values().stream().mapToInt(MemberLevels::supported).min().orElse(Feature.OWN_LEVEL);
-        return Math.min(Feature.OWN_LEVEL, Math.max(common, lowest));
+        return Math.min(Feature.OWN_LEVEL, Math.max(commonLevel, lowest));
     }
 
     /// Records that this node's data directory has durably been raised to `level`.
-    public void directoryRaised(int level) {
+    public void onDirectoryRaised(int level) {
         directoryLevel = level;
-        raise();
+        raiseCommonLevel();
     }
 
     /// Records the level of a node that is not a member and asks to join.
-    public void applied(NodeId node, LevelAnnouncement level) {
-        if (applicants.size() >= APPLICANTS_MAX) {
+    public void onJoinRequest(NodeId node, LevelAnnouncement level) {
+        if (applicantLevels.size() >= APPLICANTS_MAX) {
             // Forgetting the applicants is safe, because they retry.
-            applicants.clear();
+            applicantLevels.clear();
         }
-        applicants.put(node, level.own());
+        applicantLevels.put(node, level.own());
     }
 
     /// Returns whether a node that asks to join supports all features that the cluster uses.
     public boolean admits(NodeId applicant) {
-        return applicants.getOrDefault(applicant, UNREPORTED_APPLICANT_LEVEL) >= common;
+        return applicantLevels.getOrDefault(applicant, UNREPORTED_APPLICANT_LEVEL) >= commonLevel;
     }
 
     /// Returns whether the current process of a member has reported a level below the common one. Such a process
     /// could misread messages and rows.
     public boolean isOutdated(NodeId member) {
-        MemberLevels told = others.get(member);
+        MemberLevels reported = others.get(member);
         // A level of 0 means that the process has not reported yet, or runs the first release.
-        return told != null && told.supported() > 0 && told.supported() < common;
+        return reported != null && reported.supported() > 0 && reported.supported() < commonLevel;
     }
 
     /// Switches numbered databases on, at once on this node and soon on all members. They cannot be switched off.
     ///
     /// @return whether they are on, which requires that all members support them
     public boolean switchDatabasesOn() {
-        databases |= has(Feature.DATABASES);
-        return databases;
+        areDatabasesOn |= has(Feature.DATABASES);
+        return areDatabasesOn;
     }
 
     /// Returns whether numbered databases were switched on.
     public boolean hasDatabases() {
-        return databases;
+        return areDatabasesOn;
     }
 
-    private void raise() {
+    private void raiseCommonLevel() {
         int lowest = directoryLevel;
-        for (MemberLevels told : others.values()) {
-            lowest = Math.min(lowest, told.level());
+        for (MemberLevels reported : others.values()) {
+            lowest = Math.min(lowest, reported.level());
         }
-        common = Math.max(common, lowest);
+        commonLevel = Math.max(commonLevel, lowest);
     }
 
     /// Returns the levels that this node reports.
-    public LevelAnnouncement own() {
-        return new LevelAnnouncement(directoryLevel, common, databases);
+    public LevelAnnouncement announcement() {
+        return new LevelAnnouncement(directoryLevel, commonLevel, areDatabasesOn);
     }
 
-    public int common() {
-        return common;
+    public int commonLevel() {
+        return commonLevel;
     }
 
     /// Returns whether all members support the feature. [Feature#DATABASES] is in use only if [#hasDatabases] is also
     /// true.
     public boolean has(Feature feature) {
-        return feature.isIn(common);
+        return feature.isAvailableAt(commonLevel);
     }
 }

@@ -14,32 +14,32 @@ record Bucket(List<DatedReport> reports, long hash) {
 
     static final Bucket EMPTY = new Bucket(List.of(), 0);
 
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+    private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
     @Nullable
-    DatedReport of(NodeId origin) {
-        int place = placeOf(origin);
-        return place < 0 ? null : reports.get(place);
+    DatedReport find(NodeId origin) {
+        int position = binarySearch(origin);
+        return position < 0 ? null : reports.get(position);
     }
 
-    /// Returns a copy with `known`, which replaces any earlier report about the same node.
-    Bucket put(DatedReport known) {
-        int place = placeOf(known.origin());
-        List<DatedReport> next = new ArrayList<>(reports.size() + 1);
-        next.addAll(reports);
-        long sum = hash + hashOf(known);
-        if (place < 0) {
+    /// Returns a copy with `report`, which replaces any earlier report about the same node.
+    Bucket put(DatedReport report) {
+        int position = binarySearch(report.origin());
+        List<DatedReport> updated = new ArrayList<>(reports.size() + 1);
+        updated.addAll(reports);
+        long sum = hash + hashOf(report);
+        if (position < 0) {
             // A negative position encodes the insertion point.
-            next.add(-place - 1, known);
+            updated.add(-position - 1, report);
         } else {
             // `set` returns the replaced report, whose hash leaves the sum.
-            sum -= hashOf(next.set(place, known));
+            sum -= hashOf(updated.set(position, report));
         }
-        return new Bucket(List.copyOf(next), sum);
+        return new Bucket(List.copyOf(updated), sum);
     }
 
     /// Returns the position of the report about `origin`, or `-(insertion point) - 1` if there is none.
-    private int placeOf(NodeId origin) {
+    private int binarySearch(NodeId origin) {
         int low = 0;
         int high = reports.size() - 1;
         while (low <= high) {
@@ -62,9 +62,9 @@ record Bucket(List<DatedReport> reports, long hash) {
         return (int) mix(origin.bits()) & (count - 1);
     }
 
-    static long hashOf(DatedReport known) {
-        Version version = known.report().version();
-        long hash = mix(known.origin().bits());
+    static long hashOf(DatedReport report) {
+        Version version = report.report().version();
+        long hash = mix(report.origin().bits());
         hash = mix(hash ^ version.generation());
         hash = mix(hash ^ version.boot());
         return mix(hash ^ version.number());
@@ -73,7 +73,7 @@ record Bucket(List<DatedReport> reports, long hash) {
     /// Mixes the bits with Stafford's variant 13 of MurmurHash3's finaliser, as in SplitMix64 (Steele, Lea, Flood,
     /// 2014).
     private static long mix(long value) {
-        long mixed = value + GOLDEN;
+        long mixed = value + GOLDEN_GAMMA;
         mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
         return mixed ^ (mixed >>> 31);

@@ -10,8 +10,8 @@ import io.murmur.machine.Now;
 /// The reports about a node form a lattice in which the newer version wins. Of two copies of the same version, the
 /// copy with the earlier time wins. It is the better estimate, because ages do not include the time on the network.
 ///
-/// @param madeNanos the latest possible creation time, by this node's monotonic clock
-public record DatedReport(Report report, long madeNanos) {
+/// @param createdNanos the latest possible creation time, by this node's monotonic clock
+public record DatedReport(Report report, long createdNanos) {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -26,7 +26,7 @@ public record DatedReport(Report report, long madeNanos) {
 
     /// Returns a lower bound for the age of the report.
     public long ageMillis(long nowNanos) {
-        return Math.max(0, nowNanos - madeNanos) / NANOS_PER_MILLI;
+        return Math.max(0, nowNanos - createdNanos) / NANOS_PER_MILLI;
     }
 
     AgedReport withAge(Now now) {
@@ -36,6 +36,6 @@ public record DatedReport(Report report, long madeNanos) {
     boolean isNewerThan(DatedReport other) {
         int byVersion = report.version().compareTo(other.report.version());
         // The times are subtracted, because a monotonic clock may overflow.
-        return byVersion == 0 ? madeNanos - other.madeNanos < 0 : byVersion > 0;
+        return byVersion == 0 ? createdNanos - other.createdNanos < 0 : byVersion > 0;
     }
 }

@@ -41,10 +41,10 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     private final NodeId self;
     private final GossipSettings settings;
     private final RandomGenerator random;
-    private final OwnReports own;
-    private final RoundTrips trips = new RoundTrips();
+    private final OwnReports ownReports;
+    private final RoundTrips roundTrips = new RoundTrips();
     private final ReportSelection selection;
-    private final RecentReports recent = new RecentReports();
+    private final RecentReports recentReports = new RecentReports();
     private Members members;
     private GossipTable table;
     private long correlation;
@@ -65,8 +65,8 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
         this.table = known;
         this.settings = settings;
         this.random = random;
-        DatedReport past = known.of(self);
-        this.own = new OwnReports(identity, past == null ? null : past.report(), settings);
+        DatedReport previousReport = known.find(self);
+        this.ownReports = new OwnReports(identity, previousReport == null ? null : previousReport.report(), settings);
         this.selection = new ReportSelection(settings.reportBytesMax(), random);
         this.correlation = random.nextLong();
     }
@@ -81,33 +81,33 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
     public void on(GossipInput input, Now now, Outputs<Void> out) {
         switch (input) {
             case GossipInput.Ticked(var condition) -> tick(condition, now, out);
-            case GossipInput.Received(var from, var message) -> told(from, message, now, out);
+            case GossipInput.Received(var from, var message) -> received(from, message, now, out);
             case GossipInput.MembersChanged(var next) -> {
                 members = next;
-                trips.keep(next);
-                table = table.keeping(next);
+                roundTrips.retainOnly(next);
+                table = table.retainOnly(next);
             }
         }
     }
 
     private void tick(NodeCondition condition, Now now, Outputs<Void> out) {
-        recent.tick();
-        Report report = own.tick(condition, trips, members.count());
+        recentReports.tick();
+        Report report = ownReports.tick(condition, roundTrips, members.count());
         if (report != null) {
-            change(table.with(new DatedReport(report, now.nanos())), self);
+            updateTable(table.withIfNewer(new DatedReport(report, now.nanos())), self);
         }
         for (NodeId peer : randomPeers()) {
             correlation++;
-            trips.opened(correlation, peer, now);
+            roundTrips.onExchangeOpened(correlation, peer, now);
             out.send(peer, summary(correlation, BucketHashes.NONE, List.of(), now));
         }
     }
 
     private Set<NodeId> randomPeers() {
         Set<NodeId> peers = new TreeSet<>();
-        int others = members.count() - (members.contains(self) ? 1 : 0);
-        while (peers.size() < Math.min(settings.fanout(), others)) {
-            NodeId peer = members.at(random.nextInt(members.count()));
+        int otherMemberCount = members.count() - (members.contains(self) ? 1 : 0);
+        while (peers.size() < Math.min(settings.fanout(), otherMemberCount)) {
+            NodeId peer = members.get(random.nextInt(members.count()));
             if (!peer.equals(self)) {
                 peers.add(peer);
             }
@@ -117,9 +117,9 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
 
     /// Builds a summary of this node's table.
     ///
-    /// @param heard the reports that the other node has just sent, and therefore does not need
-    private Summary summary(long exchange, BucketHashes buckets, List<AgedReport> heard, Now now) {
-        return new Summary(exchange, table.hash(), buckets, recent.toSend(table, heard, now));
+    /// @param receivedReports the reports that the other node has just sent, and therefore does not need
+    private Summary summary(long exchange, BucketHashes buckets, List<AgedReport> receivedReports, Now now) {
+        return new Summary(exchange, table.hash(), buckets, recentReports.selectToSend(table, receivedReports, now));
     }
 
     private static List<ReportVersion> versions(List<DatedReport> reports) {
@@ -128,31 +128,31 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
                 .toList();
     }
 
-    private void told(NodeId from, GossipMessage message, Now now, Outputs<Void> out) {
+    private void received(NodeId from, GossipMessage message, Now now, Outputs<Void> out) {
         if (!members.contains(from) || from.equals(self)) {
             return;
         }
-        trips.answered(message.correlation(), from, now);
+        roundTrips.onReply(message.correlation(), from, now);
         switch (message) {
             case Summary summary -> {
-                summary.fresh().forEach(report -> learn(report, now));
-                answer(from, summary, now, out);
+                summary.recentReports().forEach(report -> mergeReport(report, now));
+                replyTo(from, summary, now, out);
             }
-            case Digest digest -> out.send(from, answer(digest, now));
+            case Digest digest -> out.send(from, replyTo(digest, now));
             case Delta delta -> {
-                delta.reports().forEach(report -> learn(report, now));
+                delta.reports().forEach(report -> mergeReport(report, now));
                 if (!delta.wanted().isEmpty()) {
                     out.send(from, new Delta(delta.correlation(), wanted(delta, now), List.of()));
                 }
             }
         }
-        Report again = own.reissueIfSuperseded();
-        if (again != null) {
-            change(table.with(new DatedReport(again, now.nanos())), self);
+        Report reissued = ownReports.reissueIfSuperseded();
+        if (reissued != null) {
+            updateTable(table.withIfNewer(new DatedReport(reissued, now.nanos())), self);
         }
     }
 
-    private void answer(NodeId to, Summary summary, Now now, Outputs<Void> out) {
+    private void replyTo(NodeId to, Summary summary, Now now, Outputs<Void> out) {
         boolean differs = summary.hash() != table.hash();
         // The peer has replied with its bucket hashes, so list the versions in the buckets that differ.
         if (!summary.isOpening()) {
@@ -161,7 +161,7 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
             }
         } else if (differs) {
             BucketHashes buckets = table.hashes(table.bucketCount());
-            out.send(to, summary(summary.correlation(), buckets, summary.fresh(), now));
+            out.send(to, summary(summary.correlation(), buckets, summary.recentReports(), now));
         } else {
             // The empty reply lets the peer measure the round trip time.
             out.send(to, new Delta(summary.correlation(), List.of(), List.of()));
@@ -170,10 +170,10 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
 
     /// Builds a digest of as many differing buckets as fit into one message.
     private Digest differing(Summary summary, int count) {
-        BucketHashes mine = table.hashes(count);
+        BucketHashes local = table.hashes(count);
         List<Integer> differing = new ArrayList<>();
         for (int bucket = 0; bucket < count; bucket++) {
-            if (!mine.agreesWith(summary.buckets(), bucket)) {
+            if (!local.agreesWith(summary.buckets(), bucket)) {
                 differing.add(bucket);
             }
         }
@@ -182,79 +182,79 @@ public final class GossipMachine implements Machine<GossipInput, Void> {
             // difference in a later round.
             differing.add(random.nextInt(count));
         }
-        TreeSet<Integer> chosen = new TreeSet<>();
+        TreeSet<Integer> chosenBuckets = new TreeSet<>();
         List<ReportVersion> versions = new ArrayList<>();
         for (Integer bucket : selection.shuffled(differing)) {
             List<DatedReport> reports = table.bucket(bucket, count);
             int bytes = (versions.size() + reports.size()) * ReportVersion.BYTES_MAX;
-            if (chosen.isEmpty() || bytes <= settings.messageBytesMax()) {
-                chosen.add(bucket);
+            if (chosenBuckets.isEmpty() || bytes <= settings.messageBytesMax()) {
+                chosenBuckets.add(bucket);
                 versions.addAll(versions(reports));
             }
         }
-        return new Digest(summary.correlation(), count, List.copyOf(chosen), versions);
+        return new Digest(summary.correlation(), count, List.copyOf(chosenBuckets), versions);
     }
 
     /// Returns the reports that are newer here, and requests the reports that are newer on the digest's sender.
-    private Delta answer(Digest digest, Now now) {
-        TreeMap<NodeId, Version> theirs = new TreeMap<>();
-        digest.versions().forEach(entry -> theirs.put(entry.origin(), entry.version()));
+    private Delta replyTo(Digest digest, Now now) {
+        TreeMap<NodeId, Version> remoteVersions = new TreeMap<>();
+        digest.versions().forEach(entry -> remoteVersions.put(entry.origin(), entry.version()));
         List<DatedReport> newer = new ArrayList<>();
         for (Integer bucket : digest.buckets()) {
             for (DatedReport known : table.bucket(bucket, digest.count())) {
-                Version version = theirs.get(known.origin());
+                Version version = remoteVersions.get(known.origin());
                 if (version == null || known.report().version().compareTo(version) > 0) {
                     newer.add(known);
                 }
             }
         }
         List<NodeId> wanted = new ArrayList<>();
-        theirs.forEach((origin, version) -> {
+        remoteVersions.forEach((origin, version) -> {
             if (isMissing(origin, version)) {
                 wanted.add(origin);
             }
         });
         int wantedMax = settings.wantedBytesMax() / Long.BYTES;
-        return new Delta(digest.correlation(), selection.of(newer, now), selection.draw(wanted, wantedMax));
+        return new Delta(digest.correlation(), selection.select(newer, now), selection.sample(wanted, wantedMax));
     }
 
     private boolean isMissing(NodeId origin, Version version) {
         if (origin.equals(self)) {
             // A report about this node is never fetched. If its version is newer, this node issues a report above it.
-            own.heard(version);
+            ownReports.onVersionSeen(version);
             return false;
         }
-        DatedReport mine = table.of(origin);
+        DatedReport local = table.find(origin);
         return members.contains(origin)
-                && (mine == null || version.compareTo(mine.report().version()) > 0);
+                && (local == null || version.compareTo(local.report().version()) > 0);
     }
 
     private List<AgedReport> wanted(Delta delta, Now now) {
         List<DatedReport> reports = new ArrayList<>();
         for (NodeId origin : delta.wanted()) {
-            DatedReport known = table.of(origin);
+            DatedReport known = table.find(origin);
             if (known != null) {
                 reports.add(known);
             }
         }
-        return selection.of(reports, now);
+        return selection.select(reports, now);
     }
 
-    private void learn(AgedReport told, Now now) {
-        DatedReport known = DatedReport.of(told, now);
+    private void mergeReport(AgedReport received, Now now) {
+        DatedReport known = DatedReport.of(received, now);
         if (known.origin().equals(self)) {
-            own.heard(told.report().version());
+            ownReports.onVersionSeen(received.report().version());
         } else if (members.contains(known.origin())) {
-            boolean compares = settings.safeguards().has(Safeguard.NEWEST_REPORT_WINS);
-            change(compares ? table.with(known) : table.put(known), known.origin());
+            boolean keepsNewest = settings.safeguards().has(Safeguard.NEWEST_REPORT_WINS);
+            updateTable(keepsNewest ? table.withIfNewer(known) : table.put(known), known.origin());
         }
     }
 
     @SuppressWarnings("ReferenceEquality") // A table that learns nothing stays the same object.
-    private void change(GossipTable next, NodeId origin) {
+    private void updateTable(GossipTable next, NodeId origin) {
         if (next != table) {
             table = next;
-            recent.learnt(origin);
+            recentReports.add(origin);
         }
     }
 }

@@ -17,7 +17,7 @@ public record GossipSettings(
 
     private static final int MESSAGE_BYTES_MIN = 2_048;
     private static final int OVERHEAD_BYTES = 32;
-    private static final int WANTED_PART = 4;
+    private static final int WANTED_BYTES_DIVISOR = 4;
 
     public static final GossipSettings DEFAULT = new GossipSettings(1, 64 * 1024, 64, 5, Safeguards.ALL);
 
@@ -37,11 +37,11 @@ public record GossipSettings(
 
     /// Returns the number of bytes in a message that are available for the ids of nodes whose reports are wanted.
     int wantedBytesMax() {
-        return messageBytesMax / WANTED_PART;
+        return messageBytesMax / WANTED_BYTES_DIVISOR;
     }
 
     /// Returns the number of rounds between two reports of a node.
-    int pauseRounds(int members) {
-        return Math.ceilDiv(members, reportsPerRound);
+    int pauseRounds(int memberCount) {
+        return Math.ceilDiv(memberCount, reportsPerRound);
     }
 }

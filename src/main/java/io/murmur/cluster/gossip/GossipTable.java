@@ -43,43 +43,43 @@ public final class GossipTable {
     }
 
     /// Returns the report about `origin`, or null if there is none.
-    public @Nullable DatedReport of(NodeId origin) {
-        return buckets.get(Bucket.indexOf(origin, buckets.size())).of(origin);
+    public @Nullable DatedReport find(NodeId origin) {
+        return buckets.get(Bucket.indexOf(origin, buckets.size())).find(origin);
     }
 
-    /// Returns a copy that contains `known`, or this same object if `known` is not newer than its report about that
+    /// Returns a copy that contains `report`, or this same object if `report` is not newer than its report about that
     /// node.
-    public GossipTable with(DatedReport known) {
-        DatedReport mine = of(known.origin());
-        return mine == null || known.isNewerThan(mine) ? put(known) : this;
+    public GossipTable withIfNewer(DatedReport report) {
+        DatedReport existing = find(report.origin());
+        return existing == null || report.isNewerThan(existing) ? put(report) : this;
     }
 
-    /// Returns a copy that contains `known`, even if this table has a newer report.
-    GossipTable put(DatedReport known) {
-        int index = Bucket.indexOf(known.origin(), buckets.size());
-        Bucket[] next = buckets.toArray(new Bucket[0]);
-        long before = next[index].hash();
-        next[index] = next[index].put(known);
+    /// Returns a copy that contains `report`, even if this table has a newer report.
+    GossipTable put(DatedReport report) {
+        int index = Bucket.indexOf(report.origin(), buckets.size());
+        Bucket[] updated = buckets.toArray(new Bucket[0]);
+        long previousHash = updated[index].hash();
+        updated[index] = updated[index].put(report);
         // The table's hash is the sum of the bucket hashes, so only the changed bucket's term is replaced.
-        return new GossipTable(List.of(next), hash - before + next[index].hash());
+        return new GossipTable(List.of(updated), hash - previousHash + updated[index].hash());
     }
 
     /// Returns a table with the newest reports of both tables.
     public GossipTable merge(GossipTable other) {
         GossipTable merged = this;
         for (Bucket bucket : other.buckets) {
-            for (DatedReport known : bucket.reports()) {
-                merged = merged.with(known);
+            for (DatedReport report : bucket.reports()) {
+                merged = merged.withIfNewer(report);
             }
         }
         return merged;
     }
 
     /// Returns a copy with only the reports about `members`.
-    GossipTable keeping(Members members) {
+    GossipTable retainOnly(Members members) {
         GossipTable kept = empty(members.count());
-        for (DatedReport known : all()) {
-            kept = members.contains(known.origin()) ? kept.put(known) : kept;
+        for (DatedReport report : all()) {
+            kept = members.contains(report.origin()) ? kept.put(report) : kept;
         }
         return kept;
     }
@@ -113,8 +113,8 @@ public final class GossipTable {
             Arrays.setAll(hashes, bucket -> buckets.get(bucket).hash());
         } else {
             // The other node uses another number of buckets, so the reports are regrouped.
-            for (DatedReport known : all()) {
-                hashes[Bucket.indexOf(known.origin(), count)] += Bucket.hashOf(known);
+            for (DatedReport report : all()) {
+                hashes[Bucket.indexOf(report.origin(), count)] += Bucket.hashOf(report);
             }
         }
         return BucketHashes.of(hashes);
@@ -127,9 +127,9 @@ public final class GossipTable {
         }
         List<DatedReport> found = new ArrayList<>();
         for (Bucket bucket : buckets) {
-            for (DatedReport known : bucket.reports()) {
-                if (Bucket.indexOf(known.origin(), count) == index) {
-                    found.add(known);
+            for (DatedReport report : bucket.reports()) {
+                if (Bucket.indexOf(report.origin(), count) == index) {
+                    found.add(report);
                 }
             }
         }

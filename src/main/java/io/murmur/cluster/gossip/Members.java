@@ -10,30 +10,30 @@ import java.util.TreeSet;
 /// The nodes of a cluster, sorted by id. Immutable, so that all state machines of a process can share it.
 public final class Members {
 
-    private final List<NodeId> ascending;
+    private final List<NodeId> sortedNodes;
 
     public Members(Collection<NodeId> nodes) {
-        this.ascending = List.copyOf(new TreeSet<>(nodes));
-        Invariant.check(!ascending.isEmpty(), "a cluster has members");
+        this.sortedNodes = List.copyOf(new TreeSet<>(nodes));
+        Invariant.check(!sortedNodes.isEmpty(), "a cluster has members");
     }
 
     /// Returns the number of members.
     public int count() {
-        return ascending.size();
+        return sortedNodes.size();
     }
 
     /// Returns the member at this position, counted from 0.
-    public NodeId at(int place) {
-        return ascending.get(place);
+    public NodeId get(int index) {
+        return sortedNodes.get(index);
     }
 
     /// Returns the position of `node`, or a negative number if it is not a member.
-    public int placeOf(NodeId node) {
-        return Collections.binarySearch(ascending, node);
+    public int indexOf(NodeId node) {
+        return Collections.binarySearch(sortedNodes, node);
     }
 
     /// Returns whether `node` is a member.
     public boolean contains(NodeId node) {
-        return placeOf(node) >= 0;
+        return indexOf(node) >= 0;
     }
 }

@@ -16,24 +16,24 @@ final class OwnReports {
     private final NodeId self;
     private final GossipSettings settings;
     private Version version;
-    private @Nullable Report last;
-    private long roundsSince;
+    private @Nullable Report lastReport;
+    private long roundsSinceReport;
     /// Whether other nodes have a report about this node whose version is higher than that of this process's last
     /// report.
     private boolean isSuperseded;
 
     /// Creates the reporter.
     ///
-    /// @param past the report about this node that is known at the start; null if there is none
-    OwnReports(GossipMachine.Identity identity, @Nullable Report past, GossipSettings settings) {
+    /// @param knownReport the report about this node that is known at the start; null if there is none
+    OwnReports(GossipMachine.Identity identity, @Nullable Report knownReport, GossipSettings settings) {
         this.self = identity.node();
         this.settings = settings;
         this.version = Version.ofBoot(identity.boot());
-        if (past != null && past.version().boot() == identity.boot()) {
-            version = past.version();
-            last = past;
-        } else if (past != null) {
-            heard(past.version());
+        if (knownReport != null && knownReport.version().boot() == identity.boot()) {
+            version = knownReport.version();
+            lastReport = knownReport;
+        } else if (knownReport != null) {
+            onVersionSeen(knownReport.version());
         }
     }
 
@@ -41,45 +41,45 @@ final class OwnReports {
     ///
     /// @return the report to send now; null if none is due
     @Nullable
-    Report tick(NodeCondition condition, RoundTrips trips, int members) {
-        roundsSince++;
-        Report before = last;
-        NodeCondition steady = before == null ? condition : condition.steadiedBy(before.condition());
-        return before == null || isDue(before, steady, members) ? make(steady, trips.delays()) : null;
+    Report tick(NodeCondition condition, RoundTrips roundTrips, int memberCount) {
+        roundsSinceReport++;
+        Report previous = lastReport;
+        NodeCondition steadyCondition = previous == null ? condition : condition.ignoringSmallChangesSince(previous.condition());
+        return previous == null || isDue(previous, steadyCondition, memberCount) ? createReport(steadyCondition, roundTrips.delays()) : null;
     }
 
     /// Returns whether a new report is due. Round trip times change all the time, so they never trigger a report.
     /// They are only included in the next one.
-    private boolean isDue(Report before, NodeCondition condition, int members) {
-        int pause = settings.pauseRounds(members);
+    private boolean isDue(Report previous, NodeCondition condition, int memberCount) {
+        int pauseRounds = settings.pauseRounds(memberCount);
         return isSuperseded
-                || condition.isUrgentAfter(before.condition())
-                || (!condition.equals(before.condition()) && roundsSince >= pause)
-                || (settings.repeatPauses() > 0 && roundsSince >= (long) pause * settings.repeatPauses());
+                || condition.isUrgentAfter(previous.condition())
+                || (!condition.equals(previous.condition()) && roundsSinceReport >= pauseRounds)
+                || (settings.repeatPauses() > 0 && roundsSinceReport >= (long) pauseRounds * settings.repeatPauses());
     }
 
-    private Report make(NodeCondition condition, List<Delay> delays) {
+    private Report createReport(NodeCondition condition, List<Delay> delays) {
         version = version.next();
         Report report = new Report(self, version, condition, delays);
-        last = report;
-        roundsSince = 0;
+        lastReport = report;
+        roundsSinceReport = 0;
         isSuperseded = false;
         return report;
     }
 
     /// Records the version of another node's report about this node. If that version is higher than the own one, it
     /// comes from an earlier process, and the next report must exceed it.
-    void heard(Version received) {
+    void onVersionSeen(Version received) {
         if (settings.safeguards().has(Safeguard.SUPERSEDE_OWN_OLD_REPORTS) && received.compareTo(version) > 0) {
             version = version.superseding(received);
             isSuperseded = true;
         }
     }
 
-    /// Returns the last report with a higher version if [#heard] has made that necessary, and otherwise null.
+    /// Returns the last report with a higher version if [#onVersionSeen] has made that necessary, and otherwise null.
     @Nullable
     Report reissueIfSuperseded() {
-        Report before = last;
-        return isSuperseded && before != null ? make(before.condition(), before.delays()) : null;
+        Report previous = lastReport;
+        return isSuperseded && previous != null ? createReport(previous.condition(), previous.delays()) : null;
     }
 }

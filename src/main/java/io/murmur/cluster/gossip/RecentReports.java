@@ -16,38 +16,38 @@ final class RecentReports {
 
     /// The number of rounds for which a report counts as recent. By then almost every node has it, and the rest
     /// find it by comparing hashes.
-    private static final int ROUNDS = 8;
+    private static final int RECENT_ROUNDS = 8;
 
     /// The maximum total size of the reports that are sent without a request.
     private static final int BYTES_MAX = 1_024;
 
     /// For each node, the round in which its newest report arrived; the oldest arrival comes first.
-    private final LinkedHashMap<NodeId, Long> learntInRound = new LinkedHashMap<>();
+    private final LinkedHashMap<NodeId, Long> arrivalRounds = new LinkedHashMap<>();
     private long round;
 
     void tick() {
         round++;
-        while (!learntInRound.isEmpty() && learntInRound.firstEntry().getValue() < round - ROUNDS) {
-            learntInRound.pollFirstEntry();
+        while (!arrivalRounds.isEmpty() && arrivalRounds.firstEntry().getValue() < round - RECENT_ROUNDS) {
+            arrivalRounds.pollFirstEntry();
         }
     }
 
-    void learnt(NodeId origin) {
-        learntInRound.putLast(origin, round);
+    void add(NodeId origin) {
+        arrivalRounds.putLast(origin, round);
     }
 
-    /// Returns the recent reports to send, newest first. The reports in `heard` are omitted, because the other node
-    /// has just sent them.
-    List<AgedReport> toSend(GossipTable table, List<AgedReport> heard, Now now) {
-        TreeMap<NodeId, Version> known = new TreeMap<>();
-        heard.forEach(received ->
-                known.put(received.report().origin(), received.report().version()));
+    /// Returns the recent reports to send, newest first. The reports in `receivedReports` are omitted, because the
+    /// other node has just sent them.
+    List<AgedReport> selectToSend(GossipTable table, List<AgedReport> receivedReports, Now now) {
+        TreeMap<NodeId, Version> receivedVersions = new TreeMap<>();
+        receivedReports.forEach(received ->
+                receivedVersions.put(received.report().origin(), received.report().version()));
         List<AgedReport> selected = new ArrayList<>();
         int bytes = 0;
-        for (Map.Entry<NodeId, Long> each : learntInRound.sequencedEntrySet().reversed()) {
-            DatedReport mine = table.of(each.getKey());
-            if (mine != null && !mine.report().version().equals(known.get(each.getKey()))) {
-                AgedReport report = mine.withAge(now);
+        for (Map.Entry<NodeId, Long> entry : arrivalRounds.sequencedEntrySet().reversed()) {
+            DatedReport local = table.find(entry.getKey());
+            if (local != null && !local.report().version().equals(receivedVersions.get(entry.getKey()))) {
+                AgedReport report = local.withAge(now);
                 bytes += report.bytesMax();
                 if (bytes > BYTES_MAX) {
                     break;

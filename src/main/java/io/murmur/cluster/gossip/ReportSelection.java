@@ -22,44 +22,44 @@ final class ReportSelection {
     }
 
     /// Returns the reports to send. The result has at least one report unless `candidates` is empty.
-    List<AgedReport> of(List<DatedReport> candidates, Now now) {
-        List<DatedReport> rest = new ArrayList<>(candidates);
-        rest.sort(Comparator.comparingLong((DatedReport known) -> known.ageMillis(now.nanos()))
+    List<AgedReport> select(List<DatedReport> candidates, Now now) {
+        List<DatedReport> ordered = new ArrayList<>(candidates);
+        ordered.sort(Comparator.comparingLong((DatedReport candidate) -> candidate.ageMillis(now.nanos()))
                 .thenComparing(DatedReport::origin));
-        List<AgedReport> page = new ArrayList<>();
+        List<AgedReport> selected = new ArrayList<>();
         int bytes = 0;
-        boolean drawn = false;
-        for (int next = 0; next < rest.size(); next++) {
+        boolean isShuffled = false;
+        for (int index = 0; index < ordered.size(); index++) {
             // Half of the message is full, so the remaining candidates are taken in random order.
-            if (!drawn && bytes > bytesMax / 2) {
-                drawn = true;
-                shuffle(rest.subList(next, rest.size()));
+            if (!isShuffled && bytes > bytesMax / 2) {
+                isShuffled = true;
+                shuffle(ordered.subList(index, ordered.size()));
             }
-            AgedReport report = rest.get(next).withAge(now);
+            AgedReport report = ordered.get(index).withAge(now);
             bytes += report.bytesMax();
-            if (bytes > bytesMax && !page.isEmpty()) {
+            if (bytes > bytesMax && !selected.isEmpty()) {
                 break;
             }
-            page.add(report);
+            selected.add(report);
         }
-        return page;
+        return selected;
     }
 
     /// Returns at most `max` randomly chosen elements.
-    <T> List<T> draw(List<T> all, int max) {
-        return all.size() <= max ? all : shuffled(all).subList(0, max);
+    <T> List<T> sample(List<T> elements, int max) {
+        return elements.size() <= max ? elements : shuffled(elements).subList(0, max);
     }
 
-    <T> List<T> shuffled(List<T> all) {
-        List<T> shuffled = new ArrayList<>(all);
+    <T> List<T> shuffled(List<T> elements) {
+        List<T> shuffled = new ArrayList<>(elements);
         shuffle(shuffled);
         return shuffled;
     }
 
     /// Shuffles the list in place, with the Fisher-Yates algorithm.
-    private <T> void shuffle(List<T> all) {
-        for (int last = all.size() - 1; last > 0; last--) {
-            Collections.swap(all, last, random.nextInt(last + 1));
+    private <T> void shuffle(List<T> elements) {
+        for (int last = elements.size() - 1; last > 0; last--) {
+            Collections.swap(elements, last, random.nextInt(last + 1));
         }
     }
 }

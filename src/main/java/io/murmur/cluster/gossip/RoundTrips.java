@@ -14,51 +14,51 @@ import java.util.TreeMap;
 final class RoundTrips {
 
     /// The maximum number of exchanges that are remembered while their reply is pending.
-    private static final int OPEN_MAX = 64;
+    private static final int PENDING_MAX = 64;
 
     private static final long NANOS_PER_MICRO = 1_000;
     /// The smoothing divisor for a sample above the current value, which has a weight of 1/8 as in TCP (RFC 6298,
     /// section 2). A lower sample has a weight of 1/2, because queues can make a round trip longer but nothing
     /// makes it shorter.
-    private static final int RISING = 8;
+    private static final int RISING_DIVISOR = 8;
 
-    private static final int FALLING = 2;
+    private static final int FALLING_DIVISOR = 2;
 
-    private record Open(NodeId peer, long nanos) {}
+    private record PendingExchange(NodeId peer, long nanos) {}
 
-    private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
-    private final TreeMap<NodeId, Long> smoothed = new TreeMap<>();
+    private final LinkedHashMap<Long, PendingExchange> pending = new LinkedHashMap<>();
+    private final TreeMap<NodeId, Long> smoothedMicros = new TreeMap<>();
 
-    void opened(long correlation, NodeId peer, Now now) {
-        open.put(correlation, new Open(peer, now.nanos()));
-        if (open.size() > OPEN_MAX) {
-            open.pollFirstEntry();
+    void onExchangeOpened(long correlation, NodeId peer, Now now) {
+        pending.put(correlation, new PendingExchange(peer, now.nanos()));
+        if (pending.size() > PENDING_MAX) {
+            pending.pollFirstEntry();
         }
     }
 
-    void answered(long correlation, NodeId from, Now now) {
-        Open first = open.get(correlation);
-        if (first == null || !first.peer.equals(from)) {
+    void onReply(long correlation, NodeId from, Now now) {
+        PendingExchange exchange = pending.get(correlation);
+        if (exchange == null || !exchange.peer.equals(from)) {
             return;
         }
-        open.remove(correlation);
-        long micros = (now.nanos() - first.nanos) / NANOS_PER_MICRO;
-        Long before = smoothed.get(from);
-        if (before != null) {
-            smoothed.put(from, before + (micros - before) / (micros < before ? FALLING : RISING));
-        } else if (smoothed.size() < Report.DELAYS_MAX) {
-            smoothed.put(from, micros);
+        pending.remove(correlation);
+        long micros = (now.nanos() - exchange.nanos) / NANOS_PER_MICRO;
+        Long previousMicros = smoothedMicros.get(from);
+        if (previousMicros != null) {
+            smoothedMicros.put(from, previousMicros + (micros - previousMicros) / (micros < previousMicros ? FALLING_DIVISOR : RISING_DIVISOR));
+        } else if (smoothedMicros.size() < Report.DELAYS_MAX) {
+            smoothedMicros.put(from, micros);
         }
     }
 
-    void keep(Members members) {
-        smoothed.keySet().removeIf(node -> !members.contains(node));
+    void retainOnly(Members members) {
+        smoothedMicros.keySet().removeIf(node -> !members.contains(node));
     }
 
     /// Returns the round trip times, sorted by node.
     List<Delay> delays() {
-        List<Delay> delays = new ArrayList<>(smoothed.size());
-        smoothed.forEach((peer, micros) -> delays.add(new Delay(peer, micros)));
+        List<Delay> delays = new ArrayList<>(smoothedMicros.size());
+        smoothedMicros.forEach((peer, micros) -> delays.add(new Delay(peer, micros)));
         return delays;
     }
 }

@@ -23,10 +23,10 @@ final class ClockGuard {
     }
 
     MembershipView.Clock verdict() {
-        return new MembershipView.Clock(isOff(leadMillis), leadMillis);
+        return new MembershipView.Clock(isSkewed(leadMillis), leadMillis);
     }
 
-    private boolean isOff(long lead) {
+    private boolean isSkewed(long lead) {
         return Math.abs(lead) > guardMillis;
     }
 
@@ -34,7 +34,7 @@ final class ClockGuard {
     ///
     /// @param peers all other members
     void update(Collection<PeerState> peers, Now now) {
-        int needed = Quorums.majorityOf(peers.size() + 1);
+        int majority = Quorums.majorityOf(peers.size() + 1);
         List<Long> leads = new ArrayList<>();
         for (PeerState peer : peers) {
             if (peer.clock().isKnown(now)) {
@@ -44,12 +44,12 @@ final class ClockGuard {
         Collections.sort(leads);
         // `lead` is the amount by which this clock is ahead of a majority, and `trail` the negative amount by which
         // it is behind one. At most one of them is not zero.
-        long lead = leads.size() < needed ? 0 : Math.max(0, leads.get(leads.size() - needed));
-        long trail = leads.size() < needed ? 0 : Math.min(0, leads.get(needed - 1));
-        long next = lead + trail;
+        long lead = leads.size() < majority ? 0 : Math.max(0, leads.get(leads.size() - majority));
+        long trail = leads.size() < majority ? 0 : Math.min(0, leads.get(majority - 1));
+        long newLeadMillis = lead + trail;
         // Ignore small changes, because each change publishes a new membership view.
-        if (isOff(next) != isOff(leadMillis) || Math.abs(next - leadMillis) >= MembershipView.LEAD_STEP_MILLIS) {
-            leadMillis = next;
+        if (isSkewed(newLeadMillis) != isSkewed(leadMillis) || Math.abs(newLeadMillis - leadMillis) >= MembershipView.LEAD_STEP_MILLIS) {
+            leadMillis = newLeadMillis;
         }
     }
 }

@@ -16,13 +16,13 @@ final class ClockOffsetWindow {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final long bucketNanos;
-    private long bucketStarted;
-    private long firstSampled;
-    private long current = NONE;
-    private long previous = NONE;
+    private long bucketStartNanos;
+    private long firstSampleNanos;
+    private long currentMinimum = NONE;
+    private long previousMinimum = NONE;
     /// The last known difference, which is kept while the peer is silent. Until a difference is known, it is the
     /// minimum of the first samples.
-    private long last = NONE;
+    private long lastOffsetMillis = NONE;
     private boolean wasKnown;
 
     ClockOffsetWindow(long windowMillis) {
@@ -31,37 +31,37 @@ final class ClockOffsetWindow {
 
     /// Discards the samples, because the peer has a new process that may run on another machine.
     void clear() {
-        current = NONE;
-        previous = NONE;
+        currentMinimum = NONE;
+        previousMinimum = NONE;
     }
 
-    void sample(long peerWallMillis, Now now) {
+    void addSample(long peerWallMillis, Now now) {
         rotateBuckets(now);
         if (isEmpty()) {
-            firstSampled = now.nanos();
+            firstSampleNanos = now.nanos();
         }
-        current = Math.min(current, monotonicMillis(now.nanos()) - peerWallMillis);
-        last = wasKnown ? last : Math.min(last, current);
+        currentMinimum = Math.min(currentMinimum, monotonicMillis(now.nanos()) - peerWallMillis);
+        lastOffsetMillis = wasKnown ? lastOffsetMillis : Math.min(lastOffsetMillis, currentMinimum);
     }
 
     boolean isKnown(Now now) {
         rotateBuckets(now);
-        return !isEmpty() && now.nanos() - firstSampled >= bucketNanos;
+        return !isEmpty() && now.nanos() - firstSampleNanos >= bucketNanos;
     }
 
     private boolean isEmpty() {
-        return Math.min(current, previous) == NONE;
+        return Math.min(currentMinimum, previousMinimum) == NONE;
     }
 
     /// Returns how far this node's clock is ahead, in milliseconds. May be called only while [#isKnown] is true.
     long leadMillis(Now now) {
         rotateBuckets(now);
         // (own wall clock - own monotonic clock) + (own monotonic clock - peer's wall clock)
-        return now.ownMillis() - monotonicMillis(now.nanos()) + Math.min(current, previous);
+        return now.ownMillis() - monotonicMillis(now.nanos()) + Math.min(currentMinimum, previousMinimum);
     }
 
-    boolean wasEverHeard() {
-        return last != NONE;
+    boolean hasEverSampled() {
+        return lastOffsetMillis != NONE;
     }
 
     /// Returns the best estimate of how far this node's clock is ahead, even if the peer is silent. It requires at
@@ -69,18 +69,18 @@ final class ClockOffsetWindow {
     long lastLeadMillis(Now now) {
         if (isKnown(now)) {
             wasKnown = true;
-            last = Math.min(current, previous);
+            lastOffsetMillis = Math.min(currentMinimum, previousMinimum);
         }
-        return now.ownMillis() - monotonicMillis(now.nanos()) + last;
+        return now.ownMillis() - monotonicMillis(now.nanos()) + lastOffsetMillis;
     }
 
     private void rotateBuckets(Now now) {
-        long age = now.nanos() - bucketStarted;
-        if (isEmpty() || age >= bucketNanos) {
+        long ageNanos = now.nanos() - bucketStartNanos;
+        if (isEmpty() || ageNanos >= bucketNanos) {
             // After a whole window, even the current bucket is too old to keep.
-            previous = age < 2 * bucketNanos ? current : NONE;
-            current = NONE;
-            bucketStarted = now.nanos();
+            previousMinimum = ageNanos < 2 * bucketNanos ? currentMinimum : NONE;
+            currentMinimum = NONE;
+            bucketStartNanos = now.nanos();
         }
     }
 

@@ -19,17 +19,17 @@ final class MedianClock {
     private TimeOfDay time = new TimeOfDay(0, 0, 0);
     /// The wall clock minus the monotonic clock at the last tick. It jumps after a suspension.
     private long baseMillis;
-    private long compareFromNanos;
+    private long nextComparisonNanos;
 
     MedianClock(MembershipLimits limits) {
         this.limits = limits;
     }
 
     /// Starts with this node's own clock, which is used until other clocks are known.
-    void begin(Now now) {
-        time = TimeOfDay.own(now);
+    void start(Now now) {
+        time = TimeOfDay.ofLocalClock(now);
         baseMillis = time.baseMillis();
-        compareFromNanos = now.nanos();
+        nextComparisonNanos = now.nanos();
     }
 
     TimeOfDay time() {
@@ -40,41 +40,41 @@ final class MedianClock {
     ///
     /// @param peers all other members
     void tick(Collection<PeerState> peers, Now now) {
-        noticeSuspension(now);
-        if (now.hasReached(compareFromNanos)) {
-            compare(peers, now);
+        detectSuspension(now);
+        if (now.hasReached(nextComparisonNanos)) {
+            compareClocks(peers, now);
         }
     }
 
-    void compare(Collection<PeerState> peers, Now now) {
+    void compareClocks(Collection<PeerState> peers, Now now) {
         // A lead is how far this node's clock is ahead of a member's clock. The 0 stands for this node itself.
         List<Long> leads = new ArrayList<>(List.of(0L));
         for (PeerState peer : peers) {
-            if (peer.clock().wasEverHeard()) {
+            if (peer.clock().hasEverSampled()) {
                 leads.add(peer.clock().lastLeadMillis(now));
             }
         }
         Collections.sort(leads);
         // The smaller of the two middle leads belongs to the later of the two middle clocks.
         long latestLead = leads.get((leads.size() - 1) / 2);
-        boolean isDelay = latestLead > 0 && latestLead <= limits.guardMillis();
-        TimeOfDay next = new TimeOfDay(
+        boolean isNetworkDelay = latestLead > 0 && latestLead <= limits.guardMillis();
+        TimeOfDay newTime = new TimeOfDay(
                 TimeOfDay.baseMillis(now),
                 zeroIfSmall(leads.get(leads.size() / 2)),
-                isDelay ? 0 : zeroIfSmall(latestLead));
-        if (next.differsFrom(time)) {
-            time = next;
+                isNetworkDelay ? 0 : zeroIfSmall(latestLead));
+        if (newTime.differsFrom(time)) {
+            time = newTime;
         }
     }
 
     /// Postpones the next comparison if the machine was suspended. Its monotonic clock is then behind, so all other
     /// clocks seem to be behind until their nodes send a heartbeat.
-    private void noticeSuspension(Now now) {
-        long base = TimeOfDay.baseMillis(now);
-        if (base - baseMillis > limits.guardMillis()) {
-            compareFromNanos = now.nanosAfterMillis(limits.stallMillis());
+    private void detectSuspension(Now now) {
+        long currentBaseMillis = TimeOfDay.baseMillis(now);
+        if (currentBaseMillis - baseMillis > limits.guardMillis()) {
+            nextComparisonNanos = now.nanosAfterMillis(limits.stallMillis());
         }
-        baseMillis = base;
+        baseMillis = currentBaseMillis;
     }
 
     private static long zeroIfSmall(long leadMillis) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///     this node's. Only a hint
 /// @param endpoints the member's addresses for clients; null exactly if `peer` is null
 /// @param joined whether the member was in the Pekko cluster at its last heartbeat
-/// @param answers whether the member's replicas served reads and acknowledged writes at its last heartbeat
+/// @param isServing whether the member's replicas served reads and acknowledged writes at its last heartbeat
 public record MemberView(
         NodeId node,
         String name,
@@ -21,10 +21,10 @@ public record MemberView(
         boolean reachable,
         @Nullable ClientEndpoints endpoints,
         boolean joined,
-        boolean answers) {
+        boolean isServing) {
 
     /// Returns whether the member can probably take part in a read or a write at the moment.
-    public boolean counts() {
-        return reachable && answers;
+    public boolean isAvailable() {
+        return reachable && isServing;
     }
 }

@@ -29,12 +29,12 @@ public record MembershipLimits(long heartbeatMillis, long unreachableMillis, lon
 
     /// Returns the minimum time between two heartbeats. It is shorter than the interval, because a tick may come
     /// slightly early.
-    long pauseMillis() {
+    long heartbeatGapMillisMin() {
         return heartbeatMillis - heartbeatMillis / 10;
     }
 
     /// Returns the length of the window over which clocks are compared.
-    long windowMillis() {
+    long clockWindowMillis() {
         return HEARTBEATS_PER_WINDOW * heartbeatMillis;
     }
 

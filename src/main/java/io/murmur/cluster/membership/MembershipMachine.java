@@ -54,20 +54,20 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private final Map<NodeId, PeerState> peers = new LinkedHashMap<>();
 
     private FormedCluster formed;
-    private HeartbeatCheck check;
-    private boolean joined;
-    private boolean mayForm;
-    private long heartbeatDueAt;
-    private long inputAt;
-    private long clocksCountFrom;
+    private HeartbeatCheck heartbeatCheck;
+    private boolean isInPekkoCluster;
+    private boolean mayFoundPekkoCluster;
+    private long nextHeartbeatNanos;
+    private long lastInputNanos;
+    private long clockCheckFromNanos;
     private OwnProgress dataDirectory;
     private boolean isConfirmed;
-    private boolean wasHeard;
+    private boolean isConfirmedByAny;
     private boolean mayBeAlone;
-    private long confirmableAt;
-    private PeerProgressTable saved;
-    private long savedAt;
-    private @Nullable MembershipView published;
+    private long confirmableFromNanos;
+    private PeerProgressTable savedProgress;
+    private long savedAtNanos;
+    private @Nullable MembershipView publishedView;
 
     /// Creates the machine.
     ///
@@ -86,20 +86,20 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         Invariant.check(
                 self.name().equals(formed.nameOf(self.node())),
                 () -> "node " + self.name() + " with id " + self.node() + " is not in its cluster");
-        Invariant.check(self.boot() != Contact.NOBODY, "the boot number must not be the reserved value 0");
+        Invariant.check(self.boot() != Contact.NO_BOOT, "the boot number must not be the reserved value 0");
         this.self = self;
         this.formed = formed;
         this.endpoints = endpoints;
         this.limits = limits;
         this.dataDirectory = new OwnProgress(DataDirectoryStarts.NONE, 0, false);
-        this.saved = progressTable;
-        this.check = new HeartbeatCheck(self, formed);
+        this.savedProgress = progressTable;
+        this.heartbeatCheck = new HeartbeatCheck(self, formed);
         this.clockGuard = new ClockGuard(limits.guardMillis());
         this.medianClock = new MedianClock(limits);
         this.confirmation = new StartConfirmation(safeguards);
         for (FormedCluster.Member member : formed.members()) {
             if (!member.node().equals(self.node())) {
-                peers.put(member.node(), new PeerState(member, self.boot(), progressTable.of(member.node()), limits));
+                peers.put(member.node(), new PeerState(member, self.boot(), progressTable.progressOf(member.node()), limits));
             }
         }
     }
@@ -107,33 +107,33 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     @Override
     public void on(MembershipInput input, Now now, Outputs<Void> out) {
         Invariant.check(
-                (published == null) == input instanceof MembershipInput.Started,
+                (publishedView == null) == input instanceof MembershipInput.Started,
                 "membership must be started exactly once, before any other input");
-        noticeStall(now);
+        compensateForStall(now);
         switch (input) {
-            case MembershipInput.Started(var own) -> start(own, now, out);
+            case MembershipInput.Started(var ownProgress) -> start(ownProgress, now, out);
             case MembershipInput.HeartbeatHeard(var heartbeat, var senderWallMillis) ->
                 onHeartbeat(heartbeat, senderWallMillis, now, out);
-            case MembershipInput.FramesHeard(var senders) -> senders.forEach(sender -> frameHeard(sender, now));
-            case MembershipInput.ProcessEnded(var node, var boot) -> end(node, boot);
-            case MembershipInput.EpochChanged(var later) -> onEpochChanged(later, now, out);
-            case MembershipInput.TransportChanged(var isJoined) -> joined = isJoined;
-            case MembershipInput.Ticked(var own, var isAllowed) -> {
+            case MembershipInput.FramesHeard(var senders) -> senders.forEach(sender -> onFrame(sender, now));
+            case MembershipInput.ProcessEnded(var node, var boot) -> onProcessEnded(node, boot);
+            case MembershipInput.EpochChanged(var newEpoch) -> onEpochChanged(newEpoch, now, out);
+            case MembershipInput.TransportChanged(var isJoined) -> isInPekkoCluster = isJoined;
+            case MembershipInput.Ticked(var ownProgress, var isAllowed) -> {
                 mayBeAlone = isAllowed;
-                tick(own, now, out);
+                tick(ownProgress, now, out);
             }
         }
         confirmStartIfPossible(now, out);
         checkMayFoundPekkoCluster(now, out);
-        publishChange(now, out);
+        publishViewIfChanged(now, out);
     }
 
-    private void start(OwnProgress own, Now now, Outputs<Void> out) {
-        dataDirectory = own;
-        confirmableAt = now.nanosAfterMillis(limits.unreachableMillis());
-        savedAt = now.nanos();
-        clocksCountFrom = now.nanos();
-        medianClock.begin(now);
+    private void start(OwnProgress ownProgress, Now now, Outputs<Void> out) {
+        dataDirectory = ownProgress;
+        confirmableFromNanos = now.nanosAfterMillis(limits.unreachableMillis());
+        savedAtNanos = now.nanos();
+        clockCheckFromNanos = now.nanos();
+        medianClock.start(now);
         sendHeartbeats(now, out);
         if (!peers.isEmpty()) {
             List<String> names =
@@ -145,23 +145,23 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     /// Compensates for a pause of this process. After a pause, the queued messages are older than they look. The
     /// other members only seem to be silent, and their clocks only seem to be behind. The checks are therefore
     /// postponed until the queued messages are handled.
-    private void noticeStall(Now now) {
-        long nanos = now.nanos() - inputAt;
-        if (published != null && nanos > limits.stallMillis() * NANOS_PER_MILLI) {
-            peers.values().forEach(peer -> peer.discountPause(nanos));
-            confirmableAt += nanos;
-            clocksCountFrom = now.nanosAfterMillis(limits.heartbeatMillis());
+    private void compensateForStall(Now now) {
+        long idleNanos = now.nanos() - lastInputNanos;
+        if (publishedView != null && idleNanos > limits.stallMillis() * NANOS_PER_MILLI) {
+            peers.values().forEach(peer -> peer.discountPause(idleNanos));
+            confirmableFromNanos += idleNanos;
+            clockCheckFromNanos = now.nanosAfterMillis(limits.heartbeatMillis());
         }
-        inputAt = now.nanos();
+        lastInputNanos = now.nanos();
     }
 
-    private void onEpochChanged(FormedCluster later, Now now, Outputs<Void> out) {
-        formed = later;
-        check = new HeartbeatCheck(self, later);
-        peers.keySet().retainAll(later.nodes());
-        for (FormedCluster.Member member : later.members()) {
+    private void onEpochChanged(FormedCluster newEpoch, Now now, Outputs<Void> out) {
+        formed = newEpoch;
+        heartbeatCheck = new HeartbeatCheck(self, newEpoch);
+        peers.keySet().retainAll(newEpoch.nodes());
+        for (FormedCluster.Member member : newEpoch.members()) {
             if (!member.node().equals(self.node()) && !peers.containsKey(member.node())) {
-                PeerState peer = new PeerState(member, self.boot(), saved.of(member.node()), limits);
+                PeerState peer = new PeerState(member, self.boot(), savedProgress.progressOf(member.node()), limits);
                 peers.put(member.node(), peer);
                 sendHeartbeat(peer, now, out);
             }
@@ -171,7 +171,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private void onHeartbeat(Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
         NodeId sender = heartbeat.self().node();
         PeerState peer = peers.get(sender);
-        switch (judge(heartbeat, peer, now)) {
+        switch (checkHeartbeat(heartbeat, peer, now)) {
             case HeartbeatVerdict.Accepted _ -> {
                 // The peer is null if this is the process's own heartbeat, sent to an address that leads back to it.
                 if (peer != null) {
@@ -193,10 +193,10 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         }
     }
 
-    private HeartbeatVerdict judge(Heartbeat heartbeat, @Nullable PeerState peer, Now now) {
+    private HeartbeatVerdict checkHeartbeat(Heartbeat heartbeat, @Nullable PeerState peer, Now now) {
         return peer == null
-                ? check.judge(heartbeat, null, PeerProgress.NOTHING)
-                : check.judge(heartbeat, peer.known(now), peer.remembered());
+                ? heartbeatCheck.check(heartbeat, null, PeerProgress.NOTHING)
+                : heartbeatCheck.check(heartbeat, peer.knownProcess(now), peer.rememberedProgress());
     }
 
     private void accept(PeerState peer, Heartbeat heartbeat, long senderWallMillis, Now now, Outputs<Void> out) {
@@ -205,16 +205,16 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         if (copied != null) {
             report(heartbeat.self().node(), copied, now, out);
         }
-        PeerProgress ownRememberedProgress = heartbeat.contact().remembers();
+        PeerProgress ownRememberedProgress = heartbeat.contact().rememberedProgress();
         if (ownRememberedProgress.contradicts(self, dataDirectory)) {
             out.publish(new OldCopyRestored("node " + heartbeat.self().name() + " remembers writes up to "
                     + ownRememberedProgress.synced() + " that this node's data directory lacks: it was rolled back"));
         }
         if (isNewProcess) {
             // Compare the clock before the member counts as reachable, because expiry depends on it.
-            medianClock.compare(peers.values(), now);
+            medianClock.compareClocks(peers.values(), now);
         }
-        if (isNewProcess || heartbeat.contact().answer()) {
+        if (isNewProcess || heartbeat.contact().wantsReply()) {
             sendHeartbeat(peer, now, out);
         }
     }
@@ -225,41 +225,41 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         }
     }
 
-    private void frameHeard(NodeId sender, Now now) {
+    private void onFrame(NodeId sender, Now now) {
         PeerState peer = peers.get(sender);
         if (peer != null) {
-            peer.frameHeard(now);
+            peer.onFrame(now);
         }
     }
 
-    private void end(NodeId node, long boot) {
+    private void onProcessEnded(NodeId node, long boot) {
         PeerState peer = peers.get(node);
         if (peer != null) {
-            peer.end(boot);
+            peer.markEnded(boot);
         }
     }
 
-    private void tick(OwnProgress own, Now now, Outputs<Void> out) {
-        dataDirectory = own;
-        if (now.hasReached(heartbeatDueAt)) {
+    private void tick(OwnProgress ownProgress, Now now, Outputs<Void> out) {
+        dataDirectory = ownProgress;
+        if (now.hasReached(nextHeartbeatNanos)) {
             sendHeartbeats(now, out);
         }
-        if (now.hasReached(clocksCountFrom)) {
+        if (now.hasReached(clockCheckFromNanos)) {
             clockGuard.update(peers.values(), now);
         }
         medianClock.tick(peers.values(), now);
-        if (now.nanos() - savedAt >= SAVE_PROGRESS_MILLIS * NANOS_PER_MILLI) {
+        if (now.nanos() - savedAtNanos >= SAVE_PROGRESS_MILLIS * NANOS_PER_MILLI) {
             saveProgress(now, out);
         }
     }
 
     private void saveProgress(Now now, Outputs<Void> out) {
-        savedAt = now.nanos();
+        savedAtNanos = now.nanos();
         TreeMap<NodeId, PeerProgress> remembered = new TreeMap<>();
-        peers.forEach((node, peer) -> remembered.put(node, peer.remembered()));
+        peers.forEach((node, peer) -> remembered.put(node, peer.rememberedProgress()));
         PeerProgressTable progressTable = new PeerProgressTable(remembered);
-        if (!progressTable.equals(saved)) {
-            saved = progressTable;
+        if (!progressTable.equals(savedProgress)) {
+            savedProgress = progressTable;
             out.publish(progressTable);
         }
     }
@@ -271,9 +271,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         // A peer with a later epoch cannot confirm the start: this node may have more replicas than it knows, or
         // none.
         Predicate<PeerState> confirms = peer -> peer.hasHeardUs() && peer.epoch() <= formed.epoch();
-        boolean byAll = peers.values().stream().allMatch(confirms);
-        wasHeard |= peers.values().stream().anyMatch(confirms);
-        if (confirmation.isGiven(byAll, wasHeard, now.hasReached(confirmableAt), mayBeAlone)) {
+        boolean isConfirmedByAll = peers.values().stream().allMatch(confirms);
+        isConfirmedByAny |= peers.values().stream().anyMatch(confirms);
+        if (confirmation.isConfirmed(isConfirmedByAll, isConfirmedByAny, now.hasReached(confirmableFromNanos), mayBeAlone)) {
             isConfirmed = true;
             // Send heartbeats at once, so that the other members start to count this node's replicas.
             sendHeartbeats(now, out);
@@ -281,13 +281,13 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     }
 
     private void sendHeartbeats(Now now, Outputs<Void> out) {
-        heartbeatDueAt = now.nanosAfterMillis(limits.pauseMillis());
+        nextHeartbeatNanos = now.nanosAfterMillis(limits.heartbeatGapMillisMin());
         peers.values().forEach(peer -> sendHeartbeat(peer, now, out));
     }
 
     private void sendHeartbeat(PeerState peer, Now now, Outputs<Void> out) {
-        Contact contact = new Contact(!peer.isKnown(), joined, peer.heardBoot(now), peer.remembered());
-        OwnProgress report = dataDirectory.answeringIf(isConfirmed);
+        Contact contact = new Contact(!peer.isKnown(), isInPekkoCluster, peer.heardBoot(now), peer.rememberedProgress());
+        OwnProgress report = dataDirectory.servingOnlyIf(isConfirmed);
         out.send(
                 peer.member().node(),
                 new Heartbeat(formed.cluster(), self, formed.epoch(), endpoints, report, contact));
@@ -296,15 +296,15 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     /// Publishes a notice when this node may found the Pekko cluster. Only the node with the lowest name may do so,
     /// and only while no other member is in a Pekko cluster. This rules out a second Pekko cluster.
     private void checkMayFoundPekkoCluster(Now now, Outputs<Void> out) {
-        boolean lowest = formed.members().getFirst().node().equals(self.node());
-        boolean may = lowest && !joined && peers.values().stream().allMatch(peer -> peer.isSurelyOutside(now));
-        if (may && !mayForm) {
+        boolean hasLowestName = formed.members().getFirst().node().equals(self.node());
+        boolean mayFoundNow = hasLowestName && !isInPekkoCluster && peers.values().stream().allMatch(peer -> peer.isOutsidePekkoCluster(now));
+        if (mayFoundNow && !mayFoundPekkoCluster) {
             out.publish(new TransportNotice.MayFormTransport());
         }
-        mayForm = may;
+        mayFoundPekkoCluster = mayFoundNow;
     }
 
-    private void publishChange(Now now, Outputs<Void> out) {
+    private void publishViewIfChanged(Now now, Outputs<Void> out) {
         List<MemberView> members = new ArrayList<>(peers.size() + 1);
         for (FormedCluster.Member member : formed.members()) {
             // Only this node itself has no peer state. It always counts as reachable.
@@ -317,16 +317,16 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                                     self,
                                     true,
                                     endpoints,
-                                    joined,
-                                    dataDirectory.answeringIf(isConfirmed).answers())
+                                    isInPekkoCluster,
+                                    dataDirectory.servingOnlyIf(isConfirmed).isServing())
                             : peer.view(now));
         }
-        MembershipView last = published;
-        MembershipView next = new MembershipView(
-                last == null ? 1 : last.version() + 1, members, clockGuard.verdict(), medianClock.time(), isConfirmed);
-        if (last == null || !last.hasSameContentAs(next)) {
-            published = next;
-            out.publish(next);
+        MembershipView previousView = publishedView;
+        MembershipView view = new MembershipView(
+                previousView == null ? 1 : previousView.version() + 1, members, clockGuard.verdict(), medianClock.time(), isConfirmed);
+        if (previousView == null || !previousView.hasSameContentAs(view)) {
+            publishedView = view;
+            out.publish(view);
         }
     }
 }

@@ -20,12 +20,12 @@ public record MembershipView(long version, List<MemberView> members, Clock clock
     /// The difference between this node's wall clock and those of the other members. While its clock is skewed, the
     /// node should not create events (writes to leaderless namespaces).
     ///
-    /// @param isOff whether the clock differs from more than half of all members by more than
+    /// @param isSkewed whether the clock differs from more than half of all members by more than
     ///     [MembershipLimits#guardMillis], in the same direction
     /// @param leadMillis how far the clock is ahead of more than half of all members; negative if it is behind. It
     ///     is 0 if too few clocks are known, and always in clusters of one or two nodes, where the wrong clock
     ///     cannot be identified. It is updated in steps of [#LEAD_STEP_MILLIS]
-    public record Clock(boolean isOff, long leadMillis) {}
+    public record Clock(boolean isSkewed, long leadMillis) {}
 
     /// The smallest change of a clock difference that leads to a new view.
     public static final long LEAD_STEP_MILLIS = 50;

@@ -23,16 +23,16 @@ public record PeerProgressTable(SortedMap<NodeId, PeerProgress> byNode) implemen
         byNode = Collections.unmodifiableSortedMap(new TreeMap<>(byNode));
     }
 
-    PeerProgress of(NodeId node) {
+    PeerProgress progressOf(NodeId node) {
         return byNode.getOrDefault(node, PeerProgress.NOTHING);
     }
 
     public byte[] encode() {
         BytesWriter out = new BytesWriter(128);
         out.u8(FORMAT).varint(byNode.size());
-        for (Map.Entry<NodeId, PeerProgress> each : byNode.entrySet()) {
-            out.i64(each.getKey().bits());
-            each.getValue().writeTo(out);
+        for (Map.Entry<NodeId, PeerProgress> entry : byNode.entrySet()) {
+            out.i64(entry.getKey().bits());
+            entry.getValue().writeTo(out);
         }
         return out.toByteArray();
     }
@@ -46,11 +46,11 @@ public record PeerProgressTable(SortedMap<NodeId, PeerProgress> byNode) implemen
         if (format != FORMAT) {
             throw new MalformedBytes("peer progress tables of format " + format + " are not known to this version");
         }
-        SortedMap<NodeId, PeerProgress> read = new TreeMap<>();
-        for (int left = in.count(in.remaining()); left > 0; left--) {
-            read.put(new NodeId(in.i64()), PeerProgress.readFrom(in));
+        SortedMap<NodeId, PeerProgress> entries = new TreeMap<>();
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
+            entries.put(new NodeId(in.i64()), PeerProgress.readFrom(in));
         }
         in.expectEnd();
-        return new PeerProgressTable(read);
+        return new PeerProgressTable(entries);
     }
 }

@@ -18,29 +18,29 @@ final class PeerState {
 
     private final FormedCluster.Member member;
     private final long ownBoot;
-    private final long silenceNanos;
+    private final long unreachableNanos;
     /// How long the member may report that it gets no heartbeats from this process before it counts as unreachable.
     private final long doubtNanos;
     private final ClockOffsetWindow clock;
-    private @Nullable Heartbeat last;
-    private long lastHeartbeatAt;
-    private long heardAt;
+    private @Nullable Heartbeat lastHeartbeat;
+    private long lastHeartbeatNanos;
+    private long lastMessageNanos;
     /// The time at which the member last reported that it receives this process's heartbeats. Valid only if
     /// `heardUs` is true.
-    private long heardUsAt;
+    private long heardUsAtNanos;
     private boolean heardUs;
     /// Whether the member's known process seems to have ended since its last heartbeat.
-    private boolean ended;
+    private boolean hasEnded;
     private HeartbeatVerdict.@Nullable Refused suspicion;
-    private PeerProgress remembered;
+    private PeerProgress rememberedProgress;
 
-    PeerState(FormedCluster.Member member, long ownBoot, PeerProgress remembered, MembershipLimits limits) {
+    PeerState(FormedCluster.Member member, long ownBoot, PeerProgress rememberedProgress, MembershipLimits limits) {
         this.member = member;
-        this.remembered = remembered;
+        this.rememberedProgress = rememberedProgress;
         this.ownBoot = ownBoot;
-        this.silenceNanos = limits.unreachableMillis() * NANOS_PER_MILLI;
+        this.unreachableNanos = limits.unreachableMillis() * NANOS_PER_MILLI;
         this.doubtNanos = limits.doubtMillis() * NANOS_PER_MILLI;
-        this.clock = new ClockOffsetWindow(limits.windowMillis());
+        this.clock = new ClockOffsetWindow(limits.clockWindowMillis());
     }
 
     FormedCluster.Member member() {
@@ -52,7 +52,7 @@ final class PeerState {
     }
 
     boolean isKnown() {
-        return last != null;
+        return lastHeartbeat != null;
     }
 
     /// Returns whether the member's current process has ever confirmed a heartbeat of this process.
@@ -62,20 +62,20 @@ final class PeerState {
 
     /// Returns the epoch in the member's last heartbeat, or 0 if there was none.
     long epoch() {
-        return last == null ? 0 : last.epoch();
+        return lastHeartbeat == null ? 0 : lastHeartbeat.epoch();
     }
 
     /// Returns the known progress of the member's data directory.
-    PeerProgress remembered() {
-        return remembered;
+    PeerProgress rememberedProgress() {
+        return rememberedProgress;
     }
 
     /// Returns the state against which the member's next heartbeat is checked.
     ///
     /// Only heartbeats prove that a particular process is alive. Other frames are recorded here without a boot
     /// number, so the frames of a restarted process would make its predecessor seem alive forever.
-    HeartbeatCheck.@Nullable Known known(Now now) {
-        return last == null ? null : new HeartbeatCheck.Known(last.self(), hasRecentHeartbeat(now));
+    HeartbeatCheck.@Nullable KnownProcess knownProcess(Now now) {
+        return lastHeartbeat == null ? null : new HeartbeatCheck.KnownProcess(lastHeartbeat.self(), hasRecentHeartbeat(now));
     }
 
     /// Records an accepted heartbeat.
@@ -83,7 +83,7 @@ final class PeerState {
     /// @return whether it is the first heartbeat, or comes from another process than the previous one
     boolean accept(Heartbeat heartbeat, long senderWallMillis, Now now) {
         boolean isNewProcess =
-                last == null || last.self().boot() != heartbeat.self().boot();
+                lastHeartbeat == null || lastHeartbeat.self().boot() != heartbeat.self().boot();
         if (isNewProcess) {
             clock.clear();
             suspicion = null;
@@ -91,14 +91,14 @@ final class PeerState {
         }
         if (hearsUs(heartbeat)) {
             heardUs = true;
-            heardUsAt = now.nanos();
+            heardUsAtNanos = now.nanos();
         }
-        last = heartbeat;
-        ended = false;
-        remembered = remembered.after(heartbeat.self(), heartbeat.dataDirectory());
-        lastHeartbeatAt = now.nanos();
-        heardAt = now.nanos();
-        clock.sample(senderWallMillis, now);
+        lastHeartbeat = heartbeat;
+        hasEnded = false;
+        rememberedProgress = rememberedProgress.updatedWith(heartbeat.self(), heartbeat.dataDirectory());
+        lastHeartbeatNanos = now.nanos();
+        lastMessageNanos = now.nanos();
+        clock.addSample(senderWallMillis, now);
         return isNewProcess;
     }
 
@@ -119,65 +119,65 @@ final class PeerState {
 
     /// Records that the process with this boot number seems to have ended. Its last frames may still arrive, so
     /// only a heartbeat proves that it is alive.
-    void end(long boot) {
-        ended = last != null && last.self().boot() == boot;
+    void markEnded(long boot) {
+        hasEnded = lastHeartbeat != null && lastHeartbeat.self().boot() == boot;
     }
 
-    void frameHeard(Now now) {
-        heardAt = now.nanos();
+    void onFrame(Now now) {
+        lastMessageNanos = now.nanos();
     }
 
     /// Discounts a pause of this process, during which the member only seemed to be silent.
-    void discountPause(long nanos) {
-        heardAt += nanos;
-        heardUsAt += nanos;
+    void discountPause(long pauseNanos) {
+        lastMessageNanos += pauseNanos;
+        heardUsAtNanos += pauseNanos;
     }
 
-    /// Returns the value of [Contact#hears] for the next heartbeat to this member: the member's boot number if a
-    /// message from it arrived recently, and otherwise [Contact#NOBODY].
+    /// Returns the value of [Contact#heardBoot] for the next heartbeat to this member: the member's boot number if a
+    /// message from it arrived recently, and otherwise [Contact#NO_BOOT].
     long heardBoot(Now now) {
-        return last != null && isHeard(now) ? last.self().boot() : Contact.NOBODY;
+        return lastHeartbeat != null && hasRecentMessage(now) ? lastHeartbeat.self().boot() : Contact.NO_BOOT;
     }
 
     /// Returns whether the member is certainly in no Pekko cluster. It must have reported so recently, and after
     /// this process started.
-    boolean isSurelyOutside(Now now) {
-        return last != null
+    boolean isOutsidePekkoCluster(Now now) {
+        return lastHeartbeat != null
                 && hasRecentHeartbeat(now)
-                && hearsUs(last)
-                && !last.contact().joined();
+                && hearsUs(lastHeartbeat)
+                && !lastHeartbeat.contact().joined();
     }
 
     MemberView view(Now now) {
-        return last == null
+        return lastHeartbeat == null
                 ? new MemberView(member.node(), member.name(), null, false, null, false, false)
                 : new MemberView(
                         member.node(),
                         member.name(),
-                        last.self(),
+                        lastHeartbeat.self(),
                         // The member is reachable only if messages arrive in both directions.
-                        isHeard(now) && hasHeardUsLately(last, now),
-                        last.endpoints(),
-                        last.contact().joined(),
-                        last.dataDirectory().answers());
+                        hasRecentMessage(now) && hasHeardUsLately(lastHeartbeat, now),
+                        lastHeartbeat.endpoints(),
+                        lastHeartbeat.contact().joined(),
+                        lastHeartbeat.dataDirectory().isServing());
     }
 
     private boolean hearsUs(Heartbeat heartbeat) {
-        return heartbeat.contact().hears() == ownBoot;
+        return heartbeat.contact().heardBoot() == ownBoot;
     }
 
     /// Returns whether the member has recently reported that it receives this process's heartbeats. A negative
     /// report is believed only after some time, because after a pause of this process the next heartbeat corrects
     /// it.
     private boolean hasHeardUsLately(Heartbeat heartbeat, Now now) {
-        return hearsUs(heartbeat) || (heardUs && now.nanos() - heardUsAt <= doubtNanos);
+        return hearsUs(heartbeat) || (heardUs && now.nanos() - heardUsAtNanos <= doubtNanos);
     }
 
-    private boolean isHeard(Now now) {
-        return !ended && now.nanos() - heardAt <= silenceNanos;
+    private boolean hasRecentMessage(Now now) {
+        return !hasEnded && now.nanos() - lastMessageNanos <= unreachableNanos;
     }
 
     private boolean hasRecentHeartbeat(Now now) {
-        return !ended && now.nanos() - lastHeartbeatAt <= silenceNanos;
+        return !hasEnded && now.nanos() - lastHeartbeatNanos <= unreachableNanos;
     }
 }

@@ -17,14 +17,14 @@ final class RefusalLog {
     private record Entry(NodeId node, HeartbeatVerdict.Reason reason) {}
 
     /// The time at which each rejection may be logged again, earliest first.
-    private final Map<Entry, Long> silentUntil = new LinkedHashMap<>();
+    private final Map<Entry, Long> silentUntilNanos = new LinkedHashMap<>();
 
     boolean shouldLog(NodeId node, HeartbeatVerdict.Reason reason, Now now) {
-        Iterator<Long> oldest = silentUntil.values().iterator();
-        while (oldest.hasNext() && now.hasReached(oldest.next())) {
-            oldest.remove();
+        Iterator<Long> deadlines = silentUntilNanos.values().iterator();
+        while (deadlines.hasNext() && now.hasReached(deadlines.next())) {
+            deadlines.remove();
         }
-        return silentUntil.size() < ENTRIES_MAX
-                && silentUntil.putIfAbsent(new Entry(node, reason), now.nanosAfterMillis(PAUSE_MILLIS)) == null;
+        return silentUntilNanos.size() < ENTRIES_MAX
+                && silentUntilNanos.putIfAbsent(new Entry(node, reason), now.nanosAfterMillis(PAUSE_MILLIS)) == null;
     }
 }

@@ -12,13 +12,13 @@ record StartConfirmation(Safeguards safeguards) {
 
     /// Returns whether the start is confirmed.
     ///
-    /// @param byAll whether all other members have accepted a heartbeat of this process; true if there are no
+    /// @param isAcceptedByAll whether all other members have accepted a heartbeat of this process; true if there are no
     ///     others
-    /// @param byOne whether at least one member has accepted a heartbeat of this process
+    /// @param isAcceptedByAny whether at least one member has accepted a heartbeat of this process
     /// @param hasWaited whether the other members have had enough time to object
     /// @param mayBeAlone whether an operator has allowed this node to serve without a confirmation
-    boolean isGiven(boolean byAll, boolean byOne, boolean hasWaited, boolean mayBeAlone) {
-        boolean enough = byOne || mayBeAlone || !safeguards.has(Safeguard.CONFIRM_START);
-        return byAll || (hasWaited && enough);
+    boolean isConfirmed(boolean isAcceptedByAll, boolean isAcceptedByAny, boolean hasWaited, boolean mayBeAlone) {
+        boolean isSufficient = isAcceptedByAny || mayBeAlone || !safeguards.has(Safeguard.CONFIRM_START);
+        return isAcceptedByAll || (hasWaited && isSufficient);
     }
 }

@@ -13,10 +13,10 @@ import io.murmur.machine.Now;
 /// @param latestLeadMillis how far this node's wall clock is ahead of the time for lifetimes; at most `leadMillis`
 public record TimeOfDay(long baseMillis, long leadMillis, long latestLeadMillis) {
 
-    private static final long AGREES_MILLIS = 1_000;
+    private static final long TOLERANCE_MILLIS = 1_000;
 
     /// Returns the time by this node's wall clock alone.
-    public static TimeOfDay own(Now now) {
+    public static TimeOfDay ofLocalClock(Now now) {
         return new TimeOfDay(baseMillis(now), 0, 0);
     }
 
@@ -38,24 +38,24 @@ public record TimeOfDay(long baseMillis, long leadMillis, long latestLeadMillis)
     ///
     /// @param ownMillis this node's wall time
     public long latestMillis(long nanos, long ownMillis) {
-        long steady = ClockOffsetWindow.monotonicMillis(nanos) + baseMillis - latestLeadMillis;
-        boolean wasCorrected = latestLeadMillis < -2 * AGREES_MILLIS && Math.abs(ownMillis - steady) <= AGREES_MILLIS;
-        return Math.max(steady, wasCorrected ? ownMillis : ownMillis - latestLeadMillis);
+        long monotonicEstimate = ClockOffsetWindow.monotonicMillis(nanos) + baseMillis - latestLeadMillis;
+        boolean wasCorrected = latestLeadMillis < -2 * TOLERANCE_MILLIS && Math.abs(ownMillis - monotonicEstimate) <= TOLERANCE_MILLIS;
+        return Math.max(monotonicEstimate, wasCorrected ? ownMillis : ownMillis - latestLeadMillis);
     }
 
     /// Returns the difference between the time for lifetimes and the time for expiry.
-    public long unsureMillis() {
+    public long uncertaintyMillis() {
         return leadMillis - latestLeadMillis;
     }
 
     /// Returns whether any offset in `other` differs by at least [MembershipView#LEAD_STEP_MILLIS].
     boolean differsFrom(TimeOfDay other) {
-        return isApart(baseMillis, other.baseMillis)
-                || isApart(leadMillis, other.leadMillis)
-                || isApart(latestLeadMillis, other.latestLeadMillis);
+        return differByStep(baseMillis, other.baseMillis)
+                || differByStep(leadMillis, other.leadMillis)
+                || differByStep(latestLeadMillis, other.latestLeadMillis);
     }
 
-    private static boolean isApart(long one, long other) {
-        return Math.abs(one - other) >= MembershipView.LEAD_STEP_MILLIS;
+    private static boolean differByStep(long firstMillis, long other) {
+        return Math.abs(firstMillis - other) >= MembershipView.LEAD_STEP_MILLIS;
     }
 }

@@ -13,7 +13,7 @@ public enum CommitProtocol {
     THREE_PHASE;
 
     /// Returns the name that is used in settings and messages.
-    public String word() {
+    public String settingName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

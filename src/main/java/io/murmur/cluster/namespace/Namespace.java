@@ -46,22 +46,22 @@ public record Namespace(
     ///
     /// @param majority the number of replicas that form a majority
     public static Namespace raft(String name, int majority, boolean together) {
-        return ordered(name, majority, ReplicationProtocol.RAFT, together, CommitProtocol.OFF);
+        return withMajorityQuorums(name, majority, ReplicationProtocol.RAFT, together, CommitProtocol.OFF);
     }
 
     /// Returns a namespace with `protocol = raft` and `together = off`.
     public static Namespace spread(String name, int majority, CommitProtocol commit) {
-        return ordered(name, majority, ReplicationProtocol.RAFT, false, commit);
+        return withMajorityQuorums(name, majority, ReplicationProtocol.RAFT, false, commit);
     }
 
     /// Returns a namespace with `protocol = paxos`.
     public static Namespace paxos(String name, int majority) {
-        return ordered(name, majority, ReplicationProtocol.PAXOS, false, CommitProtocol.OFF);
+        return withMajorityQuorums(name, majority, ReplicationProtocol.PAXOS, false, CommitProtocol.OFF);
     }
 
     /// Returns a `raft` or `paxos` namespace. Its writes are always synced (`true`) and its quorums never sloppy
     /// (`false`). The conflict rule and the read repair are placeholders, which only leaderless protocols use.
-    private static Namespace ordered(
+    private static Namespace withMajorityQuorums(
             String name, int majority, ReplicationProtocol protocol, boolean together, CommitProtocol commit) {
         return new Namespace(
                 name,
@@ -91,25 +91,25 @@ public record Namespace(
     }
 
     /// Returns the name and the protocol, for use in messages.
-    public String described() {
-        return name + " (protocol = " + protocol.word() + ")";
+    public String describe() {
+        return name + " (protocol = " + protocol.settingName() + ")";
     }
 
     /// Returns the closing sentence for an error that a command gets because its key is in this namespace.
     public String errorSuffix() {
-        return "The key is in the namespace " + described() + ".";
+        return "The key is in the namespace " + describe() + ".";
     }
 
     /// Returns whether a write is sent to other replicas before it is acknowledged. With asynchronous replication,
     /// that is the case only if W is greater than 1.
     ///
-    /// @param replicas the write's W
-    public boolean pushes(int replicas) {
+    /// @param requestedQuorum the write's W
+    public boolean replicatesBeforeReply(int requestedQuorum) {
         return switch (protocol) {
             // A write may still be in flight when its namespace changes to `raft` or `paxos`. Replicas reject it
             // then.
             case ACTIVE, RAFT, PAXOS -> true;
-            case PASSIVE -> replicas > 1;
+            case PASSIVE -> requestedQuorum > 1;
         };
     }
 
@@ -121,8 +121,8 @@ public record Namespace(
     /// Returns whether a retried write first looks for an earlier attempt on all replicas. With a quorum of 1, a
     /// single replica may have executed the attempt, or may be the only one that a reader asked.
     ///
-    /// @param replicas the write's W
-    public boolean checksAllReplicasOnRetry(int replicas) {
-        return Math.min(readQuorum, replicas) == 1;
+    /// @param requestedQuorum the write's W
+    public boolean checksAllReplicasOnRetry(int requestedQuorum) {
+        return Math.min(readQuorum, requestedQuorum) == 1;
     }
 }

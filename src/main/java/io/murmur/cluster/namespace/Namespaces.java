@@ -15,26 +15,26 @@ public final class Namespaces implements NamespaceSource {
 
     private static final byte SEPARATOR = ':';
 
-    private final Namespace fallback;
+    private final Namespace defaultNamespace;
     private final List<Namespace> named;
     private final List<Namespace> all;
     private final List<byte[]> prefixes;
     private final boolean isChanging;
     private final List<Integer> groupRanges;
     private final byte @Nullable [] reservedPrefix;
-    private final int reservedPlace;
+    private final int reservedIndex;
     private final String reserved;
 
     /// Creates the set of namespaces.
     ///
-    /// @param fallback the default namespace
+    /// @param defaultNamespace the default namespace
     /// @param named the other namespaces, with distinct names
-    public Namespaces(Namespace fallback, List<Namespace> named) {
-        this(fallback, named, IntStream.rangeClosed(0, named.size()).boxed().toList(), false, null);
+    public Namespaces(Namespace defaultNamespace, List<Namespace> named) {
+        this(defaultNamespace, named, IntStream.rangeClosed(0, named.size()).boxed().toList(), false, null);
     }
 
     private Namespaces(
-            Namespace fallback,
+            Namespace defaultNamespace,
             List<Namespace> named,
             List<Integer> groupRanges,
             boolean isChanging,
@@ -42,12 +42,12 @@ public final class Namespaces implements NamespaceSource {
         this.isChanging = isChanging;
         this.groupRanges = List.copyOf(groupRanges);
         this.reserved = reserved == null ? "" : reserved;
-        this.fallback = fallback;
+        this.defaultNamespace = defaultNamespace;
         this.named = List.copyOf(named);
-        this.all = Stream.concat(Stream.of(fallback), this.named.stream()).toList();
+        this.all = Stream.concat(Stream.of(defaultNamespace), this.named.stream()).toList();
         // A reserved namespace that exists is found by its index. One that is being added is found by its prefix.
-        this.reservedPlace = all.stream().map(Namespace::name).toList().indexOf(reserved);
-        this.reservedPrefix = reserved == null || reservedPlace >= 0 ? null : prefixOf(reserved);
+        this.reservedIndex = all.stream().map(Namespace::name).toList().indexOf(reserved);
+        this.reservedPrefix = reserved == null || reservedIndex >= 0 ? null : prefixOf(reserved);
         this.prefixes = new ArrayList<>(named.size());
         for (Namespace namespace : this.named) {
             prefixes.add(prefixOf(namespace.name()));
@@ -62,22 +62,22 @@ public final class Namespaces implements NamespaceSource {
     ///
     /// @param reserved a namespace that is being added or changes its protocol, so that its keys must not be used;
     ///     null if there is none
-    public Namespaces changing(@Nullable String reserved) {
-        return new Namespaces(fallback, named, groupRanges, true, reserved);
+    public Namespaces whileChanging(@Nullable String reserved) {
+        return new Namespaces(defaultNamespace, named, groupRanges, true, reserved);
     }
 
     /// Returns a copy with other ranges of numbers for the Raft groups.
     ///
     /// @param ranges the range of each namespace (see [#groupRangeAt]), in the order of [#all]
     public Namespaces withGroupRanges(List<Integer> ranges) {
-        return new Namespaces(fallback, named, ranges, false, null);
+        return new Namespaces(defaultNamespace, named, ranges, false, null);
     }
 
-    /// Returns the range of numbers for the Raft groups of the namespace at the index `place` of [#all]. The range
+    /// Returns the range of numbers for the Raft groups of the namespace at the index `index` of [#all]. The range
     /// equals the index until a protocol changes. A range is never reused, so new groups cannot find the logs and
     /// rows of earlier ones.
-    public int groupRangeAt(int place) {
-        return groupRanges.get(place);
+    public int groupRangeAt(int index) {
+        return groupRanges.get(index);
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class Namespaces implements NamespaceSource {
     public boolean isReserved(Key key) {
         return reservedPrefix != null
                 ? hasPrefix(key, reservedPrefix)
-                : reservedPlace >= 0 && placeOf(key) == reservedPlace;
+                : reservedIndex >= 0 && indexOf(key) == reservedIndex;
     }
 
     /// Returns the smallest W with which a write may have been acknowledged, unless its client asked for a smaller
@@ -118,8 +118,8 @@ public final class Namespaces implements NamespaceSource {
                 all.stream().mapToInt(Namespace::readQuorum).min().orElse(1));
     }
 
-    public Namespace fallback() {
-        return fallback;
+    public Namespace defaultNamespace() {
+        return defaultNamespace;
     }
 
     public List<Namespace> named() {
@@ -127,26 +127,26 @@ public final class Namespaces implements NamespaceSource {
     }
 
     /// Returns whether any namespace uses sloppy quorums.
-    public boolean anySloppy() {
-        return fallback.sloppy() || named.stream().anyMatch(Namespace::sloppy);
+    public boolean hasSloppyNamespace() {
+        return defaultNamespace.sloppy() || named.stream().anyMatch(Namespace::sloppy);
     }
 
     /// Returns the largest write quorum of all sloppy namespaces, or 0 if there is none.
     public int sloppyWriteQuorumMax() {
-        int most = fallback.sloppy() ? fallback.writeQuorum() : 0;
+        int max = defaultNamespace.sloppy() ? defaultNamespace.writeQuorum() : 0;
         for (Namespace namespace : named) {
-            most = Math.max(most, namespace.sloppy() ? namespace.writeQuorum() : 0);
+            max = Math.max(max, namespace.sloppy() ? namespace.writeQuorum() : 0);
         }
-        return most;
+        return max;
     }
 
     /// Returns the largest read quorum of all namespaces.
     public int readQuorumMax() {
-        int most = fallback.readQuorum();
+        int max = defaultNamespace.readQuorum();
         for (Namespace namespace : named) {
-            most = Math.max(most, namespace.readQuorum());
+            max = Math.max(max, namespace.readQuorum());
         }
-        return most;
+        return max;
     }
 
     /// Returns all namespaces in a fixed order, with the default namespace first.
@@ -156,11 +156,11 @@ public final class Namespaces implements NamespaceSource {
 
     @Override
     public Namespace of(Key key) {
-        return all.get(placeOf(key));
+        return all.get(indexOf(key));
     }
 
     /// Returns the index of the key's namespace in [#all].
-    public int placeOf(Key key) {
+    public int indexOf(Key key) {
         for (int i = 0; i < prefixes.size(); i++) {
             if (hasPrefix(key, prefixes.get(i))) {
                 // Index 0 is the default namespace, which has no prefix.
@@ -173,7 +173,7 @@ public final class Namespaces implements NamespaceSource {
     private static boolean hasPrefix(Key key, byte[] prefix) {
         byte[] bytes = key.bytes();
         // The name of a key starts after the bytes that encode its numbered database.
-        int to = key.nameAt() + prefix.length;
-        return bytes.length >= to && Arrays.equals(bytes, key.nameAt(), to, prefix, 0, prefix.length);
+        int prefixEnd = key.nameOffset() + prefix.length;
+        return bytes.length >= prefixEnd && Arrays.equals(bytes, key.nameOffset(), prefixEnd, prefix, 0, prefix.length);
     }
 }

@@ -18,15 +18,15 @@ public enum ReplicationProtocol {
     PAXOS;
 
     /// Returns the protocol with this name in the settings, or null if this version has none.
-    public static @Nullable ReplicationProtocol named(@Nullable String word) {
+    public static @Nullable ReplicationProtocol fromSettingName(@Nullable String settingName) {
         return Arrays.stream(values())
-                .filter(one -> one.word().equals(word))
+                .filter(protocol -> protocol.settingName().equals(settingName))
                 .findFirst()
                 .orElse(null);
     }
 
     /// Returns the name that is used in settings and messages.
-    public String word() {
+    public String settingName() {
         return name().toLowerCase(Locale.ROOT);
     }
 

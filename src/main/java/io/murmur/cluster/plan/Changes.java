@@ -17,65 +17,65 @@ import java.util.TreeSet;
 final class Changes {
 
     private static final int WEIGHT_MAX = 10_000;
-    private static final String ZONE = "[A-Za-z0-9._-]{0,63}";
+    private static final String ZONE_PATTERN = "[A-Za-z0-9._-]{0,63}";
 
-    private final NextEpoch next;
+    private final NextEpoch nextEpoch;
 
-    private Changes(NextEpoch next) {
-        this.next = next;
+    private Changes(NextEpoch nextEpoch) {
+        this.nextEpoch = nextEpoch;
     }
 
     /// Commits the draft: applies its changes, and starts a plan or extends the running one.
     ///
     /// @throws PlanRefused when a change is not possible
-    static void commit(NextEpoch next) {
-        Planning.Plan running = next.plan;
-        FormedCluster.Rules wanted = running == null ? next.rules : running.rules();
-        Changes changes = new Changes(next);
-        for (Planning.Change change : next.draft) {
+    static void commit(NextEpoch nextEpoch) {
+        Planning.Plan runningPlan = nextEpoch.plan;
+        FormedCluster.Rules targetRules = runningPlan == null ? nextEpoch.rules : runningPlan.rules();
+        Changes changes = new Changes(nextEpoch);
+        for (Planning.Change change : nextEpoch.draft) {
             FormedCluster.Rules rules = change.rules();
-            if (rules != null && (running != null || !wanted.equals(next.rules))) {
+            if (rules != null && (runningPlan != null || !targetRules.equals(nextEpoch.rules))) {
                 throw new PlanRefused("replicas and namespaces change one at a time, and while no other plan runs");
             }
-            wanted = rules == null ? wanted : rules;
+            targetRules = rules == null ? targetRules : rules;
             changes.apply(change);
         }
-        if (running == null && !wanted.equals(next.rules)) {
+        if (runningPlan == null && !targetRules.equals(nextEpoch.rules)) {
             // Raise the epoch of every partition, so that no operation that began with only the old quorums can
             // succeed.
-            next.sets.replaceAll(set -> new PartitionMap.ReplicaSet(next.last.epoch() + 1, set.nodes(), set.move()));
+            nextEpoch.replicaSets.replaceAll(replicaSet -> new PartitionMap.ReplicaSet(nextEpoch.lastEpoch.epoch() + 1, replicaSet.nodes(), replicaSet.move()));
         }
-        next.planTowards(next.draft, wanted);
-        next.draft.clear();
+        nextEpoch.planTowards(nextEpoch.draft, targetRules);
+        nextEpoch.draft.clear();
     }
 
     private void apply(Planning.Change change) {
         String name = change.name();
         switch (change.kind()) {
-            case JOIN -> next.put(waiting(name).in(State.ACTIVE));
-            case LEAVE -> leave(next.member(name));
-            case LOSE -> lose(name, "");
+            case JOIN -> nextEpoch.put(requireJoinable(name).withState(State.ACTIVE));
+            case LEAVE -> leave(nextEpoch.member(name));
+            case LOSE -> declareLost(name, "");
             case REPLACE -> replace(name, change.value().isEmpty() ? name : change.value());
-            case WEIGHT -> next.put(next.member(name).placed(next.member(name).zone(), parseWeight(change.value())));
+            case WEIGHT -> nextEpoch.put(nextEpoch.member(name).withPlacement(nextEpoch.member(name).zone(), parseWeight(change.value())));
             case ZONE ->
-                next.put(next.member(name)
-                        .placed(parseZone(change.value()), next.member(name).weight()));
+                nextEpoch.put(nextEpoch.member(name)
+                        .withPlacement(parseZone(change.value()), nextEpoch.member(name).weight()));
             case ADDRESS -> {
-                Orders.requireFree(change.value(), name, next);
-                next.put(next.member(name).at(change.value(), true));
+                Orders.requireUnusedAddress(change.value(), name, nextEpoch);
+                nextEpoch.put(nextEpoch.member(name).at(change.value(), true));
             }
             // These changes need no edit of the members. The new plan executes them.
             case REPLICAS, NAMESPACE, BALANCE -> {}
         }
     }
 
-    private Member waiting(String name) {
-        Member member = next.members.get(name);
+    private Member requireJoinable(String name) {
+        Member member = nextEpoch.members.get(name);
         if (member == null) {
             throw new PlanRefused(name + " has not asked to join yet; start it with the address of a member in"
                     + " murmur.cluster.nodes, and with murmur.cluster.join-token");
         } else if (member.state() == State.ACTIVE) {
-            throw new PlanRefused(name + activeBecause(name));
+            throw new PlanRefused(name + explainAlreadyActive(name));
         } else if (!isReachable(member)) {
             throw new PlanRefused(name + " cannot be reached, so it could not fetch its replicas");
         }
@@ -84,29 +84,29 @@ final class Changes {
 
     /// Returns the explanation of why an active member cannot join. A member is active from the commit on, even
     /// before it has any data.
-    private String activeBecause(String name) {
-        Member before = next.last.member(name);
-        Planning.Plan running = next.last.planning().plan();
-        if (before == null || before.state() != State.ACTIVE) {
+    private String explainAlreadyActive(String name) {
+        Member previous = nextEpoch.lastEpoch.member(name);
+        Planning.Plan runningPlan = nextEpoch.lastEpoch.planning().plan();
+        if (previous == null || previous.state() != State.ACTIVE) {
             return " gets its replicas from another change of the draft; murmur plan shows it";
         }
-        return running != null && running.target().involves(before.node())
+        return runningPlan != null && runningPlan.target().involves(previous.node())
                 ? " gets its share from the running plan; murmur plan watch shows the progress"
                 : " already holds data; if it has less than its share, run murmur plan balance";
     }
 
     private boolean isReachable(Member member) {
-        return next.viewpoint.isReachable().test(member.node());
+        return nextEpoch.viewpoint.isReachable().test(member.node());
     }
 
     private void leave(Member member) {
         // After an abort, a node may be waiting and still have rows to hand over.
         boolean holdsNothing =
-                member.state() == State.WAITING && !next.last.partitionMap().involves(member.node());
+                member.state() == State.WAITING && !nextEpoch.lastEpoch.partitionMap().involves(member.node());
         if (holdsNothing && !isReachable(member)) {
-            next.remove(member.name());
+            nextEpoch.remove(member.name());
         } else if (isReachable(member)) {
-            next.put(member.in(State.LEAVING));
+            nextEpoch.put(member.withState(State.LEAVING));
         } else {
             throw new PlanRefused(member.name()
                     + " cannot be reached, so it cannot hand over its data; start it, or add --lost if its"
@@ -115,29 +115,29 @@ final class Changes {
     }
 
     private void replace(String name, String replacementName) {
-        Member was = lose(name, replacementName);
+        Member lostMember = declareLost(name, replacementName);
         // If the replacement has not asked to join yet, it gets the zone and the weight when it is admitted.
-        if (next.members.containsKey(replacementName)) {
-            next.put(waiting(replacementName).placed(was.zone(), was.weight()).in(State.ACTIVE));
+        if (nextEpoch.members.containsKey(replacementName)) {
+            nextEpoch.put(requireJoinable(replacementName).withPlacement(lostMember.zone(), lostMember.weight()).withState(State.ACTIVE));
         }
     }
 
     /// Declares the node `name` lost, and returns its entry as a member. If the node is already lost, this only
     /// changes its replacement.
-    private Member lose(String name, String replacement) {
-        Lost known = next.members.containsKey(name)
+    private Member declareLost(String name, String replacement) {
+        Lost alreadyLost = nextEpoch.members.containsKey(name)
                 ? null
-                : next.awaitingReplacement().stream()
-                        .filter(one -> one.was().name().equals(name))
+                : nextEpoch.awaitingReplacement().stream()
+                        .filter(lostNode -> lostNode.member().name().equals(name))
                         .findFirst()
                         .orElse(null);
-        Member member = known == null ? next.member(name) : known.was();
-        if (known == null && isReachable(member)) {
+        Member member = alreadyLost == null ? nextEpoch.member(name) : alreadyLost.member();
+        if (alreadyLost == null && isReachable(member)) {
             throw new PlanRefused(name + " is reachable and holds its data; use murmur plan leave, or stop it first");
         }
-        next.remove(name);
-        next.lost.remove(known);
-        next.lost.add(new Lost(member, replacement));
+        nextEpoch.remove(name);
+        nextEpoch.lost.remove(alreadyLost);
+        nextEpoch.lost.add(new Lost(member, replacement));
         requireMajorities(name);
         return member;
     }
@@ -145,15 +145,15 @@ final class Changes {
     /// Refuses the loss if a partition would keep no majority. Such a partition may lack acknowledged writes, and
     /// its Raft group cannot elect a leader.
     private void requireMajorities(String name) {
-        Set<NodeId> gone = new TreeSet<>();
-        next.lost.forEach(one -> gone.add(one.was().node()));
-        for (PartitionMap.ReplicaSet set : next.sets) {
-            long left =
-                    set.nodes().stream().filter(node -> !gone.contains(node)).count();
-            if (left < set.nodes().size()
-                    && left < Quorums.majorityOf(set.nodes().size())) {
-                throw new PlanRefused("without " + name + " some partitions have " + left + " of "
-                        + set.nodes().size()
+        Set<NodeId> lostIds = new TreeSet<>();
+        nextEpoch.lost.forEach(lostNode -> lostIds.add(lostNode.member().node()));
+        for (PartitionMap.ReplicaSet replicaSet : nextEpoch.replicaSets) {
+            long survivorCount =
+                    replicaSet.nodes().stream().filter(node -> !lostIds.contains(node)).count();
+            if (survivorCount < replicaSet.nodes().size()
+                    && survivorCount < Quorums.majorityOf(replicaSet.nodes().size())) {
+                throw new PlanRefused("without " + name + " some partitions have " + survivorCount + " of "
+                        + replicaSet.nodes().size()
                         + " replicas left, which may lack acknowledged writes; restore its data directory or a"
                         + " copy of it, or use murmur recover to continue with the remaining data");
             }
@@ -170,7 +170,7 @@ final class Changes {
     }
 
     private static String parseZone(String text) {
-        if (!text.matches(ZONE)) {
+        if (!text.matches(ZONE_PATTERN)) {
             throw new PlanRefused("the name of a zone has at most 63 letters, digits, dots, dashes and underscores");
         }
         return text;

@@ -18,39 +18,39 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A mutable builder for the next epoch of a cluster. It starts as a copy of the last epoch, and [#finish] returns
+/// A mutable builder for the next epoch of a cluster. It starts as a copy of the last epoch, and [#build] returns
 /// the result.
 
 final class NextEpoch {
 
-    final FormedCluster last;
+    final FormedCluster lastEpoch;
     final Viewpoint viewpoint;
     final TreeMap<String, Member> members = new TreeMap<>();
     final List<Lost> lost;
     final List<Planning.Change> draft;
-    List<PartitionMap.ReplicaSet> sets;
+    List<PartitionMap.ReplicaSet> replicaSets;
     FormedCluster.Rules rules;
     Planning.@Nullable Plan plan;
     String outcome;
 
-    NextEpoch(FormedCluster last, Viewpoint viewpoint) {
-        this.last = last;
+    NextEpoch(FormedCluster lastEpoch, Viewpoint viewpoint) {
+        this.lastEpoch = lastEpoch;
         this.viewpoint = viewpoint;
-        for (Member member : last.members()) {
-            String configured = viewpoint.addresses().getOrDefault(member.name(), "");
-            put(member.address().isEmpty() ? member.at(configured, false) : member);
+        for (Member member : lastEpoch.members()) {
+            String configuredAddress = viewpoint.addresses().getOrDefault(member.name(), "");
+            put(member.address().isEmpty() ? member.at(configuredAddress, false) : member);
         }
-        this.lost = new ArrayList<>(last.lost());
-        this.draft = new ArrayList<>(last.planning().draft());
-        this.rules = last.rules();
-        this.plan = last.planning().plan();
-        this.outcome = last.planning().outcome();
+        this.lost = new ArrayList<>(lastEpoch.lost());
+        this.draft = new ArrayList<>(lastEpoch.planning().draft());
+        this.rules = lastEpoch.rules();
+        this.plan = lastEpoch.planning().plan();
+        this.outcome = lastEpoch.planning().outcome();
         // From the second epoch on, each replica list is stored in the order in which clients are sent to the
         // replicas.
-        List<List<NodeId>> contacts = ContactOrder.of(last.partitionMap());
-        this.sets = new ArrayList<>();
-        for (PartitionMap.ReplicaSet set : last.partitionMap().replicaSets()) {
-            sets.add(new PartitionMap.ReplicaSet(set.epoch(), contacts.get(sets.size()), set.move()));
+        List<List<NodeId>> contacts = ContactOrder.of(lastEpoch.partitionMap());
+        this.replicaSets = new ArrayList<>();
+        for (PartitionMap.ReplicaSet replicaSet : lastEpoch.partitionMap().replicaSets()) {
+            replicaSets.add(new PartitionMap.ReplicaSet(replicaSet.epoch(), contacts.get(replicaSets.size()), replicaSet.move()));
         }
     }
 
@@ -62,7 +62,7 @@ final class NextEpoch {
     /// name.
     void remove(String name) {
         if (members.remove(name) != null) {
-            lost.replaceAll(one -> one.replacement().equals(name) ? new Lost(one.was(), "") : one);
+            lost.replaceAll(lostNode -> lostNode.replacement().equals(name) ? new Lost(lostNode.member(), "") : lostNode);
         }
     }
 
@@ -79,111 +79,111 @@ final class NextEpoch {
     }
 
     PartitionMap map() {
-        return new PartitionMap(last.epoch() + 1, last.partitionMap().partitions(), sets);
+        return new PartitionMap(lastEpoch.epoch() + 1, lastEpoch.partitionMap().partitions(), replicaSets);
     }
 
     /// Returns the lost nodes whose replacements have not joined yet.
     List<Lost> awaitingReplacement() {
         return lost.stream()
-                .filter(one -> !one.replacement().isEmpty() && !members.containsKey(one.replacement()))
+                .filter(lostNode -> !lostNode.replacement().isEmpty() && !members.containsKey(lostNode.replacement()))
                 .toList();
     }
 
     /// Starts a plan, or gives the running plan a new target. Moves that are in progress continue.
     ///
-    /// @param wanted the rules at the end of the plan
-    void planTowards(List<Planning.Change> changes, FormedCluster.Rules wanted) {
-        List<Placement.Member> holders = Stream.concat(
+    /// @param targetRules the rules at the end of the plan
+    void planTowards(List<Planning.Change> changes, FormedCluster.Rules targetRules) {
+        List<Placement.Member> dataNodes = Stream.concat(
                         members.values().stream().filter(member -> member.state() == State.ACTIVE),
-                        awaitingReplacement().stream().map(Lost::was))
+                        awaitingReplacement().stream().map(Lost::member))
                 .map(member -> new Placement.Member(member.node(), member.zone(), member.weight()))
                 .toList();
-        if (holders.size() < wanted.replicas()) {
-            throw new PlanRefused("each partition needs " + wanted.replicas() + " replicas, and " + holders.size()
+        if (dataNodes.size() < targetRules.replicas()) {
+            throw new PlanRefused("each partition needs " + targetRules.replicas() + " replicas, and " + dataNodes.size()
                     + " nodes would hold data; let another node join first, or plan fewer replicas");
         }
         // Plan from the map as it will be once the moves in progress have ended.
         PartitionMap base = new PartitionMap(
-                last.epoch() + 1,
-                last.partitionMap().partitions(),
-                sets.stream()
-                        .map(set -> new PartitionMap.ReplicaSet(1, withReplacements(set.after())))
+                lastEpoch.epoch() + 1,
+                lastEpoch.partitionMap().partitions(),
+                replicaSets.stream()
+                        .map(replicaSet -> new PartitionMap.ReplicaSet(1, withReplacements(replicaSet.nodesAfterMove())))
                         .toList());
-        PartitionMap target = Placement.after(base, holders, wanted.replicas());
-        Planning.Plan before = plan;
-        List<Planning.Change> all = new ArrayList<>(before == null ? List.of() : before.changes());
-        all.addAll(changes);
-        int done = before == null ? 0 : Math.max(0, before.moves() - Moves.left(map(), before.target()));
+        PartitionMap target = Placement.nextMap(base, dataNodes, targetRules.replicas());
+        Planning.Plan previous = plan;
+        List<Planning.Change> allChanges = new ArrayList<>(previous == null ? List.of() : previous.changes());
+        allChanges.addAll(changes);
+        int movesDone = previous == null ? 0 : Math.max(0, previous.moves() - Moves.remainingMoves(map(), previous.target()));
         plan = new Planning.Plan(
-                all,
+                allChanges,
                 target,
-                wanted,
+                targetRules,
                 // New rules take effect only after every member has caught up.
-                wanted.equals(rules)
+                targetRules.equals(rules)
                         ? List.of()
                         : members.values().stream().map(Member::node).toList(),
-                done + Moves.left(map(), target),
-                before == null ? viewpoint.wallMillis() : before.begunMillis(),
-                before != null && before.isPaused());
+                movesDone + Moves.remainingMoves(map(), target),
+                previous == null ? viewpoint.wallMillis() : previous.begunMillis(),
+                previous != null && previous.isPaused());
     }
 
     /// Substitutes the replacements for the lost nodes in `nodes`, and returns the list.
     private List<NodeId> withReplacements(List<NodeId> nodes) {
-        for (Lost one : lost) {
-            Member replacement = members.get(one.replacement());
+        for (Lost lostNode : lost) {
+            Member replacement = members.get(lostNode.replacement());
             if (replacement != null && !nodes.contains(replacement.node())) {
-                Collections.replaceAll(nodes, one.was().node(), replacement.node());
+                Collections.replaceAll(nodes, lostNode.member().node(), replacement.node());
             }
         }
         return nodes;
     }
 
-    /// Ends the plan with the outcome `how`. A lost node that the map no longer lists needs no replacement.
-    void end(String how) {
+    /// Ends the plan with the outcome `outcomeMessage`. A lost node that the map no longer lists needs no replacement.
+    void endPlan(String outcomeMessage) {
         PartitionMap map = map();
-        lost.replaceAll(one -> map.involves(one.was().node()) ? one : new Lost(one.was(), ""));
+        lost.replaceAll(lostNode -> map.involves(lostNode.member().node()) ? lostNode : new Lost(lostNode.member(), ""));
         plan = null;
-        outcome = how;
+        outcome = outcomeMessage;
     }
 
-    FormedCluster finish() {
+    FormedCluster build() {
         PartitionMap map = map();
         return new FormedCluster(
-                last.cluster(),
-                last.terms(),
+                lastEpoch.cluster(),
+                lastEpoch.terms(),
                 List.copyOf(members.values()),
                 map,
                 rules,
                 new FormedCluster.Stewards(
-                        stewards(map.nodes()), 0, last.stewards().recovery()),
+                        chooseStewards(map.nodes()), 0, lastEpoch.stewards().recovery()),
                 lost,
                 new Planning(draft, plan, outcome));
     }
 
     /// Chooses the stewards of the next epoch. The current stewards stay if they can. New stewards are reachable
     /// members that hold data, from different zones if possible.
-    private List<NodeId> stewards(List<NodeId> holders) {
-        List<NodeId> before = last.stewards().nodes();
+    private List<NodeId> chooseStewards(List<NodeId> dataNodes) {
+        List<NodeId> previous = lastEpoch.stewards().nodes();
         List<Member> candidates = new ArrayList<>(members.values());
-        candidates.removeIf(member -> !holders.contains(member.node())
+        candidates.removeIf(member -> !dataNodes.contains(member.node())
                 || viewpoint.isVacant().test(member.node())
-                || !(before.contains(member.node()) || viewpoint.isReachable().test(member.node())));
+                || !(previous.contains(member.node()) || viewpoint.isReachable().test(member.node())));
         if (candidates.isEmpty()) {
-            return before;
+            return previous;
         }
-        long staying = candidates.stream()
+        long stayingCount = candidates.stream()
                 .filter(member -> member.state() != State.LEAVING)
                 .count();
         // Members that are leaving are used only to reach three stewards.
-        int count = FormedCluster.Stewards.countAmong((int) Math.min(candidates.size(), Math.max(staying, 3)));
+        int count = FormedCluster.Stewards.countFor((int) Math.min(candidates.size(), Math.max(stayingCount, 3)));
         List<Member> chosen = new ArrayList<>();
         while (chosen.size() < count) {
             // Prefer a member that stays, then one from the least used zone, then a current steward.
             Member best = Collections.min(
                     candidates,
                     Comparator.comparing((Member member) -> member.state() == State.LEAVING)
-                            .thenComparingLong(member -> inZoneOf(member, chosen))
-                            .thenComparing(member -> !before.contains(member.node())));
+                            .thenComparingLong(member -> countInZoneOf(member, chosen))
+                            .thenComparing(member -> !previous.contains(member.node())));
             candidates.remove(best);
             chosen.add(best);
         }
@@ -193,7 +193,7 @@ final class NextEpoch {
                 .toList();
     }
 
-    private static long inZoneOf(Member member, List<Member> others) {
+    private static long countInZoneOf(Member member, List<Member> others) {
         return others.stream()
                 .filter(other -> !other.zone().isEmpty() && other.zone().equals(member.zone()))
                 .count();

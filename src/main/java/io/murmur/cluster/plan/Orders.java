@@ -17,29 +17,29 @@ import java.util.Objects;
 
 public final class Orders {
 
-    private static final int DRAFT_MAX = 256;
+    private static final int DRAFT_SIZE_MAX = 256;
 
     /// A node that asks to become a member.
     ///
     /// @param hasToken whether the node has presented a join token of this cluster
-    /// @param atOnce whether the node gets its replicas at once, without an operator's plan
-    public record Applicant(String name, NodeId node, String address, boolean hasToken, boolean atOnce) {}
+    /// @param joinsAtOnce whether the node gets its replicas at once, without an operator's plan
+    public record Applicant(String name, NodeId node, String address, boolean hasToken, boolean joinsAtOnce) {}
 
     private Orders() {}
 
     /// Adds changes to the draft, after checking that they could be committed.
-    public static FormedCluster draft(FormedCluster last, Viewpoint viewpoint, List<Planning.Change> changes) {
-        NextEpoch next = new NextEpoch(last, viewpoint);
+    public static FormedCluster draft(FormedCluster lastEpoch, Viewpoint viewpoint, List<Planning.Change> changes) {
+        NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
         for (Planning.Change change : changes) {
             // A new change replaces an earlier one of the same kind for the same name.
-            next.draft.removeIf(
+            nextEpoch.draft.removeIf(
                     other -> other.kind() == change.kind() && other.name().equals(change.name()));
-            next.draft.add(change);
+            nextEpoch.draft.add(change);
         }
-        if (next.draft.size() > DRAFT_MAX) {
-            throw new PlanRefused("a draft has at most " + DRAFT_MAX + " changes; commit these first");
+        if (nextEpoch.draft.size() > DRAFT_SIZE_MAX) {
+            throw new PlanRefused("a draft has at most " + DRAFT_SIZE_MAX + " changes; commit these first");
         }
-        FormedCluster drafted = next.finish();
+        FormedCluster drafted = nextEpoch.build();
         // The result is not needed: the preview throws if the draft could not be committed.
         var _ = preview(drafted, viewpoint);
         return drafted;
@@ -47,8 +47,8 @@ public final class Orders {
 
     /// Refuses a change of replicas or namespaces while a plan runs. Must be called before the change is compared
     /// with the current rules, because that plan may be about to replace them.
-    public static void requireNoPlan(FormedCluster last) {
-        Planning.Plan plan = last.planning().plan();
+    public static void requireNoPlan(FormedCluster lastEpoch) {
+        Planning.Plan plan = lastEpoch.planning().plan();
         if (plan != null) {
             throw new PlanRefused(
                     "replicas and namespaces change only while no other plan runs, but this plan is running: "
@@ -58,8 +58,8 @@ public final class Orders {
     }
 
     /// Returns the error for a change of replicas or namespaces that requests the current rules.
-    public static PlanRefused nothingToChange(FormedCluster last) {
-        return last.planning().draft().stream()
+    public static PlanRefused nothingToChange(FormedCluster lastEpoch) {
+        return lastEpoch.planning().draft().stream()
                 .filter(change -> change.rules() != null)
                 .findFirst()
                 .map(change -> new PlanRefused("these settings are active, but the draft has another change: " + change
@@ -68,11 +68,11 @@ public final class Orders {
     }
 
     /// Returns the epoch that a commit would propose. Announced nodes that have not asked to join yet are omitted.
-    public static FormedCluster preview(FormedCluster last, Viewpoint viewpoint) {
-        NextEpoch next = new NextEpoch(last, viewpoint);
-        next.draft.removeIf(change -> isAnnounced(change) && last.member(change.name()) == null);
-        Changes.commit(next);
-        return next.finish();
+    public static FormedCluster preview(FormedCluster lastEpoch, Viewpoint viewpoint) {
+        NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
+        nextEpoch.draft.removeIf(change -> isAnnounced(change) && lastEpoch.member(change.name()) == null);
+        Changes.commit(nextEpoch);
+        return nextEpoch.build();
     }
 
     /// Returns whether a change announces the address of a node that will join, so that its certificate is
@@ -82,24 +82,24 @@ public final class Orders {
     }
 
     /// Commits the draft, which starts its execution.
-    public static FormedCluster commit(FormedCluster last, Viewpoint viewpoint) {
-        NextEpoch next = new NextEpoch(last, viewpoint);
-        if (next.draft.isEmpty()) {
+    public static FormedCluster commit(FormedCluster lastEpoch, Viewpoint viewpoint) {
+        NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
+        if (nextEpoch.draft.isEmpty()) {
             throw new PlanRefused("there is nothing to commit; murmur plan --help lists what can be planned");
         }
-        Changes.commit(next);
-        return next.finish();
+        Changes.commit(nextEpoch);
+        return nextEpoch.build();
     }
 
     /// Pauses or resumes the running plan. While it is paused, no further move begins.
-    public static FormedCluster pause(FormedCluster last, Viewpoint viewpoint, boolean pauses) {
-        NextEpoch next = new NextEpoch(last, viewpoint);
-        next.plan = running(next).paused(pauses);
-        return next.finish();
+    public static FormedCluster pause(FormedCluster lastEpoch, Viewpoint viewpoint, boolean shouldPause) {
+        NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
+        nextEpoch.plan = requireRunningPlan(nextEpoch).withPaused(shouldPause);
+        return nextEpoch.build();
     }
 
-    private static Planning.Plan running(NextEpoch next) {
-        Planning.Plan plan = next.plan;
+    private static Planning.Plan requireRunningPlan(NextEpoch nextEpoch) {
+        Planning.Plan plan = nextEpoch.plan;
         if (plan == null) {
             throw new PlanRefused("no plan is running");
         }
@@ -108,90 +108,90 @@ public final class Orders {
 
     /// Discards the draft or, if there is none, aborts the running plan. Replicas that have moved stay where they
     /// are. Partitions whose number of replicas has already changed return to the old number.
-    public static FormedCluster abort(FormedCluster last, Viewpoint viewpoint) {
-        NextEpoch next = new NextEpoch(last, viewpoint);
-        if (!next.draft.isEmpty()) {
-            next.draft.clear();
-            return next.finish();
+    public static FormedCluster abort(FormedCluster lastEpoch, Viewpoint viewpoint) {
+        NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
+        if (!nextEpoch.draft.isEmpty()) {
+            nextEpoch.draft.clear();
+            return nextEpoch.build();
         }
-        Planning.Plan plan = running(next);
-        for (Lost one : next.lost) {
-            if (last.partitionMap().involves(one.was().node())) {
-                throw new PlanRefused(one.was().name()
+        Planning.Plan plan = requireRunningPlan(nextEpoch);
+        for (Lost lostNode : nextEpoch.lost) {
+            if (lastEpoch.partitionMap().involves(lostNode.member().node())) {
+                throw new PlanRefused(lostNode.member().name()
                         + " is permanently lost, so its replicas must be rebuilt; pause the plan, or add"
                         + " changes to it");
             }
         }
-        next.sets = Moves.aborted(last.partitionMap());
-        PartitionMap map = next.map();
+        nextEpoch.replicaSets = Moves.withoutCancellableMoves(lastEpoch.partitionMap());
+        PartitionMap map = nextEpoch.map();
         List<NodeId> holders = map.nodes();
-        next.members.replaceAll(
-                (_, member) -> member.in(holders.contains(member.node()) ? State.ACTIVE : State.WAITING));
-        FormedCluster.Rules old = next.rules;
-        if (next.sets.stream().allMatch(set -> set.nodes().size() == old.replicas())) {
-            next.end("The last plan was aborted: " + Steps.describe(plan) + ".");
+        nextEpoch.members.replaceAll(
+                (_, member) -> member.withState(holders.contains(member.node()) ? State.ACTIVE : State.WAITING));
+        FormedCluster.Rules currentRules = nextEpoch.rules;
+        if (nextEpoch.replicaSets.stream().allMatch(set -> set.nodes().size() == currentRules.replicas())) {
+            nextEpoch.endPlan("The last plan was aborted: " + Steps.describe(plan) + ".");
         } else {
             // Some partitions already have the new number of replicas. Pretend that the plan's rules are active, and
             // start a plan back to the old ones.
-            next.rules = plan.rules();
-            next.plan = null;
-            next.planTowards(List.of(new Planning.Change(Planning.Kind.REPLICAS, "", "" + old.replicas(), old)), old);
+            nextEpoch.rules = plan.rules();
+            nextEpoch.plan = null;
+            nextEpoch.planTowards(List.of(new Planning.Change(Planning.Kind.REPLICAS, "", "" + currentRules.replicas(), currentRules)), currentRules);
         }
-        return next.finish();
+        return nextEpoch.build();
     }
 
     /// Admits a node as a member.
-    public static FormedCluster admit(FormedCluster last, Viewpoint viewpoint, Applicant applicant) {
-        NextEpoch next = new NextEpoch(last, viewpoint);
+    public static FormedCluster admit(FormedCluster lastEpoch, Viewpoint viewpoint, Applicant applicant) {
+        NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
         String name = applicant.name();
-        Lost predecessor = next.awaitingReplacement().stream()
-                .filter(one -> one.replacement().equals(name))
+        Lost predecessor = nextEpoch.awaitingReplacement().stream()
+                .filter(lostNode -> lostNode.replacement().equals(name))
                 .findFirst()
                 .orElse(null);
-        requireNew(applicant, last);
+        requireNewNode(applicant, lastEpoch);
         if (predecessor == null && !applicant.hasToken()) {
             throw new PlanRefused("murmur.cluster.join-token of " + name + " is missing, or not that of this cluster;"
                     + " murmur plan token shows it");
         }
-        requireFree(applicant.address(), name, next);
+        requireUnusedAddress(applicant.address(), name, nextEpoch);
         // If a replacement runs at the address that is configured for its name, it follows later changes of the
         // configuration.
         boolean isFixed = !applicant.address().equals(viewpoint.addresses().get(name));
         Member member = new Member(name, applicant.node()).at(applicant.address(), isFixed);
         if (predecessor != null) {
-            next.put(member.placed(predecessor.was().zone(), predecessor.was().weight()));
-            next.planTowards(List.of(), Objects.requireNonNullElse(last.nextRules(), next.rules));
-        } else if (applicant.atOnce() && last.nextRules() == null) {
-            next.put(member);
-            next.planTowards(List.of(new Planning.Change(Planning.Kind.JOIN, name, "")), next.rules);
-        } else if (applicant.atOnce()) {
+            nextEpoch.put(member.withPlacement(predecessor.member().zone(), predecessor.member().weight()));
+            nextEpoch.planTowards(List.of(), Objects.requireNonNullElse(lastEpoch.nextRules(), nextEpoch.rules));
+        } else if (applicant.joinsAtOnce() && lastEpoch.nextRules() == null) {
+            nextEpoch.put(member);
+            nextEpoch.planTowards(List.of(new Planning.Change(Planning.Kind.JOIN, name, "")), nextEpoch.rules);
+        } else if (applicant.joinsAtOnce()) {
             throw new PlanRefused("replicas or namespaces are being changed; " + name + " joins afterwards");
         } else {
-            next.put(member.in(State.WAITING));
+            nextEpoch.put(member.withState(State.WAITING));
         }
-        return next.finish();
+        return nextEpoch.build();
     }
 
-    private static void requireNew(Applicant applicant, FormedCluster last) {
+    private static void requireNewNode(Applicant applicant, FormedCluster lastEpoch) {
         String name = applicant.name();
-        if (last.lostNodes().contains(applicant.node())) {
+        if (lastEpoch.lostNodes().contains(applicant.node())) {
             throw new PlanRefused("the data directory of " + name + " was declared lost; empty it to join again");
-        } else if (last.nameOf(applicant.node()) != null) {
-            throw new PlanRefused("the data directory of " + name + " is that of " + last.nameOf(applicant.node())
+        } else if (lastEpoch.nameOf(applicant.node()) != null) {
+            throw new PlanRefused("the data directory of " + name + " is that of " + lastEpoch.nameOf(applicant.node())
                     + ", or a copy of it; a new node needs an empty one");
-        } else if (last.idOf(name) != null) {
+        } else if (lastEpoch.idOf(name) != null) {
             throw new PlanRefused("the cluster has a node " + name
                     + " with another data directory. If that directory is permanently lost, murmur plan"
                     + " replace " + name
                     + " gives its replicas to this one. For murmur recover, add this node to its own"
                     + " murmur.cluster.nodes instead, and restart it");
-        } else if (last.members().size() >= ClusterTerms.NODES_MAX) {
+        } else if (lastEpoch.members().size() >= ClusterTerms.NODES_MAX) {
             throw new PlanRefused("a cluster has at most " + ClusterTerms.NODES_MAX + " members");
         }
     }
 
-    static void requireFree(String address, String name, NextEpoch next) {
-        for (Member other : next.members.values()) {
+    static void requireUnusedAddress(String address, String name, NextEpoch nextEpoch) {
+        for (Member other : nextEpoch.members.values()) {
             if (other.address().equalsIgnoreCase(address) && !other.name().equals(name)) {
                 throw new PlanRefused(address + " is the address of " + other.name() + "; each node needs its own");
             }
@@ -199,15 +199,15 @@ public final class Orders {
     }
 
     /// Returns an epoch that changes nothing except the stewards, where that is necessary.
-    public static FormedCluster renew(FormedCluster last, Viewpoint viewpoint) {
-        return new NextEpoch(last, viewpoint).finish();
+    public static FormedCluster renewStewards(FormedCluster lastEpoch, Viewpoint viewpoint) {
+        return new NextEpoch(lastEpoch, viewpoint).build();
     }
 
-    /// Returns whether [#renew] would choose more stewards. After a recovery, there are only as many stewards as
-    /// nodes remained.
-    public static boolean lacksStewards(FormedCluster last, Viewpoint viewpoint) {
-        int stewards = last.stewards().nodes().size();
-        return stewards < FormedCluster.Stewards.countAmong(last.members().size())
-                && stewards < renew(last, viewpoint).stewards().nodes().size();
+    /// Returns whether [#renewStewards] would choose more stewards. After a recovery, there are only as many stewards
+    /// as nodes remained.
+    public static boolean lacksStewards(FormedCluster lastEpoch, Viewpoint viewpoint) {
+        int stewardCount = lastEpoch.stewards().nodes().size();
+        return stewardCount < FormedCluster.Stewards.countFor(lastEpoch.members().size())
+                && stewardCount < renewStewards(lastEpoch, viewpoint).stewards().nodes().size();
     }
 }

@@ -27,7 +27,7 @@ public final class Steps {
     public static final String DONE = "The last plan is done: ";
 
     /// The result of the search for keys in the namespace that is being added or changes its protocol.
-    public enum Prefix {
+    public enum KeySearchResult {
         /// The search has not finished.
         UNKNOWN,
         /// The namespace has no keys.
@@ -39,20 +39,20 @@ public final class Steps {
     /// The work that a node has completed.
     ///
     /// @param emptyEpoch the last epoch in which the node held no rows for other nodes
-    /// @param prefix the result of the node's search so far, see [#searches]
-    public record Facts(Moves.Done done, long emptyEpoch, Prefix prefix) {}
+    /// @param keySearch the result of the node's search so far, see [#mustSearchForKeys]
+    public record NodeProgress(Moves.Done done, long emptyEpoch, KeySearchResult keySearch) {}
 
     private Steps() {}
 
     /// Returns whether a node has to catch up in all its partitions now.
-    public static boolean catchesUpAll(FormedCluster formed, NodeId node) {
+    public static boolean mustCatchUpAll(FormedCluster formed, NodeId node) {
         Planning.Plan plan = formed.planning().plan();
-        return plan != null && plan.awaited().contains(node) && Moves.left(formed.partitionMap(), plan.target()) == 0;
+        return plan != null && plan.awaited().contains(node) && Moves.remainingMoves(formed.partitionMap(), plan.target()) == 0;
     }
 
     /// Returns whether a node has to search for keys of the reserved namespace. At this point all members reject
     /// such keys.
-    public static boolean searches(FormedCluster formed, NodeId node) {
+    public static boolean mustSearchForKeys(FormedCluster formed, NodeId node) {
         Planning.Plan plan = formed.planning().plan();
         return plan != null
                 && plan.awaited().isEmpty()
@@ -61,94 +61,94 @@ public final class Steps {
     }
 
     /// Returns whether there is work to do: a plan, or moves that remain from an aborted plan.
-    public static boolean isDue(FormedCluster formed) {
+    public static boolean hasWork(FormedCluster formed) {
         return formed.planning().plan() != null
                 || formed.partitionMap().replicaSets().stream().anyMatch(set -> set.move() != null);
     }
 
     /// Returns whether `self` should delay its proposal, so that one epoch can carry several steps. That is the
     /// case if it has not caught up in all its incoming partitions, or if it has none while other nodes do.
-    public static boolean awaitsMore(FormedCluster formed, NodeId self, Moves.Done done) {
-        boolean catchesUp = false;
-        boolean othersDo = false;
-        List<PartitionMap.ReplicaSet> sets = formed.partitionMap().replicaSets();
-        for (int partition = 0; partition < sets.size(); partition++) {
-            NodeId node = sets.get(partition).catchingUp();
+    public static boolean shouldDelayProposal(FormedCluster formed, NodeId self, Moves.Done done) {
+        boolean isSelfCatchingUp = false;
+        boolean isAnyCatchingUp = false;
+        List<PartitionMap.ReplicaSet> replicaSets = formed.partitionMap().replicaSets();
+        for (int partition = 0; partition < replicaSets.size(); partition++) {
+            NodeId node = replicaSets.get(partition).nodeToCatchUp();
             if (self.equals(node)
                     && !Objects.equals(
-                            sets.get(partition).epoch(), done.caughtUp().get(partition))) {
+                            replicaSets.get(partition).epoch(), done.caughtUp().get(partition))) {
                 return true;
             }
-            catchesUp |= self.equals(node);
-            othersDo |= node != null;
+            isSelfCatchingUp |= self.equals(node);
+            isAnyCatchingUp |= node != null;
         }
-        return othersDo && !catchesUp;
+        return isAnyCatchingUp && !isSelfCatchingUp;
     }
 
     /// Returns the next epoch, or null if `self` has nothing to propose.
-    public static @Nullable FormedCluster next(FormedCluster last, Viewpoint viewpoint, NodeId self, Facts facts) {
-        Planning.Plan plan = last.planning().plan();
-        PartitionMap map = last.partitionMap();
-        if (!isDue(last)) {
+    public static @Nullable FormedCluster next(FormedCluster lastEpoch, Viewpoint viewpoint, NodeId self, NodeProgress progress) {
+        Planning.Plan plan = lastEpoch.planning().plan();
+        PartitionMap map = lastEpoch.partitionMap();
+        if (!hasWork(lastEpoch)) {
             return null;
         }
-        NextEpoch next = new NextEpoch(last, viewpoint);
-        next.sets = new Moves(map, plan == null ? map : plan.target(), last.lostNodes())
-                .stepsOf(self, facts.done(), plan != null && !plan.isPaused());
+        NextEpoch next = new NextEpoch(lastEpoch, viewpoint);
+        next.replicaSets = new Moves(map, plan == null ? map : plan.target(), lastEpoch.lostNodes())
+                .stepsOf(self, progress.done(), plan != null && !plan.isPaused());
         if (plan != null) {
-            leaveIfEmpty(next, self, facts);
+            leaveIfEmpty(next, self, progress);
             List<NodeId> awaited = new ArrayList<>(plan.awaited());
-            awaited.retainAll(last.nodes());
+            awaited.retainAll(lastEpoch.nodes());
             // The search for keys asks only replicas, so it would miss rows that this node holds for others. The
             // epoch of each partition is that of the commit, or a later one.
-            boolean mayHideKeys = last.reservedNamespace() != null && facts.emptyEpoch() < map.epochOf(0);
-            if (catchesUpAll(last, self) && hasCaughtUpAll(map, self, facts) && !mayHideKeys) {
+            boolean mayHideKeys = lastEpoch.reservedNamespace() != null && progress.emptyEpoch() < map.epochOf(0);
+            if (mustCatchUpAll(lastEpoch, self) && hasCaughtUpAll(map, self, progress) && !mayHideKeys) {
                 awaited.remove(self);
             }
-            next.plan = plan.awaiting(awaited);
-            endIfDone(next, plan, facts.prefix());
+            next.plan = plan.withAwaited(awaited);
+            endIfDone(next, plan, progress.keySearch());
         }
-        boolean isSame = next.sets.equals(map.replicaSets())
-                && next.members.size() == last.members().size()
+        boolean isUnchanged = next.replicaSets.equals(map.replicaSets())
+                && next.members.size() == lastEpoch.members().size()
                 && Objects.equals(next.plan, plan);
-        return isSame ? null : next.finish();
+        return isUnchanged ? null : next.build();
     }
 
-    private static void leaveIfEmpty(NextEpoch next, NodeId self, Facts facts) {
-        Member own = next.last.member(self);
-        if (own != null
-                && own.state() == State.LEAVING
-                && facts.emptyEpoch() == next.last.epoch()
-                && !next.last.partitionMap().involves(self)) {
-            next.remove(own.name());
+    private static void leaveIfEmpty(NextEpoch next, NodeId self, NodeProgress progress) {
+        Member member = next.lastEpoch.member(self);
+        if (member != null
+                && member.state() == State.LEAVING
+                && progress.emptyEpoch() == next.lastEpoch.epoch()
+                && !next.lastEpoch.partitionMap().involves(self)) {
+            next.remove(member.name());
         }
     }
 
-    private static boolean hasCaughtUpAll(PartitionMap map, NodeId self, Facts facts) {
+    private static boolean hasCaughtUpAll(PartitionMap map, NodeId self, NodeProgress progress) {
         return map.partitionsOf(self).stream()
                 .allMatch(partition -> Long.valueOf(map.epochOf(partition))
-                        .equals(facts.done().caughtUp().get(partition)));
+                        .equals(progress.done().caughtUp().get(partition)));
     }
 
-    private static void endIfDone(NextEpoch next, Planning.Plan plan, Prefix prefix) {
-        boolean waits = Moves.left(next.map(), plan.target()) > 0
+    private static void endIfDone(NextEpoch next, Planning.Plan plan, KeySearchResult keySearch) {
+        boolean isUnfinished = Moves.remainingMoves(next.map(), plan.target()) > 0
                 || !plan.awaited().isEmpty()
                 || !next.awaitingReplacement().isEmpty()
                 || next.members.values().stream().anyMatch(member -> member.state() == State.LEAVING);
-        String reserved = next.last.reservedNamespace();
-        if (waits || (reserved != null && prefix == Prefix.UNKNOWN)) {
+        String reserved = next.lastEpoch.reservedNamespace();
+        if (isUnfinished || (reserved != null && keySearch == KeySearchResult.UNKNOWN)) {
             return;
         }
-        if (reserved != null && prefix == Prefix.USED) {
-            next.end(
-                    next.rules.has(reserved)
+        if (reserved != null && keySearch == KeySearchResult.USED) {
+            next.endPlan(
+                    next.rules.hasNamespace(reserved)
                             ? "The last plan has failed: the namespace " + reserved
                                     + " has keys, so it was not changed."
                             : "The last plan has failed: keys begin with \"" + reserved
                                     + ":\", so that namespace was not added.");
         } else {
             next.rules = plan.rules();
-            next.end(DONE + describe(plan) + ".");
+            next.endPlan(DONE + describe(plan) + ".");
         }
     }
 

@@ -17,9 +17,9 @@ final class Balance {
     interface Move {
         /// Makes the move, or only determines its cost.
         ///
-        /// @param apply whether to make the move
+        /// @param shouldApply whether to make the move
         /// @return the cost, which is 0 or 1, or [#IMPOSSIBLE]
-        int attempt(int from, int to, boolean apply);
+        int attempt(int from, int to, boolean shouldApply);
     }
 
     /// Moves units until no load is above its quota, or until no chain of moves can reduce such a load.
@@ -28,46 +28,46 @@ final class Balance {
         while (moved) {
             moved = false;
             for (int node = 0; node < load.length && !moved; node++) {
-                moved = load[node] > quota[node] && lower(node, load, quota, move);
+                moved = load[node] > quota[node] && shiftOneUnit(node, load, quota, move);
             }
         }
     }
 
-    /// Moves one unit away from the node `over`, along the cheapest chain to a node below its quota. Uses a
+    /// Moves one unit away from the node `overloaded`, along the cheapest chain to a node below its quota. Uses a
     /// breadth-first search that follows free moves first.
-    private static boolean lower(int over, int[] load, int[] quota, Move move) {
-        int[] via = new int[load.length];
-        Arrays.fill(via, -1);
+    private static boolean shiftOneUnit(int overloaded, int[] load, int[] quota, Move move) {
+        int[] predecessor = new int[load.length];
+        Arrays.fill(predecessor, -1);
         int[] cost = new int[load.length];
         Arrays.fill(cost, Integer.MAX_VALUE);
         boolean[] settled = new boolean[load.length];
         ArrayDeque<Integer> frontier = new ArrayDeque<>();
-        frontier.add(over);
-        cost[over] = 0;
+        frontier.add(overloaded);
+        cost[overloaded] = 0;
         while (!frontier.isEmpty()) {
             int node = frontier.removeFirst();
             if (load[node] < quota[node]) {
-                walkBack(node, over, via, move);
-                load[over]--;
+                applyChain(node, overloaded, predecessor, move);
+                load[overloaded]--;
                 load[node]++;
                 return true;
             }
             if (!settled[node]) {
                 settled[node] = true;
-                reach(node, via, cost, frontier, move);
+                relaxEdges(node, predecessor, cost, frontier, move);
             }
         }
         return false;
     }
 
-    private static void reach(int node, int[] via, int[] cost, ArrayDeque<Integer> frontier, Move move) {
-        for (int next = 0; next < via.length; next++) {
-            int step = next == node ? IMPOSSIBLE : move.attempt(node, next, false);
-            if (step != IMPOSSIBLE && cost[node] + step < cost[next]) {
-                cost[next] = cost[node] + step;
-                via[next] = node;
+    private static void relaxEdges(int node, int[] predecessor, int[] cost, ArrayDeque<Integer> frontier, Move move) {
+        for (int next = 0; next < predecessor.length; next++) {
+            int stepCost = next == node ? IMPOSSIBLE : move.attempt(node, next, false);
+            if (stepCost != IMPOSSIBLE && cost[node] + stepCost < cost[next]) {
+                cost[next] = cost[node] + stepCost;
+                predecessor[next] = node;
                 // Free moves go to the front, so that the queue stays sorted by cost (0-1 breadth-first search).
-                if (step == 0) {
+                if (stepCost == 0) {
                     frontier.addFirst(next);
                 } else {
                     frontier.addLast(next);
@@ -76,9 +76,9 @@ final class Balance {
         }
     }
 
-    private static void walkBack(int end, int start, int[] via, Move move) {
-        for (int node = end; node != start; node = via[node]) {
-            move.attempt(via[node], node, true);
+    private static void applyChain(int end, int start, int[] predecessor, Move move) {
+        for (int node = end; node != start; node = predecessor[node]) {
+            move.attempt(predecessor[node], node, true);
         }
     }
 }

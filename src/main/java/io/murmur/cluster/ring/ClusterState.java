@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /// Reachability is a hint. No safety argument may depend on it.
 public final class ClusterState {
 
-    /// The value of [Member#start] for a node from which no messages arrive.
+    /// The value of [Member#processId] for a node from which no messages arrive.
     public static final long SILENT = 0;
 
     /// The incarnation of a node that has not introduced itself. Also the digest of several incarnations if one of them
@@ -34,9 +34,9 @@ public final class ClusterState {
     /// The known state of a node.
     ///
     /// @param incarnation the incarnation of the node's data directory, or [#UNKNOWN]
-    /// @param start identifies the node's current process; [#SILENT] while no messages arrive from it
+    /// @param processId identifies the node's current process; [#SILENT] while no messages arrive from it
     /// @param isReachable whether a message from the node arrived recently, and its replicas serve requests
-    public record Member(long incarnation, long start, boolean isReachable) {}
+    public record Member(long incarnation, long processId, boolean isReachable) {}
 
     /// This node's place in the cluster, precomputed from the partition map.
     ///
@@ -44,7 +44,7 @@ public final class ClusterState {
     /// @param shared the other replicas of these partitions, each with the partitions it shares with this node
     /// @param peers the keys of `shared`
     /// @param lost the nodes whose data is permanently gone
-    private record Place(
+    private record Topology(
             NodeId self,
             PartitionMap partitionMap,
             List<NodeId> nodes,
@@ -53,7 +53,7 @@ public final class ClusterState {
             List<NodeId> peers,
             Set<NodeId> lost) {
 
-        static Place of(NodeId self, PartitionMap partitionMap, Set<NodeId> lost) {
+        static Topology of(NodeId self, PartitionMap partitionMap, Set<NodeId> lost) {
             List<Integer> partitions = partitionMap.partitionsOf(self);
             SortedMap<NodeId, List<Integer>> shared = new TreeMap<>();
             for (Integer partition : partitions) {
@@ -63,17 +63,17 @@ public final class ClusterState {
                                 .add(partition));
             }
             shared.remove(self);
-            return new Place(
+            return new Topology(
                     self, partitionMap, partitionMap.nodes(), partitions, shared, List.copyOf(shared.keySet()), lost);
         }
     }
 
-    private final Place place;
+    private final Topology topology;
     private final List<List<NodeId>> contacts;
     private final Map<NodeId, Member> members;
 
-    private ClusterState(Place place, List<List<NodeId>> contacts, Map<NodeId, Member> members) {
-        this.place = place;
+    private ClusterState(Topology topology, List<List<NodeId>> contacts, Map<NodeId, Member> members) {
+        this.topology = topology;
         this.contacts = contacts;
         this.members = members;
     }
@@ -86,8 +86,8 @@ public final class ClusterState {
     /// Returns a copy with the map of a later epoch.
     ///
     /// @param lost the nodes whose data is permanently gone
-    public ClusterState under(PartitionMap later, Set<NodeId> lost) {
-        return of(self(), later, lost, members);
+    public ClusterState withPartitionMap(PartitionMap newMap, Set<NodeId> lost) {
+        return of(self(), newMap, lost, members);
     }
 
     private static ClusterState of(
@@ -95,43 +95,43 @@ public final class ClusterState {
         List<List<NodeId>> contacts = partitionMap.replicaSets().stream()
                 .map(PartitionMap.ReplicaSet::nodes)
                 .toList();
-        return new ClusterState(Place.of(self, partitionMap, lost), contacts, members);
+        return new ClusterState(Topology.of(self, partitionMap, lost), contacts, members);
     }
 
     /// Returns a copy with new states of the nodes.
-    public ClusterState with(Map<NodeId, Member> known) {
-        return new ClusterState(place, contacts, new TreeMap<>(known));
+    public ClusterState withMembers(Map<NodeId, Member> newMembers) {
+        return new ClusterState(topology, contacts, new TreeMap<>(newMembers));
     }
 
     /// Returns a copy with another order in which clients are sent to replicas.
     ///
     /// @param order the replicas of each partition
-    public ClusterState inOrder(List<List<NodeId>> order) {
-        return new ClusterState(place, order, members);
+    public ClusterState withContactOrder(List<List<NodeId>> order) {
+        return new ClusterState(topology, order, members);
     }
 
     /// Returns the id of this node.
     public NodeId self() {
-        return place.self();
+        return topology.self();
     }
 
     public PartitionMap partitionMap() {
-        return place.partitionMap();
+        return topology.partitionMap();
     }
 
     /// Returns the partitions of which this node is a replica, ascending.
     public List<Integer> partitions() {
-        return place.partitions();
+        return topology.partitions();
     }
 
     /// Returns the nodes that share partitions with this node, ascending.
     public List<NodeId> peers() {
-        return place.peers();
+        return topology.peers();
     }
 
     /// Returns the partitions of which both this node and `peer` are replicas, ascending.
     public List<Integer> sharedWith(NodeId peer) {
-        return Collections.unmodifiableList(place.shared().getOrDefault(peer, List.of()));
+        return Collections.unmodifiableList(topology.shared().getOrDefault(peer, List.of()));
     }
 
     public int partitionOf(Key key) {
@@ -163,7 +163,7 @@ public final class ClusterState {
 
     /// Returns whether this node may act as a fallback node for the partition. It may not if it is a replica, takes
     /// part in the partition's move, or is about to leave the cluster.
-    public boolean mayStandIn(int partition) {
+    public boolean mayBeFallback(int partition) {
         return epochOf(partition) != 0
                 && !replicasOf(partition).involves(self())
                 && !partitions().isEmpty();
@@ -171,7 +171,7 @@ public final class ClusterState {
 
     /// Returns whether a node was declared lost, so that it never returns.
     public boolean isLost(NodeId node) {
-        return place.lost().contains(node);
+        return topology.lost().contains(node);
     }
 
     /// Returns the members of the cluster that this node knows.
@@ -204,7 +204,7 @@ public final class ClusterState {
     /// after the first replica, so that different partitions have different fallback nodes.
     public List<NodeId> fallbacksOf(int partition) {
         List<NodeId> replicas = replicasOf(partition).nodes();
-        List<NodeId> fallbacks = new ArrayList<>(place.nodes());
+        List<NodeId> fallbacks = new ArrayList<>(topology.nodes());
         // Rotate the list so that it begins with the node after the first replica.
         Collections.rotate(fallbacks, -1 - fallbacks.indexOf(replicas.getFirst()));
         fallbacks.removeIf(replicasOf(partition)::involves);
@@ -224,8 +224,8 @@ public final class ClusterState {
     /// Returns an id of the process that would reply to a request to the node, or [#SILENT] while no messages
     /// arrive from it. A node that sends messages but counts as unreachable still replies to the requests that it
     /// has received.
-    public long startOf(NodeId node) {
-        return memberOf(node).start();
+    public long processIdOf(NodeId node) {
+        return memberOf(node).processId();
     }
 
     /// Returns the known incarnation of a node, or [#UNKNOWN].
@@ -235,7 +235,7 @@ public final class ClusterState {
 
     /// Returns a digest of the incarnations of a partition's replicas, or [#UNKNOWN] if any of them is unknown.
     /// Nodes with the same knowledge get the same digest.
-    public long incarnationsOf(int partition) {
+    public long incarnationDigestOf(int partition) {
         List<NodeId> replicas = replicasOf(partition).nodes();
         BytesWriter out = new BytesWriter(2 * Long.BYTES * replicas.size());
         for (NodeId replica : replicas) {
@@ -251,7 +251,7 @@ public final class ClusterState {
     }
 
     /// Returns how many of these nodes are reachable.
-    public int reachableOf(List<NodeId> nodes) {
+    public int countReachable(List<NodeId> nodes) {
         int count = 0;
         for (NodeId node : nodes) {
             count += isReachable(node) ? 1 : 0;
@@ -265,7 +265,7 @@ public final class ClusterState {
     /// place of the unreachable replicas. If that still gives too few nodes, the result is the replicas again.
     public List<NodeId> sloppyReplicasOf(int partition, int needed) {
         List<NodeId> replicas = replicasOf(partition).nodes();
-        if (reachableOf(replicas) >= needed) {
+        if (countReachable(replicas) >= needed) {
             return replicas;
         }
         List<NodeId> chosen = new ArrayList<>(replicas);

@@ -23,8 +23,8 @@ public final class ContactOrder {
     private final List<NodeId> nodes;
     /// The replicas of each partition, as indexes into the list of nodes.
     private final int[][] replicas;
-    private final int[] first;
-    private final int[] second;
+    private final int[] firstContact;
+    private final int[] secondContact;
 
     private ContactOrder(PartitionMap partitionMap) {
         this.nodes = partitionMap.nodes();
@@ -32,13 +32,13 @@ public final class ContactOrder {
                 .map(replicas ->
                         replicas.nodes().stream().mapToInt(nodes::indexOf).toArray())
                 .toArray(int[][]::new);
-        this.first = new int[replicas.length];
-        this.second = new int[replicas.length];
-        Arrays.fill(first, NONE);
-        Arrays.fill(second, NONE);
-        distribute(NONE, first);
+        this.firstContact = new int[replicas.length];
+        this.secondContact = new int[replicas.length];
+        Arrays.fill(firstContact, NONE);
+        Arrays.fill(secondContact, NONE);
+        distribute(NONE, firstContact);
         for (int node = 0; node < nodes.size(); node++) {
-            distribute(node, second);
+            distribute(node, secondContact);
         }
     }
 
@@ -58,9 +58,9 @@ public final class ContactOrder {
 
     private List<NodeId> contactsOf(int partition) {
         List<NodeId> contacts = new ArrayList<>();
-        contacts.add(nodes.get(first[partition]));
-        if (second[partition] != NONE) {
-            contacts.add(nodes.get(second[partition]));
+        contacts.add(nodes.get(firstContact[partition]));
+        if (secondContact[partition] != NONE) {
+            contacts.add(nodes.get(secondContact[partition]));
         }
         for (int replica : replicas[partition]) {
             if (!contacts.contains(nodes.get(replica))) {
@@ -73,37 +73,37 @@ public final class ContactOrder {
     /// Distributes the partitions whose first replica is the node `unreachable` among their other replicas, and writes
     /// the result to `chosen`. With `NONE`, it chooses the first replicas of all partitions.
     private void distribute(int unreachable, int[] chosen) {
-        int[] partitions = IntStream.range(0, first.length)
-                .filter(partition -> first[partition] == unreachable)
+        int[] partitions = IntStream.range(0, firstContact.length)
+                .filter(partition -> firstContact[partition] == unreachable)
                 .toArray();
         int[][] runLengths = runLengths(partitions);
-        int[] left = shares(partitions.length, unreachable);
+        int[] remainingShare = shares(partitions.length, unreachable);
         for (int i = 0; i < partitions.length; i++) {
             int partition = partitions[i];
             // The contact of the preceding partition is preferred, because choosing it continues a range.
-            int neighbour = firstBefore(partition, unreachable);
-            long highest = Long.MIN_VALUE;
+            int neighbour = contactOfPrevious(partition, unreachable);
+            long bestRank = Long.MIN_VALUE;
             for (int node : replicas[partition]) {
-                long runLength = Math.min(left[node], runLengths[i][node]);
+                long runLength = Math.min(remainingShare[node], runLengths[i][node]);
                 // If ranges are equally long, the node with the most partitions left to take wins.
-                long rank = node == neighbour && runLength > 0 ? Long.MAX_VALUE : runLength * first.length + left[node];
-                if (node != unreachable && rank > highest) {
-                    highest = rank;
+                long rank = node == neighbour && runLength > 0 ? Long.MAX_VALUE : runLength * firstContact.length + remainingShare[node];
+                if (node != unreachable && rank > bestRank) {
+                    bestRank = rank;
                     chosen[partition] = node;
                 }
             }
             if (chosen[partition] != NONE) {
-                left[chosen[partition]]--;
+                remainingShare[chosen[partition]]--;
             }
         }
     }
 
     /// Returns the node to which clients of the preceding partition are sent while `unreachable` is unreachable.
-    private int firstBefore(int partition, int unreachable) {
+    private int contactOfPrevious(int partition, int unreachable) {
         if (partition == 0) {
             return NONE;
         }
-        return first[partition - 1] == unreachable ? second[partition - 1] : first[partition - 1];
+        return firstContact[partition - 1] == unreachable ? secondContact[partition - 1] : firstContact[partition - 1];
     }
 
     /// Returns the run length for each of these partitions and each node. That is the number of consecutive
@@ -121,12 +121,12 @@ public final class ContactOrder {
     /// Returns how many of `partitions` partitions each node should take. The first nodes take the remainder.
     private int[] shares(int partitions, int unreachable) {
         int[] shares = new int[nodes.size()];
-        int living = unreachable == NONE ? shares.length : shares.length - 1;
-        int given = 0;
+        int reachableCount = unreachable == NONE ? shares.length : shares.length - 1;
+        int assignedCount = 0;
         for (int node = 0; node < shares.length; node++) {
             if (node != unreachable) {
-                shares[node] = partitions / living + (given < partitions % living ? 1 : 0);
-                given++;
+                shares[node] = partitions / reachableCount + (assignedCount < partitions % reachableCount ? 1 : 0);
+                assignedCount++;
             }
         }
         return shares;

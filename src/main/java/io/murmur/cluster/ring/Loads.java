@@ -13,7 +13,7 @@ final class Loads {
     }
 
     /// Returns how many replicas the node lacks, or a negative number if it has too many.
-    int missing(int node) {
+    int deficitOf(int node) {
         return quota[node] - load[node];
     }
 }

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class MapFormat {
 
     /// The format of a map without moves, whose replica lists all have the same length. Every version can read it.
-    private static final int SETTLED = 1;
+    private static final int FORMAT_SETTLED = 1;
 
     /// The format that also stores the length and the move of each replica list.
-    private static final int MOVING = 2;
+    private static final int FORMAT_MOVING = 2;
     private static final int REPLICAS_MAX = 64;
     private static final int NODES_MAX = 4096;
     private static final List<Move.Stage> STAGES = List.of(Move.Stage.COPYING, Move.Stage.JOINT, Move.Stage.LEAVING);
@@ -32,14 +32,14 @@ final class MapFormat {
     static byte[] encode(PartitionMap map) {
         int replicas = map.replicationFactor();
         boolean isSettled = true;
-        TreeSet<NodeId> named = new TreeSet<>(map.nodes());
+        TreeSet<NodeId> allNodes = new TreeSet<>(map.nodes());
         for (PartitionMap.ReplicaSet entry : map.replicaSets()) {
             isSettled &= entry.move() == null && entry.nodes().size() == replicas;
-            Stream.of(entry.joining(), entry.leaving()).filter(Objects::nonNull).forEach(named::add);
+            Stream.of(entry.joining(), entry.leaving()).filter(Objects::nonNull).forEach(allNodes::add);
         }
-        List<NodeId> nodes = List.copyOf(named);
+        List<NodeId> nodes = List.copyOf(allNodes);
         BytesWriter out = new BytesWriter(64 + map.replicaSets().size() * (replicas + 2));
-        out.u8(isSettled ? SETTLED : MOVING)
+        out.u8(isSettled ? FORMAT_SETTLED : FORMAT_MOVING)
                 .varint(map.epoch())
                 .varint(map.partitions().count())
                 .varint(replicas);
@@ -48,7 +48,7 @@ final class MapFormat {
         for (PartitionMap.ReplicaSet entry : map.replicaSets()) {
             out.varint(entry.epoch());
             if (!isSettled) {
-                write(entry.move(), nodes, out.varint(entry.nodes().size()));
+                writeMove(entry.move(), nodes, out.varint(entry.nodes().size()));
             }
             // Each id is stored once, in the sorted list above. The replica lists contain indexes into that list.
             entry.nodes().forEach(node -> out.varint(Collections.binarySearch(nodes, node)));
@@ -56,11 +56,11 @@ final class MapFormat {
         return out.i32(checksum(out.buffer(), out.size())).toByteArray();
     }
 
-    private static void write(@Nullable Move move, List<NodeId> nodes, BytesWriter out) {
+    private static void writeMove(@Nullable Move move, List<NodeId> nodes, BytesWriter out) {
         if (move == null) {
             out.u8(0);
         } else {
-            out.u8(1 + STAGES.indexOf(move.stage())).varint(move.since());
+            out.u8(1 + STAGES.indexOf(move.stage())).varint(move.startEpoch());
             out.varint(numberOf(move.joining(), nodes)).varint(numberOf(move.leaving(), nodes));
         }
     }
@@ -86,13 +86,13 @@ final class MapFormat {
         }
         BytesReader in = new BytesReader(encoded, 0, bodyLength);
         int format = in.u8();
-        if (format != SETTLED && format != MOVING) {
+        if (format != FORMAT_SETTLED && format != FORMAT_MOVING) {
             throw new MalformedBytes("partition maps of format " + format + " are not known to this version");
         }
         try {
-            return readBody(in, format == SETTLED);
-        } catch (InvariantViolation | IllegalArgumentException impossible) {
-            throw new MalformedBytes("the bytes are not a partition map: " + impossible.getMessage());
+            return readBody(in, format == FORMAT_SETTLED);
+        } catch (InvariantViolation | IllegalArgumentException invalid) {
+            throw new MalformedBytes("the bytes are not a partition map: " + invalid.getMessage());
         }
     }
 
@@ -101,7 +101,7 @@ final class MapFormat {
         int count = in.count(SlotHash.SLOTS);
         int replicas = in.count(REPLICAS_MAX);
         List<NodeId> nodes = new ArrayList<>();
-        for (int left = in.count(NODES_MAX); left > 0; left--) {
+        for (int remaining = in.count(NODES_MAX); remaining > 0; remaining--) {
             nodes.add(new NodeId(in.i64()));
         }
         if (nodes.isEmpty() || replicas == 0) {

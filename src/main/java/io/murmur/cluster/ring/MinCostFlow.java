@@ -19,7 +19,7 @@ final class MinCostFlow {
     private final int[] target;
     private final int[] residual;
     private final int[] cost;
-    private int edges;
+    private int edgeCount;
 
     /// The cost of the cheapest path to each vertex. `depth` has the number of edges on that path.
     private final int[] distance;
@@ -37,31 +37,31 @@ final class MinCostFlow {
     }
 
     /// Adds an edge, and returns its number. Among paths of equal cost, those through later edges are used first.
-    int add(int from, int to, int capacity, int costOfUnit) {
-        link(from, to, capacity, costOfUnit);
-        link(to, from, 0, -costOfUnit);
-        return edges - 2;
+    int addEdge(int from, int to, int capacity, int unitCost) {
+        addArc(from, to, capacity, unitCost);
+        addArc(to, from, 0, -unitCost);
+        return edgeCount - 2;
     }
 
-    private void link(int from, int to, int capacity, int costOfUnit) {
-        nextEdge[edges] = firstEdge[from];
-        target[edges] = to;
-        residual[edges] = capacity;
-        cost[edges] = costOfUnit;
-        firstEdge[from] = edges++;
+    private void addArc(int from, int to, int capacity, int unitCost) {
+        nextEdge[edgeCount] = firstEdge[from];
+        target[edgeCount] = to;
+        residual[edgeCount] = capacity;
+        cost[edgeCount] = unitCost;
+        firstEdge[from] = edgeCount++;
     }
 
-    boolean carries(int edge) {
+    boolean hasFlow(int edge) {
         // Flow on an edge shows as capacity of its reverse edge.
         return residual[edge ^ 1] > 0;
     }
 
     /// Sends the maximum flow from `source` to `sink`, and returns its amount.
-    int fill(int source, int sink) {
+    int computeMaxFlow(int source, int sink) {
         int flow = 0;
         while (findPaths(source, sink)) {
-            int[] untried = firstEdge.clone();
-            while (sendOne(source, sink, untried)) {
+            int[] nextUntriedEdge = firstEdge.clone();
+            while (augment(source, sink, nextUntriedEdge)) {
                 flow++;
             }
         }
@@ -78,7 +78,7 @@ final class MinCostFlow {
         for (Integer from = source; from != null; from = queue.poll()) {
             isQueued[from] = false;
             for (int edge = firstEdge[from]; edge != NONE; edge = nextEdge[edge]) {
-                if (residual[edge] > 0 && improves(from, edge) && !isQueued[target[edge]]) {
+                if (residual[edge] > 0 && relax(from, edge) && !isQueued[target[edge]]) {
                     isQueued[target[edge]] = true;
                     queue.add(target[edge]);
                 }
@@ -87,12 +87,12 @@ final class MinCostFlow {
         return distance[sink] != UNREACHED;
     }
 
-    private boolean improves(int from, int edge) {
+    private boolean relax(int from, int edge) {
         int to = target[edge];
-        int through = distance[from] + cost[edge];
-        boolean isBetter = through < distance[to] || (through == distance[to] && depth[from] + 1 < depth[to]);
+        int newDistance = distance[from] + cost[edge];
+        boolean isBetter = newDistance < distance[to] || (newDistance == distance[to] && depth[from] + 1 < depth[to]);
         if (isBetter) {
-            distance[to] = through;
+            distance[to] = newDistance;
             depth[to] = depth[from] + 1;
         }
         return isBetter;
@@ -100,18 +100,18 @@ final class MinCostFlow {
 
     /// Sends one unit from `from` to `sink` along a cheapest path, and returns whether there was one.
     ///
-    /// @param untried for each vertex, the first edge that has not proved useless in this round
-    private boolean sendOne(int from, int sink, int[] untried) {
+    /// @param nextUntriedEdge for each vertex, the first edge that has not proved useless in this round
+    private boolean augment(int from, int sink, int[] nextUntriedEdge) {
         if (from == sink) {
             return true;
         }
-        for (; untried[from] != NONE; untried[from] = nextEdge[untried[from]]) {
-            int edge = untried[from];
+        for (; nextUntriedEdge[from] != NONE; nextUntriedEdge[from] = nextEdge[nextUntriedEdge[from]]) {
+            int edge = nextUntriedEdge[from];
             int to = target[edge];
             // Requiring a greater depth keeps the search out of cycles whose cost is zero.
             boolean isOnPath =
                     residual[edge] > 0 && distance[to] == distance[from] + cost[edge] && depth[to] == depth[from] + 1;
-            if (isOnPath && sendOne(to, sink, untried)) {
+            if (isOnPath && augment(to, sink, nextUntriedEdge)) {
                 residual[edge]--;
                 residual[edge ^ 1]++;
                 return true;

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The move of one replica of a partition from one node to another (`src/docs/design-membership.md`).
 ///
-/// @param since the epoch in which the move began, which also identifies the move
+/// @param startEpoch the epoch in which the move began, which also identifies the move
 /// @param joining the node that gets a replica; null if the partition gets fewer replicas, and in [Stage#LEAVING]
 /// @param leaving the node that drops its replica; null if the partition gets more replicas
 public record Move(
         Stage stage,
-        long since,
+        long startEpoch,
         @Nullable NodeId joining,
         @Nullable NodeId leaving) {
 

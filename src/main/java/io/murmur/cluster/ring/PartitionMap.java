@@ -38,7 +38,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
             this(epoch, nodes, null);
         }
 
-        public boolean isIn(Move.Stage stage) {
+        public boolean isInStage(Move.Stage stage) {
             return move != null && move.stage() == stage;
         }
 
@@ -57,7 +57,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
 
         /// Returns the node that has to catch up before the move enters its next stage. That is the joining
         /// node or, if there is none, the first replica that stays. Returns null if no node has to catch up.
-        public @Nullable NodeId catchingUp() {
+        public @Nullable NodeId nodeToCatchUp() {
             if (move == null || move.stage() == Move.Stage.LEAVING) {
                 return null;
             }
@@ -67,22 +67,22 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         }
 
         /// Returns the replicas after the move.
-        public List<NodeId> after() {
-            List<NodeId> after = new ArrayList<>(nodes);
-            after.remove(leaving());
+        public List<NodeId> nodesAfterMove() {
+            List<NodeId> nodesAfterMove = new ArrayList<>(nodes);
+            nodesAfterMove.remove(leaving());
             NodeId joining = joining();
             if (joining != null) {
-                after.add(joining);
+                nodesAfterMove.add(joining);
             }
-            return after;
+            return nodesAfterMove;
         }
     }
 
     public PartitionMap {
         replicaSets = List.copyOf(replicaSets);
         Invariant.check(replicaSets.size() == partitions.count(), "the table has one entry per partition");
-        for (ReplicaSet entry : replicaSets) {
-            Invariant.check(entry.epoch() <= epoch, "no partition is newer than its table");
+        for (ReplicaSet replicaSet : replicaSets) {
+            Invariant.check(replicaSet.epoch() <= epoch, "no partition is newer than its table");
         }
     }
 
@@ -114,7 +114,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
     }
 
     /// Returns the partitions of which `node` is not a replica, ascending.
-    public List<Integer> foreignTo(NodeId node) {
+    public List<Integer> partitionsWithout(NodeId node) {
         List<Integer> foreign = new ArrayList<>();
         for (int partition = 0; partition < replicaSets.size(); partition++) {
             if (!isReplica(node, partition)) {
@@ -127,22 +127,22 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
     /// Returns all nodes that are a replica of some partition, ascending.
     public List<NodeId> nodes() {
         TreeSet<NodeId> nodes = new TreeSet<>();
-        replicaSets.forEach(entry -> nodes.addAll(entry.nodes()));
+        replicaSets.forEach(replicaSet -> nodes.addAll(replicaSet.nodes()));
         return List.copyOf(nodes);
     }
 
     /// Returns N, the number of replicas of each partition. While N changes, returns the largest number.
     public int replicationFactor() {
-        int most = 0;
-        for (ReplicaSet entry : replicaSets) {
-            most = Math.max(most, entry.nodes().size());
+        int max = 0;
+        for (ReplicaSet replicaSet : replicaSets) {
+            max = Math.max(max, replicaSet.nodes().size());
         }
-        return most;
+        return max;
     }
 
     /// Returns whether a node is a replica of some partition, or takes part in a move.
     public boolean involves(NodeId node) {
-        return replicaSets.stream().anyMatch(entry -> entry.involves(node));
+        return replicaSets.stream().anyMatch(replicaSet -> replicaSet.involves(node));
     }
 
     /// Returns the binary form (`src/docs/formats.md`, "Partition map").

@@ -20,15 +20,15 @@ public record Partitions(int count) {
     }
 
     public int ofSlot(int slot) {
-        return slot / slotsPer();
+        return slot / slotsPerPartition();
     }
 
     /// Returns the first slot of a partition. The partition ends before the first slot of the next one.
     public int firstSlotOf(int partition) {
-        return partition * slotsPer();
+        return partition * slotsPerPartition();
     }
 
-    public int slotsPer() {
+    public int slotsPerPartition() {
         return SlotHash.SLOTS / count;
     }
 }

@@ -43,8 +43,8 @@ public final class Placement {
     private static final int SOURCE = 0;
     private static final int SINK = 1;
 
-    private final PartitionMap old;
-    private final int partitions;
+    private final PartitionMap previousMap;
+    private final int partitionCount;
     private final List<Member> members;
     private final int replicas;
     /// For each zone, the indexes of its nodes in `members`.
@@ -54,25 +54,25 @@ public final class Placement {
     /// fit.
     private final int perZoneMax;
 
-    private Placement(PartitionMap old, List<Member> members, int replicas) {
-        this.old = old;
-        this.partitions = old.partitions().count();
+    private Placement(PartitionMap previousMap, List<Member> members, int replicas) {
+        this.previousMap = previousMap;
+        this.partitionCount = previousMap.partitions().count();
         this.members = members.stream()
                 .sorted(Comparator.comparing(Member::zone).thenComparing(Member::node))
                 .toList();
         this.replicas = replicas;
-        for (int place = 0; place < members.size(); place++) {
-            String zone = this.members.get(place).zone();
-            if (place == 0
+        for (int memberIndex = 0; memberIndex < members.size(); memberIndex++) {
+            String zone = this.members.get(memberIndex).zone();
+            if (memberIndex == 0
                     || zone.isEmpty()
-                    || !zone.equals(this.members.get(place - 1).zone())) {
+                    || !zone.equals(this.members.get(memberIndex - 1).zone())) {
                 zones.add(new ArrayList<>());
             }
-            zones.getLast().add(place);
+            zones.getLast().add(memberIndex);
         }
         this.perZoneMax = IntStream.rangeClosed(1, replicas)
-                .filter(most -> zones.stream()
-                                .mapToInt(zone -> Math.min(most, zone.size()))
+                .filter(limit -> zones.stream()
+                                .mapToInt(zone -> Math.min(limit, zone.size()))
                                 .sum()
                         >= replicas)
                 .findFirst()
@@ -83,13 +83,13 @@ public final class Placement {
     ///
     /// @param members the nodes that may hold replicas, in any order
     /// @param replicas N, at most the number of members
-    public static PartitionMap after(PartitionMap old, List<Member> members, int replicas) {
-        Planner.requireEnough(members.size(), replicas);
+    public static PartitionMap nextMap(PartitionMap previousMap, List<Member> members, int replicas) {
+        Planner.requireEnoughNodes(members.size(), replicas);
         Invariant.check(
                 new TreeSet<>(members.stream().map(Member::node).toList()).size() == members.size(),
                 "a node must be listed only once");
-        Placement placement = new Placement(old, members, replicas);
-        return placement.ordered(placement.chosen());
+        Placement placement = new Placement(previousMap, members, replicas);
+        return placement.assignFirstReplicas(placement.chosenReplicas());
     }
 
     /// Returns how many replicas each node should have. Replicas that exceed the limit of a node or a zone go to
@@ -97,39 +97,39 @@ public final class Placement {
     private double[] shares() {
         // Water filling: raise a common level of replicas per unit of weight until all replicas are placed. Then
         // divide each zone's amount among its nodes in the same way.
-        double level = levelOf(
-                (double) partitions * replicas,
-                one -> zones.stream().mapToDouble(zone -> heldBy(zone, one)).sum());
+        double level = findLevel(
+                (double) partitionCount * replicas,
+                trialLevel -> zones.stream().mapToDouble(zone -> replicasAtLevel(zone, trialLevel)).sum());
         double[] shares = new double[members.size()];
         for (List<Integer> zone : zones) {
-            double own = levelOf(heldBy(zone, level), one -> heldBy(zone, one));
-            zone.forEach(place -> shares[place] = heldBy(place, own));
+            double own = findLevel(replicasAtLevel(zone, level), trialLevel -> replicasAtLevel(zone, trialLevel));
+            zone.forEach(memberIndex -> shares[memberIndex] = replicasAtLevel(memberIndex, own));
         }
         return shares;
     }
 
-    /// Returns how many replicas the member at the index `place` holds at a fill level.
+    /// Returns how many replicas the member at the index `memberIndex` holds at a fill level.
     ///
     /// @param level the number of replicas for each unit of weight
-    private double heldBy(int place, double level) {
-        return Math.min(partitions, level * members.get(place).weight());
+    private double replicasAtLevel(int memberIndex, double level) {
+        return Math.min(partitionCount, level * members.get(memberIndex).weight());
     }
 
-    private double heldBy(List<Integer> zone, double level) {
-        double held = 0;
-        for (int place : zone) {
-            held += heldBy(place, level);
+    private double replicasAtLevel(List<Integer> zone, double level) {
+        double total = 0;
+        for (int memberIndex : zone) {
+            total += replicasAtLevel(memberIndex, level);
         }
-        return Math.min(held, (double) partitions * perZoneMax);
+        return Math.min(total, (double) partitionCount * perZoneMax);
     }
 
-    /// Returns the lowest fill level at which `held` reaches `wanted`, found by bisection.
-    private double levelOf(double wanted, DoubleUnaryOperator held) {
+    /// Returns the lowest fill level at which `total` reaches `wanted`, found by bisection.
+    private double findLevel(double wanted, DoubleUnaryOperator total) {
         double low = 0;
-        double high = partitions;
+        double high = partitionCount;
         for (int i = 0; i < BISECTION_STEPS; i++) {
             double middle = (low + high) / 2;
-            if (held.applyAsDouble(middle) >= wanted) {
+            if (total.applyAsDouble(middle) >= wanted) {
                 high = middle;
             } else {
                 low = middle;
@@ -139,98 +139,98 @@ public final class Placement {
     }
 
     /// Returns the replicas of each partition, as indexes into `members`.
-    private List<List<Integer>> chosen() {
+    private List<List<Integer>> chosenReplicas() {
         int count = members.size();
         // A zone needs a vertex of its own only if it has more nodes than it may have replicas.
-        int limited =
+        int limitedZoneCount =
                 (int) zones.stream().filter(zone -> zone.size() > perZoneMax).count();
-        MinCostFlow flow = network(shares(), partitions * (1 + limited), partitions * (1 + limited + count));
+        MinCostFlow flow = buildNetwork(shares(), partitionCount * (1 + limitedZoneCount), partitionCount * (1 + limitedZoneCount + count));
         int vertex = vertexOf(count);
-        int[][] edges = new int[partitions][count];
+        int[][] edges = new int[partitionCount][count];
         // The flow prefers later edges, so the partitions are added in reverse order.
-        for (int partition = partitions - 1; partition >= 0; partition--) {
+        for (int partition = partitionCount - 1; partition >= 0; partition--) {
             int own = vertex++;
-            flow.add(SOURCE, own, replicas, 0);
+            flow.addEdge(SOURCE, own, replicas, 0);
             for (List<Integer> zone : zones) {
                 int from = zone.size() > perZoneMax ? vertex++ : own;
                 if (from != own) {
-                    flow.add(own, from, perZoneMax, 0);
+                    flow.addEdge(own, from, perZoneMax, 0);
                 }
-                for (int place : zone) {
+                for (int memberIndex : zone) {
                     // Keeping a replica is free, and copying one costs 1.
-                    int cost = old.isReplica(members.get(place).node(), partition) ? 0 : 1;
-                    edges[partition][place] = flow.add(from, vertexOf(place), 1, cost);
+                    int cost = previousMap.isReplica(members.get(memberIndex).node(), partition) ? 0 : 1;
+                    edges[partition][memberIndex] = flow.addEdge(from, vertexOf(memberIndex), 1, cost);
                 }
             }
         }
         Invariant.check(
-                flow.fill(SOURCE, SINK) == partitions * replicas, "the shares must have capacity for all replicas");
+                flow.computeMaxFlow(SOURCE, SINK) == partitionCount * replicas, "the shares must have capacity for all replicas");
         return Arrays.stream(edges)
                 .map(row -> IntStream.range(0, count)
-                        .filter(place -> flow.carries(row[place]))
+                        .filter(memberIndex -> flow.hasFlow(row[memberIndex]))
                         .boxed()
                         .toList())
                 .toList();
     }
 
-    private static int vertexOf(int place) {
-        return SINK + 1 + place;
+    private static int vertexOf(int memberIndex) {
+        return SINK + 1 + memberIndex;
     }
 
     /// Returns a network in which every node takes its share rounded down before any node takes one more.
-    private MinCostFlow network(double[] shares, int moreVertices, int moreEdges) {
+    private MinCostFlow buildNetwork(double[] shares, int moreVertices, int moreEdges) {
         MinCostFlow flow = new MinCostFlow(vertexOf(shares.length) + moreVertices, 2 * shares.length + moreEdges);
-        for (int place = 0; place < shares.length; place++) {
-            int least = (int) (shares[place] + TOLERANCE);
-            flow.add(vertexOf(place), SINK, least, 0);
+        for (int memberIndex = 0; memberIndex < shares.length; memberIndex++) {
+            int wholeShare = (int) (shares[memberIndex] + TOLERANCE);
+            flow.addEdge(vertexOf(memberIndex), SINK, wholeShare, 0);
             // This costs more than any chain of copies, because a chain passes each node at most once.
-            flow.add(vertexOf(place), SINK, shares[place] - least > TOLERANCE ? 1 : 0, shares.length + 1);
+            flow.addEdge(vertexOf(memberIndex), SINK, shares[memberIndex] - wholeShare > TOLERANCE ? 1 : 0, shares.length + 1);
         }
         return flow;
     }
 
     /// Chooses the first replica of each partition with a second flow, and builds the map.
-    private PartitionMap ordered(List<List<Integer>> chosen) {
+    private PartitionMap assignFirstReplicas(List<List<Integer>> chosenReplicas) {
         int[] loads = new int[members.size()];
-        chosen.forEach(places -> places.forEach(place -> loads[place]++));
+        chosenReplicas.forEach(memberIndexes -> memberIndexes.forEach(memberIndex -> loads[memberIndex]++));
         double[] shares = Arrays.stream(loads)
                 .mapToDouble(load -> (double) load / replicas)
                 .toArray();
-        MinCostFlow flow = network(shares, partitions, partitions * (1 + replicas));
-        int[][] edges = new int[partitions][replicas];
-        for (int partition = partitions - 1; partition >= 0; partition--) {
+        MinCostFlow flow = buildNetwork(shares, partitionCount, partitionCount * (1 + replicas));
+        int[][] edges = new int[partitionCount][replicas];
+        for (int partition = partitionCount - 1; partition >= 0; partition--) {
             int own = vertexOf(members.size()) + partition;
-            flow.add(SOURCE, own, 1, 0);
+            flow.addEdge(SOURCE, own, 1, 0);
             for (int i = 0; i < replicas; i++) {
-                int place = chosen.get(partition).get(i);
-                boolean wasFirst = old.replicasOf(partition)
+                int memberIndex = chosenReplicas.get(partition).get(i);
+                boolean wasFirst = previousMap.replicasOf(partition)
                         .getFirst()
-                        .equals(members.get(place).node());
-                edges[partition][i] = flow.add(own, vertexOf(place), 1, wasFirst ? 0 : 1);
+                        .equals(members.get(memberIndex).node());
+                edges[partition][i] = flow.addEdge(own, vertexOf(memberIndex), 1, wasFirst ? 0 : 1);
             }
         }
-        Invariant.check(flow.fill(SOURCE, SINK) == partitions, "each partition has a first replica");
-        List<PartitionMap.ReplicaSet> sets = new ArrayList<>();
-        for (int partition = 0; partition < partitions; partition++) {
+        Invariant.check(flow.computeMaxFlow(SOURCE, SINK) == partitionCount, "each partition has a first replica");
+        List<PartitionMap.ReplicaSet> replicaSets = new ArrayList<>();
+        for (int partition = 0; partition < partitionCount; partition++) {
             List<NodeId> nodes = new ArrayList<>();
             int first = 0;
             for (int i = 0; i < replicas; i++) {
-                nodes.add(members.get(chosen.get(partition).get(i)).node());
-                first = flow.carries(edges[partition][i]) ? i : first;
+                nodes.add(members.get(chosenReplicas.get(partition).get(i)).node());
+                first = flow.hasFlow(edges[partition][i]) ? i : first;
             }
             Collections.swap(nodes, 0, first);
-            sets.add(setOf(partition, nodes));
+            replicaSets.add(replicaSetOf(partition, nodes));
         }
-        return new PartitionMap(old.epoch() + 1, old.partitions(), sets);
+        return new PartitionMap(previousMap.epoch() + 1, previousMap.partitions(), replicaSets);
     }
 
     /// Returns the replica set for `nodes`. A list with the same nodes and the same first replica keeps its order
     /// and its epoch.
-    private PartitionMap.ReplicaSet setOf(int partition, List<NodeId> nodes) {
-        PartitionMap.ReplicaSet before = old.replicaSets().get(partition);
-        boolean isSame = before.nodes().size() == nodes.size()
-                && before.nodes().containsAll(nodes)
-                && before.nodes().getFirst().equals(nodes.getFirst());
-        return isSame ? before : new PartitionMap.ReplicaSet(old.epoch() + 1, nodes);
+    private PartitionMap.ReplicaSet replicaSetOf(int partition, List<NodeId> nodes) {
+        PartitionMap.ReplicaSet previous = previousMap.replicaSets().get(partition);
+        boolean isSame = previous.nodes().size() == nodes.size()
+                && previous.nodes().containsAll(nodes)
+                && previous.nodes().getFirst().equals(nodes.getFirst());
+        return isSame ? previous : new PartitionMap.ReplicaSet(previousMap.epoch() + 1, nodes);
     }
 }

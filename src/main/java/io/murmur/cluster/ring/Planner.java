@@ -22,19 +22,19 @@ public final class Planner {
     ///
     /// @param members the nodes that may be replicas, in any order
     /// @param replicas N, at most the number of members
-    public static PartitionMap first(List<NodeId> members, Partitions partitions, int replicas) {
+    public static PartitionMap firstMap(List<NodeId> members, Partitions partitions, int replicas) {
         List<NodeId> nodes = List.copyOf(new TreeSet<>(members));
-        requireEnough(nodes.size(), replicas);
+        requireEnoughNodes(nodes.size(), replicas);
         // One row for each partition, and one column for each node.
-        boolean[][] owns = new boolean[partitions.count()][nodes.size()];
+        boolean[][] isReplica = new boolean[partitions.count()][nodes.size()];
         int[] load = new int[nodes.size()];
         int[] quota = quotas(load, partitions.count() * replicas);
-        fill(owns, load, quota, nodes, replicas);
-        Balance.rebalance(load, quota, (from, to, apply) -> moveReplica(owns, from, to, apply));
-        return ordered(nodes, partitions, owns);
+        assignReplicas(isReplica, load, quota, nodes, replicas);
+        Balance.rebalance(load, quota, (from, to, shouldApply) -> moveReplica(isReplica, from, to, shouldApply));
+        return balanceFirstReplicas(nodes, partitions, isReplica);
     }
 
-    static void requireEnough(int nodes, int replicas) {
+    static void requireEnoughNodes(int nodes, int replicas) {
         if (replicas < 1 || replicas > nodes) {
             throw new IllegalArgumentException("each partition needs " + replicas + " replicas, but there are " + nodes
                     + " nodes; N must be from 1 to the number of nodes");
@@ -42,14 +42,14 @@ public final class Planner {
     }
 
     /// Returns equal quotas. The remainder goes to the nodes that already hold the most, so that less has to move.
-    private static int[] quotas(int[] held, int places) {
+    private static int[] quotas(int[] held, int total) {
         int[] quota = new int[held.length];
-        Arrays.fill(quota, places / held.length);
-        for (int rest = places % held.length; rest > 0; rest--) {
+        Arrays.fill(quota, total / held.length);
+        for (int remainder = total % held.length; remainder > 0; remainder--) {
             int chosen = -1;
             for (int node = 0; node < held.length; node++) {
-                boolean open = quota[node] == places / held.length;
-                if (open && (chosen < 0 || held[node] > held[chosen])) {
+                boolean lacksExtra = quota[node] == total / held.length;
+                if (lacksExtra && (chosen < 0 || held[node] > held[chosen])) {
                     chosen = node;
                 }
             }
@@ -58,31 +58,31 @@ public final class Planner {
         return quota;
     }
 
-    private static void fill(boolean[][] owns, int[] load, int[] quota, List<NodeId> nodes, int replicas) {
-        for (int partition = 0; partition < owns.length; partition++) {
+    private static void assignReplicas(boolean[][] isReplica, int[] load, int[] quota, List<NodeId> nodes, int replicas) {
+        for (int partition = 0; partition < isReplica.length; partition++) {
             for (int held = 0; held < replicas; held++) {
-                int chosen = neediest(partition, owns[partition], new Loads(load, quota), nodes);
-                owns[partition][chosen] = true;
+                int chosen = furthestBelowQuota(partition, isReplica[partition], new Loads(load, quota), nodes);
+                isReplica[partition][chosen] = true;
                 load[chosen]++;
             }
         }
     }
 
-    private static int neediest(int partition, boolean[] row, Loads loads, List<NodeId> nodes) {
+    private static int furthestBelowQuota(int partition, boolean[] row, Loads loads, List<NodeId> nodes) {
         int chosen = -1;
         for (int node = 0; node < row.length; node++) {
-            if (!row[node] && (chosen < 0 || isNeedier(partition, node, chosen, loads, nodes))) {
+            if (!row[node] && (chosen < 0 || isFurtherBelowQuota(partition, node, chosen, loads, nodes))) {
                 chosen = node;
             }
         }
         return chosen;
     }
 
-    private static boolean isNeedier(int partition, int node, int than, Loads loads, List<NodeId> nodes) {
-        int difference = loads.missing(node) - loads.missing(than);
+    private static boolean isFurtherBelowQuota(int partition, int node, int other, Loads loads, List<NodeId> nodes) {
+        int difference = loads.deficitOf(node) - loads.deficitOf(other);
         return difference != 0
                 ? difference > 0
-                : Long.compareUnsigned(tieBreak(partition, nodes.get(node)), tieBreak(partition, nodes.get(than))) < 0;
+                : Long.compareUnsigned(tieBreak(partition, nodes.get(node)), tieBreak(partition, nodes.get(other))) < 0;
     }
 
     /// Returns a hash of the partition and the node, which breaks ties in the same way on all nodes.
@@ -94,30 +94,30 @@ public final class Planner {
         return XxHash64.hash(bytes, 0, bytes.length, partition);
     }
 
-    private static int moveReplica(boolean[][] owns, int from, int to, boolean apply) {
-        for (boolean[] row : owns) {
+    private static int moveReplica(boolean[][] isReplica, int from, int to, boolean shouldApply) {
+        for (boolean[] row : isReplica) {
             if (row[from] && !row[to]) {
                 // In a dry run, these assignments leave the row as it is.
-                row[from] = !apply;
-                row[to] = apply;
+                row[from] = !shouldApply;
+                row[to] = shouldApply;
                 return 0;
             }
         }
         return Balance.IMPOSSIBLE;
     }
 
-    private static PartitionMap ordered(List<NodeId> nodes, Partitions partitions, boolean[][] owns) {
-        List<List<NodeId>> lists = new ArrayList<>(owns.length);
-        int[] firsts = new int[nodes.size()];
-        for (int partition = 0; partition < owns.length; partition++) {
-            List<NodeId> list = listOf(nodes, partition, owns[partition]);
+    private static PartitionMap balanceFirstReplicas(List<NodeId> nodes, Partitions partitions, boolean[][] isReplica) {
+        List<List<NodeId>> lists = new ArrayList<>(isReplica.length);
+        int[] firstCounts = new int[nodes.size()];
+        for (int partition = 0; partition < isReplica.length; partition++) {
+            List<NodeId> list = replicaListOf(nodes, partition, isReplica[partition]);
             lists.add(list);
-            firsts[nodes.indexOf(list.getFirst())]++;
+            firstCounts[nodes.indexOf(list.getFirst())]++;
         }
         Balance.rebalance(
-                firsts,
-                quotas(firsts, owns.length),
-                (from, to, apply) -> swapFirst(lists, nodes.get(from), nodes.get(to), apply));
+                firstCounts,
+                quotas(firstCounts, isReplica.length),
+                (from, to, shouldApply) -> swapFirst(lists, nodes.get(from), nodes.get(to), shouldApply));
         return new PartitionMap(
                 1,
                 partitions,
@@ -125,7 +125,7 @@ public final class Planner {
     }
 
     /// Returns the replicas of a partition, sorted by a hash of the partition and the node.
-    private static List<NodeId> listOf(List<NodeId> nodes, int partition, boolean[] row) {
+    private static List<NodeId> replicaListOf(List<NodeId> nodes, int partition, boolean[] row) {
         List<NodeId> list = new ArrayList<>();
         for (int node = 0; node < row.length; node++) {
             if (row[node]) {
@@ -136,12 +136,12 @@ public final class Planner {
         return list;
     }
 
-    private static int swapFirst(List<List<NodeId>> lists, NodeId from, NodeId to, boolean apply) {
+    private static int swapFirst(List<List<NodeId>> lists, NodeId from, NodeId to, boolean shouldApply) {
         for (List<NodeId> list : lists) {
-            int place = list.indexOf(to);
-            if (place > 0 && list.getFirst().equals(from)) {
-                if (apply) {
-                    list.set(place, from);
+            int index = list.indexOf(to);
+            if (index > 0 && list.getFirst().equals(from)) {
+                if (shouldApply) {
+                    list.set(index, from);
                     list.set(0, to);
                 }
                 return 0;

@@ -32,14 +32,14 @@ public record Replicas(
 
     /// Returns the replicas of a partition. A node in the last stage of leaving is omitted.
     ///
-    /// @param order the partition's complete replicas, in order of preference for leadership
-    public static Replicas of(PartitionMap.ReplicaSet set, List<NodeId> order) {
-        boolean isJoint = set.isIn(Move.Stage.JOINT);
-        return new Replicas(set.epoch(), order, set.joining(), isJoint ? set.leaving() : null, isJoint);
+    /// @param preferenceOrder the partition's complete replicas, in order of preference for leadership
+    public static Replicas of(PartitionMap.ReplicaSet replicaSet, List<NodeId> preferenceOrder) {
+        boolean isJoint = replicaSet.isInStage(Move.Stage.JOINT);
+        return new Replicas(replicaSet.epoch(), preferenceOrder, replicaSet.joining(), isJoint ? replicaSet.leaving() : null, isJoint);
     }
 
     /// Returns whether a node has a replica, including one that is still joining.
-    public boolean has(NodeId node) {
+    public boolean includes(NodeId node) {
         return voters.contains(node) || node.equals(joining);
     }
 
@@ -50,21 +50,21 @@ public record Replicas(
                 : Stream.concat(voters.stream(), Stream.of(joining)).toList();
     }
 
-    /// Returns whether the nodes that satisfy `counts` are a majority.
-    public boolean isMajority(Predicate<NodeId> counts) {
-        int old = 0;
+    /// Returns whether the nodes that satisfy `isCounted` are a majority.
+    public boolean isMajority(Predicate<NodeId> isCounted) {
+        int oldListCount = 0;
         for (NodeId node : voters) {
-            old += counts.test(node) ? 1 : 0;
+            oldListCount += isCounted.test(node) ? 1 : 0;
         }
-        if (!isJoint || old < Quorums.majorityOf(voters.size())) {
-            return old >= Quorums.majorityOf(voters.size());
+        if (!isJoint || oldListCount < Quorums.majorityOf(voters.size())) {
+            return oldListCount >= Quorums.majorityOf(voters.size());
         }
         // The old list has a majority. In the joint stage, the new list needs one too.
-        int size = voters.size() + (joining == null ? 0 : 1) - (leaving == null ? 0 : 1);
-        return old + countOf(joining, counts) - countOf(leaving, counts) >= Quorums.majorityOf(size);
+        int newListSize = voters.size() + (joining == null ? 0 : 1) - (leaving == null ? 0 : 1);
+        return oldListCount + countOf(joining, isCounted) - countOf(leaving, isCounted) >= Quorums.majorityOf(newListSize);
     }
 
-    private static int countOf(@Nullable NodeId node, Predicate<NodeId> counts) {
-        return node != null && counts.test(node) ? 1 : 0;
+    private static int countOf(@Nullable NodeId node, Predicate<NodeId> isCounted) {
+        return node != null && isCounted.test(node) ? 1 : 0;
     }
 }

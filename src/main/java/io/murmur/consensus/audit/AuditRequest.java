@@ -32,25 +32,25 @@ final class AuditRequest {
     /// that learns the commit index late.
     private static final RetryPolicy RETRY_SCHEDULE = new RetryPolicy(200, 1_000, 7);
 
-    private final long number;
+    private final long requestId;
     private final AuditMessage message;
     private final long minApplied;
     private final boolean hasLog;
     private final Set<NodeId> responsive;
     private final Poll poll;
     private final SortedMap<NodeId, ToAuditor> answers = new TreeMap<>();
-    private final SortedMap<NodeId, ReplicaStatus> standings = new TreeMap<>();
+    private final SortedMap<NodeId, ReplicaStatus> statuses = new TreeMap<>();
     /// Whether a replica has been told to look for a leader since the request was last sent.
     private boolean hasRequestedLeader;
 
     /// Creates a request that has not been sent yet.
     ///
-    /// @param number the request id in `message`
+    /// @param requestId the request id in `message`
     /// @param minApplied the log index that a replica must have applied for its reply to count
     /// @param hasLog true for Raft, and false for Paxos, which has no leader to wait for
     /// @param responsive the replicas that have replied so far, or that may still reply
     AuditRequest(
-            long number,
+            long requestId,
             AuditMessage message,
             long minApplied,
             boolean hasLog,
@@ -58,42 +58,42 @@ final class AuditRequest {
             Set<NodeId> responsive) {
         this.hasLog = hasLog;
         this.responsive = responsive;
-        this.number = number;
+        this.requestId = requestId;
         this.message = message;
         this.minApplied = minApplied;
         this.poll = new Poll(List.copyOf(replicas), replicas.size(), RETRY_SCHEDULE);
     }
 
-    void ask(Now now, Outputs<?> out) {
-        poll.ask(message, now, out);
+    void send(Now now, Outputs<?> out) {
+        poll.send(message, now, out);
     }
 
-    void answered(NodeId from, ToAuditor answer, Outputs<?> out) {
-        if (answer.requestId() != number || !poll.includes(from) || !fits(answer)) {
+    void onReply(NodeId from, ToAuditor answer, Outputs<?> out) {
+        if (answer.requestId() != requestId || !poll.includes(from) || !isExpectedReply(answer)) {
             return;
         }
-        ReplicaStatus standing = answer.status();
-        standings.put(from, standing);
-        if (standing.condition() != Condition.WHOLE) {
+        ReplicaStatus status = answer.status();
+        statuses.put(from, status);
+        if (status.condition() != Condition.WHOLE) {
             // This replica lacks rows and cannot be compared. Stop waiting for it, but do not keep its reply.
             poll.agree(from);
-        } else if (!hasLeader(standing)) {
+        } else if (!hasLeader(status)) {
             if (!hasRequestedLeader) {
                 // Tell only one replica. If all of them campaigned at once, none would win.
                 hasRequestedLeader = true;
                 out.send(from, new GroupMessage.AskLeader());
             }
-        } else if (standing.applied() >= minApplied && poll.agree(from)) {
+        } else if (status.applied() >= minApplied && poll.agree(from)) {
             answers.put(from, answer);
         }
     }
 
-    private boolean hasLeader(ReplicaStatus standing) {
-        return !hasLog || (standing.leader() != null && responsive.contains(standing.leader()));
+    private boolean hasLeader(ReplicaStatus status) {
+        return !hasLog || (status.leader() != null && responsive.contains(status.leader()));
     }
 
     /// Returns whether a reply has the type and size that this request expects.
-    private boolean fits(ToAuditor answer) {
+    private boolean isExpectedReply(ToAuditor answer) {
         return switch (message) {
             case AskDigests _ -> answer instanceof Digests;
             case AskHeld(_, var keys) ->
@@ -110,7 +110,7 @@ final class AuditRequest {
     void tick(Now now, Outputs<?> out) {
         if (poll.tick(now)) {
             hasRequestedLeader = false;
-            poll.ask(message, now, out);
+            poll.send(message, now, out);
         }
     }
 
@@ -127,28 +127,28 @@ final class AuditRequest {
     @Nullable
     NodeId leader() {
         NodeId leader = null;
-        for (var one : standings.entrySet()) {
-            NodeId reported = one.getValue().leader();
+        for (var entry : statuses.entrySet()) {
+            NodeId reportedLeader = entry.getValue().leader();
             // Prefer a replica that names itself as the leader.
-            leader = leader == null || one.getKey().equals(reported) ? reported : leader;
+            leader = leader == null || entry.getKey().equals(reportedLeader) ? reportedLeader : leader;
         }
         return leader;
     }
 
     /// Returns the state of a replica, according to its last reply.
     ComparedReplicas.Replica stateOf(NodeId replica) {
-        ReplicaStatus standing = standings.get(replica);
-        if (standing == null) {
+        ReplicaStatus status = statuses.get(replica);
+        if (status == null) {
             return new ComparedReplicas.Replica(ComparedReplicas.State.SILENT, 0);
         }
-        ComparedReplicas.State state = switch (standing.condition()) {
+        ComparedReplicas.State state = switch (status.condition()) {
             case WHOLE ->
                 answers.containsKey(replica)
                         ? ComparedReplicas.State.COMPARED
-                        : hasLeader(standing) ? ComparedReplicas.State.BEHIND : ComparedReplicas.State.WITHOUT_LEADER;
+                        : hasLeader(status) ? ComparedReplicas.State.BEHIND : ComparedReplicas.State.WITHOUT_LEADER;
             case FETCHING -> ComparedReplicas.State.FETCHING;
             case UNREADABLE -> ComparedReplicas.State.UNREADABLE;
         };
-        return new ComparedReplicas.Replica(state, standing.applied());
+        return new ComparedReplicas.Replica(state, status.applied());
     }
 }

@@ -29,7 +29,7 @@ public record ComparedReplicas(
     }
 
     /// Returns the replicas that have not replied.
-    public List<NodeId> silent() {
+    public List<NodeId> silentReplicas() {
         return replicas.keySet().stream()
                 .filter(node -> stateOf(node) == State.SILENT)
                 .toList();

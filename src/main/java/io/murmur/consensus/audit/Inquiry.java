@@ -15,7 +15,7 @@ public interface Inquiry<R> {
     void begin(Now now, Outputs<?> out);
 
     /// Handles a replica's reply. Replies to other requests are ignored.
-    void answered(NodeId from, ToAuditor answer, Now now, Outputs<?> out);
+    void onReply(NodeId from, ToAuditor answer, Now now, Outputs<?> out);
 
     /// Resends requests and checks timeouts. Must be called regularly.
     void tick(Now now, Outputs<?> out);

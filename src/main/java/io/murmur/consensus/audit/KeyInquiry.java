@@ -29,10 +29,10 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     private final Correlations correlations;
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
     /// The replicas that still take part. A replica drops out when it gives no usable reply.
-    private final Set<NodeId> asked = new TreeSet<>();
+    private final Set<NodeId> remaining = new TreeSet<>();
     /// The replicas that can be asked. A reply counts only if it names one of them as the leader.
     private final Set<NodeId> responsive = new TreeSet<>();
-    private final Observations seen = new Observations();
+    private final Observations observations = new Observations();
     private @Nullable AuditRequest request;
     private @Nullable NodeId leader;
     private boolean isSecondRound;
@@ -57,7 +57,7 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
         for (NodeId member : members) {
             replicas.put(member, new Replica(State.SILENT, 0));
             if (!skipped.contains(member)) {
-                asked.add(member);
+                remaining.add(member);
                 responsive.add(member);
             }
         }
@@ -65,63 +65,63 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
 
     @Override
     public void begin(Now now, Outputs<?> out) {
-        if (asked.isEmpty()) {
+        if (remaining.isEmpty()) {
             isDone = true;
         } else {
-            ask(0, now, out);
+            requestRows(0, now, out);
         }
     }
 
     /// Requests the key's row from the remaining replicas. A reply counts only if its replica has applied the log
     /// up to index `applied`.
-    private void ask(long applied, Now now, Outputs<?> out) {
+    private void requestRows(long applied, Now now, Outputs<?> out) {
         long number = correlations.next();
-        AuditRequest next =
-                new AuditRequest(number, new AskHeld(number, List.of(key)), applied, hasLog, asked, responsive);
-        request = next;
-        next.ask(now, out);
+        AuditRequest nextRequest =
+                new AuditRequest(number, new AskHeld(number, List.of(key)), applied, hasLog, remaining, responsive);
+        request = nextRequest;
+        nextRequest.send(now, out);
     }
 
     @Override
-    public void answered(NodeId from, ToAuditor answer, Now now, Outputs<?> out) {
-        AuditRequest current = request;
-        if (current != null) {
-            current.answered(from, answer, out);
-            advance(current, now, out);
+    public void onReply(NodeId from, ToAuditor answer, Now now, Outputs<?> out) {
+        AuditRequest currentRequest = request;
+        if (currentRequest != null) {
+            currentRequest.onReply(from, answer, out);
+            advance(currentRequest, now, out);
         }
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
-        AuditRequest current = request;
-        if (current != null) {
-            current.tick(now, out);
-            advance(current, now, out);
+        AuditRequest currentRequest = request;
+        if (currentRequest != null) {
+            currentRequest.tick(now, out);
+            advance(currentRequest, now, out);
         }
     }
 
     /// Evaluates the request once it is over, and then either ends the inquiry or starts the second round.
-    private void advance(AuditRequest current, Now now, Outputs<?> out) {
-        if (!current.isOver()) {
+    private void advance(AuditRequest currentRequest, Now now, Outputs<?> out) {
+        if (!currentRequest.isOver()) {
             return;
         }
         request = null;
-        NodeId reportedLeader = current.leader();
+        NodeId reportedLeader = currentRequest.leader();
         leader = reportedLeader == null ? leader : reportedLeader;
-        asked.forEach(node -> replicas.put(node, current.stateOf(node)));
-        asked.retainAll(current.answers().keySet());
+        remaining.forEach(node -> replicas.put(node, currentRequest.stateOf(node)));
+        remaining.retainAll(currentRequest.answers().keySet());
         long applied = 0;
-        for (var one : current.answers().entrySet()) {
-            if (one.getValue() instanceof Held held) {
-                seen.add(one.getKey(), held.status().applied(), held.rows().getFirst());
+        for (var entry : currentRequest.answers().entrySet()) {
+            if (entry.getValue() instanceof Held held) {
+                observations.add(entry.getKey(), held.status().applied(), held.rows().getFirst());
                 applied = Math.max(applied, held.status().applied());
             }
         }
-        if (isSecondRound || asked.isEmpty() || seen.isSame()) {
+        if (isSecondRound || remaining.isEmpty() || observations.areLatestRowsEqual()) {
             isDone = true;
         } else {
             isSecondRound = true;
-            ask(applied, now, out);
+            requestRows(applied, now, out);
         }
     }
 
@@ -133,6 +133,6 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     @Override
     public ShownKey report() {
         // Only log positions can prove a contradiction, so Paxos replicas never report one.
-        return new ShownKey(key, group, leader, replicas, seen.last(), hasLog && seen.isContradictory());
+        return new ShownKey(key, group, leader, replicas, observations.latestRows(), hasLog && observations.isContradictory());
     }
 }

@@ -15,46 +15,46 @@ final class Observations {
     /// One report of one replica.
     ///
     /// @param applied the index of the last log entry that the replica had applied when it read the row
-    private record Seen(NodeId replica, long applied, HeldRow row) {}
+    private record Observation(NodeId replica, long applied, HeldRow row) {}
 
-    private final List<Seen> all = new ArrayList<>();
-    private final SortedMap<NodeId, HeldRow> last = new TreeMap<>();
+    private final List<Observation> observations = new ArrayList<>();
+    private final SortedMap<NodeId, HeldRow> latestRows = new TreeMap<>();
 
     void add(NodeId replica, long applied, HeldRow row) {
-        all.add(new Seen(replica, applied, row));
-        last.put(replica, row);
+        observations.add(new Observation(replica, applied, row));
+        latestRows.put(replica, row);
     }
 
     /// Returns the row that each replica has reported last.
-    SortedMap<NodeId, HeldRow> last() {
-        return last;
+    SortedMap<NodeId, HeldRow> latestRows() {
+        return latestRows;
     }
 
     /// Returns whether the last reports of all replicas are equal.
-    boolean isSame() {
-        List<HeldRow> rows = List.copyOf(last.values());
+    boolean areLatestRowsEqual() {
+        List<HeldRow> rows = List.copyOf(latestRows.values());
         return rows.stream().allMatch(row -> row.isSame(rows.getFirst()));
     }
 
     /// Returns whether the replicas of a Paxos register are keeping up with each other. They are if all of them have
     /// reported the same row at some time, or if the row has changed at every replica.
     boolean isKeepingUp() {
-        return all.stream()
-                        .anyMatch(one ->
-                                last.keySet().stream().allMatch(replica -> hasReported(replica, one.row()::isSame)))
-                || last.entrySet().stream()
-                        .allMatch(one -> hasReported(one.getKey(), row -> !row.isSame(one.getValue())));
+        return observations.stream()
+                        .anyMatch(item ->
+                                latestRows.keySet().stream().allMatch(replica -> hasReported(replica, item.row()::isSame)))
+                || latestRows.entrySet().stream()
+                        .allMatch(item -> hasReported(item.getKey(), row -> !row.isSame(item.getValue())));
     }
 
-    private boolean hasReported(NodeId replica, Predicate<HeldRow> fits) {
-        return all.stream().anyMatch(one -> one.replica().equals(replica) && fits.test(one.row()));
+    private boolean hasReported(NodeId replica, Predicate<HeldRow> rowMatches) {
+        return observations.stream().anyMatch(item -> item.replica().equals(replica) && rowMatches.test(item.row()));
     }
 
     /// Returns whether the reports contradict each other, so that no order of events explains them.
     boolean isContradictory() {
-        for (Seen one : all) {
-            for (Seen other : all) {
-                if (one.applied() <= other.applied() && contradict(one, other)) {
+        for (Observation item : observations) {
+            for (Observation other : observations) {
+                if (item.applied() <= other.applied() && contradict(item, other)) {
                     return true;
                 }
             }
@@ -64,10 +64,10 @@ final class Observations {
 
     /// Returns whether two reports differ although they must be equal. They must be equal if both were read at the
     /// same log index, or if the later row had already been written at the index of the earlier report.
-    private static boolean contradict(Seen earlier, Seen later) {
+    private static boolean contradict(Observation earlier, Observation later) {
         // An absent row proves nothing about earlier entries, because the time of its deletion is unknown.
-        boolean wasThere = later.row().exists() && later.row().index() <= earlier.applied();
-        return (wasThere || earlier.applied() == later.applied())
+        boolean existedAtEarlierIndex = later.row().exists() && later.row().index() <= earlier.applied();
+        return (existedAtEarlierIndex || earlier.applied() == later.applied())
                 && !earlier.row().isSame(later.row());
     }
 }

@@ -73,7 +73,7 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private final SortedMap<Key, DifferingKey> differing = new TreeMap<>();
     private Phase phase = Phase.PAGE;
     private @Nullable AuditRequest request;
-    private int checks;
+    private int checkCount;
 
     /// The time of the next check of Paxos registers, or null if the comparison is not pausing.
     private @Nullable Long pausedUntilNanos;
@@ -82,9 +82,9 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     private boolean isDone;
 
     /// The key after which the current page begins, or null for the first page.
-    private @Nullable Key after;
+    private @Nullable Key pageStartExclusive;
     /// The last key of the current page, or null if it is the last page.
-    private @Nullable Key upTo;
+    private @Nullable Key pageEndInclusive;
     /// For each key of the current page, the digests from the replicas that have the key.
     private NavigableMap<Key, List<RowDigest>> page = new TreeMap<>();
     /// The keys of the current page whose digests have differed, and that are not yet explained.
@@ -121,53 +121,53 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         if (remaining.size() < remainingMin) {
             isDone = true;
         } else if (comparesRows) {
-            askForPage(now, out);
+            requestPage(now, out);
         } else {
             checkSuspects(Phase.FIRST_CHECK, 0, now, out);
         }
     }
 
-    private void askForPage(Now now, Outputs<?> out) {
-        long number = correlations.next();
-        ask(
+    private void requestPage(Now now, Outputs<?> out) {
+        long requestId = correlations.next();
+        sendRequest(
                 Phase.PAGE,
-                new AuditRequest(number, new AskDigests(number, after), 0, hasLog, remaining, responsive),
+                new AuditRequest(requestId, new AskDigests(requestId, pageStartExclusive), 0, hasLog, remaining, responsive),
                 now,
                 out);
     }
 
     /// Requests the rows of the keys whose digests have differed.
-    private void checkSuspects(Phase next, long applied, Now now, Outputs<?> out) {
-        long number = correlations.next();
+    private void checkSuspects(Phase nextPhase, long applied, Now now, Outputs<?> out) {
+        long requestId = correlations.next();
         List<Key> keys = List.copyOf(suspects.keySet());
-        ask(
-                next,
-                new AuditRequest(number, new AskHeld(number, keys), applied, hasLog, remaining, responsive),
+        sendRequest(
+                nextPhase,
+                new AuditRequest(requestId, new AskHeld(requestId, keys), applied, hasLog, remaining, responsive),
                 now,
                 out);
     }
 
-    private void ask(Phase next, AuditRequest asked, Now now, Outputs<?> out) {
-        phase = next;
-        request = asked;
-        asked.ask(now, out);
+    private void sendRequest(Phase nextPhase, AuditRequest auditRequest, Now now, Outputs<?> out) {
+        phase = nextPhase;
+        request = auditRequest;
+        auditRequest.send(now, out);
     }
 
     @Override
-    public void answered(NodeId from, ToAuditor answer, Now now, Outputs<?> out) {
-        AuditRequest asked = request;
-        if (asked != null) {
-            asked.answered(from, answer, out);
-            advance(asked, now, out);
+    public void onReply(NodeId from, ToAuditor answer, Now now, Outputs<?> out) {
+        AuditRequest auditRequest = request;
+        if (auditRequest != null) {
+            auditRequest.onReply(from, answer, out);
+            advance(auditRequest, now, out);
         }
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
-        AuditRequest asked = request;
-        if (asked != null) {
-            asked.tick(now, out);
-            advance(asked, now, out);
+        AuditRequest auditRequest = request;
+        if (auditRequest != null) {
+            auditRequest.tick(now, out);
+            advance(auditRequest, now, out);
         } else if (pausedUntilNanos != null && now.hasReached(pausedUntilNanos)) {
             pausedUntilNanos = null;
             checkSuspects(Phase.SECOND_CHECK, 0, now, out);
@@ -175,14 +175,14 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     }
 
     /// Evaluates the request once it is over. Then it ends the page, or checks the suspect keys again.
-    private void advance(AuditRequest asked, Now now, Outputs<?> out) {
-        if (!asked.isOver()) {
+    private void advance(AuditRequest auditRequest, Now now, Outputs<?> out) {
+        if (!auditRequest.isOver()) {
             return;
         }
         request = null;
-        remaining.forEach(node -> replicas.put(node, asked.stateOf(node)));
+        remaining.forEach(node -> replicas.put(node, auditRequest.stateOf(node)));
         responsive.removeIf(node -> stateOf(node) == State.SILENT);
-        remaining.retainAll(asked.answers().keySet());
+        remaining.retainAll(auditRequest.answers().keySet());
         if (remaining.size() < remainingMin) {
             isDone = true;
             return;
@@ -190,30 +190,30 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         List<Digests> pages = new ArrayList<>();
         SortedMap<NodeId, Held> held = new TreeMap<>();
         long applied = 0;
-        for (var one : asked.answers().entrySet()) {
+        for (var one : auditRequest.answers().entrySet()) {
             applied = Math.max(applied, one.getValue().status().applied());
             switch (one.getValue()) {
                 case Digests digests -> pages.add(digests);
                 case Held shown -> held.put(one.getKey(), shown);
             }
         }
-        boolean isSettled;
+        boolean isPageDone;
         if (phase == Phase.PAGE) {
-            compare(pages);
-            checks = 0;
-            isSettled = suspects.isEmpty();
+            findSuspects(pages);
+            checkCount = 0;
+            isPageDone = suspects.isEmpty();
         } else {
-            checks++;
+            checkCount++;
             classify(held);
             // Raft stops after the second check. Paxos continues until every suspect key has been classified.
-            isSettled =
+            isPageDone =
                     hasLog ? phase == Phase.SECOND_CHECK || (comparesRows && suspects.isEmpty()) : suspects.isEmpty();
         }
-        if (isSettled) {
+        if (isPageDone) {
             endPage(now, out);
         } else if (!hasLog && phase != Phase.PAGE) {
             // Give the Paxos replicas time to repair each other: 2 ms, 4 ms, 8 ms and so on.
-            pausedUntilNanos = now.nanosAfterMillis(1L << checks);
+            pausedUntilNanos = now.nanosAfterMillis(1L << checkCount);
         } else {
             checkSuspects(phase == Phase.PAGE ? Phase.FIRST_CHECK : Phase.SECOND_CHECK, applied, now, out);
         }
@@ -224,10 +224,10 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
     }
 
     /// Finds the keys whose digests differ, up to the last key that the pages of all replicas cover.
-    private void compare(List<Digests> pages) {
+    private void findSuspects(List<Digests> pages) {
         page = new TreeMap<>();
         suspects = new TreeMap<>();
-        upTo = null;
+        pageEndInclusive = null;
         for (Digests one : pages) {
             one.rows()
                     .forEach(row -> page.computeIfAbsent(row.key(), _ -> new ArrayList<>())
@@ -256,8 +256,8 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
     /// Ends the current page at `last`, and leaves the later keys to the next page.
     private void endPageAt(Key last) {
-        if (upTo == null || last.compareTo(upTo) < 0) {
-            upTo = last;
+        if (pageEndInclusive == null || last.compareTo(pageEndInclusive) < 0) {
+            pageEndInclusive = last;
             page = page.headMap(last, true);
             suspects = new TreeMap<>(suspects.headMap(last, true));
         }
@@ -273,18 +273,18 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         if (shown < suspects.size()) {
             endPageAt(List.copyOf(suspects.keySet()).get(Math.max(0, shown - 1)));
         }
-        int place = 0;
-        for (Iterator<Map.Entry<Key, Observations>> keys = suspects.entrySet().iterator(); keys.hasNext(); place++) {
+        int rowIndex = 0;
+        for (Iterator<Map.Entry<Key, Observations>> keys = suspects.entrySet().iterator(); keys.hasNext(); rowIndex++) {
             Map.Entry<Key, Observations> one = keys.next();
-            Observations seen = one.getValue();
+            Observations observations = one.getValue();
             for (var answer : held.entrySet()) {
                 Held reply = answer.getValue();
-                seen.add(answer.getKey(), reply.status().applied(), reply.rows().get(place));
+                observations.add(answer.getKey(), reply.status().applied(), reply.rows().get(rowIndex));
             }
-            if (hasLog ? seen.isContradictory() : checks >= CHECKS_MAX && !seen.isKeepingUp()) {
-                differing.put(one.getKey(), new DifferingKey(one.getKey(), seen.last()));
+            if (hasLog ? observations.isContradictory() : checkCount >= CHECKS_MAX && !observations.isKeepingUp()) {
+                differing.put(one.getKey(), new DifferingKey(one.getKey(), observations.latestRows()));
                 keys.remove();
-            } else if (hasLog ? seen.isSame() : seen.isKeepingUp()) {
+            } else if (hasLog ? observations.areLatestRowsEqual() : observations.isKeepingUp()) {
                 keys.remove();
             }
         }
@@ -292,10 +292,10 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
 
     private void endPage(Now now, Outputs<?> out) {
         rows += page.size();
-        after = upTo;
-        isDone = !comparesRows || after == null || differing.size() >= DIFFERING_MAX;
+        pageStartExclusive = pageEndInclusive;
+        isDone = !comparesRows || pageStartExclusive == null || differing.size() >= DIFFERING_MAX;
         if (!isDone) {
-            askForPage(now, out);
+            requestPage(now, out);
         }
     }
 

@@ -36,14 +36,14 @@ public record ShownKey(
     }
 
     /// Returns the index of the last log entry that a replica's rows include, or 0 if the replica has not replied.
-    public long appliedBy(NodeId replica) {
+    public long appliedIndexOf(NodeId replica) {
         return Objects.requireNonNull(replicas.get(replica)).applied();
     }
 
     /// Returns the row that a replica has reported.
     ///
     /// @param replica a replica that has replied
-    public HeldRow heldBy(NodeId replica) {
+    public HeldRow rowOf(NodeId replica) {
         return Objects.requireNonNull(held.get(replica));
     }
 }

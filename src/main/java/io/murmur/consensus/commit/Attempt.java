@@ -62,7 +62,7 @@ final class Attempt {
     private final CrossGroup operation;
     private final TransactionHeader header;
     private final @Nullable Split split;
-    private final boolean isInOrder;
+    private final boolean locksSequentially;
     /// Whether all groups execute the transaction at one agreed wall time, so that they agree on which keys have
     /// expired.
     private final boolean isTimed;
@@ -77,14 +77,14 @@ final class Attempt {
     /// Creates an attempt with a new transaction id.
     ///
     /// @param split the commands of each group, or null if the commands run on this node
-    /// @param isInOrder whether the groups are asked for their locks one after the other
-    Attempt(ClientTransaction request, List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
+    /// @param locksSequentially whether the groups are asked for their locks one after the other
+    Attempt(ClientTransaction request, List<GroupId> groups, @Nullable Split split, boolean locksSequentially) {
         this.request = request;
         this.dependencies = request.dependencies;
         this.operation = request.operation();
         this.header = dependencies.headers().apply(operation.protocol(), groups);
         this.split = split;
-        this.isInOrder = isInOrder;
+        this.locksSequentially = locksSequentially;
         this.isTimed = request.hasTransactionTime(header.home())
                 && dependencies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME);
         this.rows = new RemoteRows(
@@ -92,7 +92,7 @@ final class Attempt {
     }
 
     void begin() {
-        dependencies.recovery().begun(header.id());
+        dependencies.recovery().markInProgress(header.id());
         if (split == null) {
             lock();
         } else {
@@ -102,7 +102,7 @@ final class Attempt {
 
     private void prepare(Split parts) {
         long deadline = isTimed ? request.deadlineMillis() : TransactionStep.UNTIMED;
-        acquire(
+        acquireLocks(
                 0,
                 Stage.PREPARE,
                 group -> new TransactionStep.Prepare(header, mayWaitIn(group), parts.partOf(group), deadline),
@@ -113,36 +113,36 @@ final class Attempt {
     /// prepare at that time, and the decision follows.
     private void chooseTime(Split parts) {
         isLocked = true;
-        SortedMap<GroupId, TimedVote> first = new TreeMap<>();
-        header.groups().forEach(group -> first.put(group, TimedVote.of(replyOf(group))));
-        Function<GroupId, TimedVote> voteOf = group -> Objects.requireNonNull(first.get(group));
-        long millis = first.values().stream()
+        SortedMap<GroupId, TimedVote> firstVotes = new TreeMap<>();
+        header.groups().forEach(group -> firstVotes.put(group, TimedVote.of(replyOf(group))));
+        Function<GroupId, TimedVote> voteOf = group -> Objects.requireNonNull(firstVotes.get(group));
+        long transactionMillis = firstVotes.values().stream()
                 .mapToLong(vote -> vote.locked().wallMillis())
                 .max()
                 .orElseThrow();
-        List<GroupId> waiting = header.groups().stream()
+        List<GroupId> unpreparedGroups = header.groups().stream()
                 .filter(group -> !voteOf.apply(group).isPrepared())
                 .toList();
         Runnable decide = () -> decide(parts.merge(
                 group -> voteOf.apply(group).isPrepared() ? voteOf.apply(group).results() : replyOf(group)));
-        if (waiting.isEmpty()) {
+        if (unpreparedGroups.isEmpty()) {
             decide.run();
-        } else if (first.values().stream().anyMatch(vote -> vote.isPrepared() && vote.validUntilMillis() <= millis)) {
+        } else if (firstVotes.values().stream().anyMatch(vote -> vote.isPrepared() && vote.validUntilMillis() <= transactionMillis)) {
             // A key expires by the chosen time, so the results that its group has prepared are out of date.
-            release();
+            releaseLocks();
             request.retryAfterDeadline(header.groups(), parts);
         } else {
             runRound(
-                    waiting,
+                    unpreparedGroups,
                     Stage.PREPARE,
                     group -> new TransactionStep.PrepareAt(
-                            header.id(), voteOf.apply(group).locked().at(millis), parts.partOf(group)),
+                            header.id(), voteOf.apply(group).locked().withWallMillis(transactionMillis), parts.partOf(group)),
                     decide);
         }
     }
 
     private boolean mayWaitIn(GroupId group) {
-        return isInOrder || group.equals(header.groups().getLast());
+        return locksSequentially || group.equals(header.groups().getLast());
     }
 
     private Reply replyOf(GroupId group) {
@@ -150,23 +150,23 @@ final class Attempt {
     }
 
     /// Takes the locks in the groups from index `from` onwards.
-    private void acquire(int from, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
+    private void acquireLocks(int from, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
         int count = header.groups().size();
-        int to = isInOrder ? from + 1 : count;
+        int to = locksSequentially ? from + 1 : count;
         runRound(
                 header.groups().subList(from, to),
                 stage,
-                steps,
-                to == count ? then : () -> acquire(to, stage, steps, then));
+                stepForGroup,
+                to == count ? onSuccess : () -> acquireLocks(to, stage, stepForGroup, onSuccess));
     }
 
-    /// Runs one round. Continues with `then` if all groups agree, and otherwise aborts the attempt.
-    private void runRound(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> steps, Runnable then) {
+    /// Runs one round. Continues with `onSuccess` if all groups agree, and otherwise aborts the attempt.
+    private void runRound(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
         Invariant.check(intent == Intent.NONE, "no round may follow the decision of an attempt");
-        request.send(groups, stage, steps, round -> {
+        request.send(groups, stage, stepForGroup, round -> {
             votes.putAll(round.votes());
             if (round.all(Attempt::agrees)) {
-                then.run();
+                onSuccess.run();
             } else {
                 abort(
                         // All groups have been asked to prepare if this round included the last group, or if it
@@ -188,62 +188,62 @@ final class Attempt {
 
     private void lock() {
         SortedMap<GroupId, List<Key>> keys = operation.keysByGroup();
-        Key hidden = firstHiddenRow();
-        if (hidden != null) {
-            Objects.requireNonNull(keys.get(header.home())).add(hidden);
+        Key hiddenKey = firstHiddenRow();
+        if (hiddenKey != null) {
+            Objects.requireNonNull(keys.get(header.home())).add(hiddenKey);
         }
-        Function<GroupId, GroupOperation> steps = group -> new TransactionStep.Lock(
+        Function<GroupId, GroupOperation> stepForGroup = group -> new TransactionStep.Lock(
                 header,
                 mayWaitIn(group),
                 operation.watchedIn(group),
                 Objects.requireNonNull(keys.get(group)),
                 !operation.isRead());
-        acquire(0, Stage.LOCK, steps, () -> runWith(header.groups()));
+        acquireLocks(0, Stage.LOCK, stepForGroup, () -> addRowsAndRun(header.groups()));
     }
 
     /// Returns the hidden row that the commands read before their keys, or null if there is none. That row is the
     /// source of a script or the stored reply of `KV.ONCE`. A dry run without any rows finds it.
     private @Nullable Key firstHiddenRow() {
         try {
-            var _ = execute(open());
+            var _ = execute(openWorkspace());
             return null;
         } catch (RemoteRows.Missing missing) {
-            return HiddenKeys.isScript(missing.key()) || HiddenKeys.isAnswer(missing.key()) ? missing.key() : null;
+            return HiddenKeys.isScript(missing.key()) || HiddenKeys.isStoredReply(missing.key()) ? missing.key() : null;
         } catch (Aborted | CommandDefect _) {
             // The real run fails in the same way, and reports the error.
             return null;
         }
     }
 
-    private Workspace open() {
+    private Workspace openWorkspace() {
         rows.beginRun();
-        CommandEnvironment surroundings = dependencies.host().surroundingsOf(header.home());
+        CommandEnvironment environment = dependencies.host().environmentOf(header.home());
         return new Workspace(
-                rows, rows.wallMillis(), surroundings, dependencies.random(), dependencies.changeBytesMax());
+                rows, rows.wallMillis(), environment, dependencies.random(), dependencies.changeBytesMax());
     }
 
     private Reply execute(Workspace keys) {
         return operation.isExec()
                 ? dependencies.engine().runAll(operation.commands(), keys, request.client)
-                : dependencies.engine().runKnown(operation.commands().getFirst(), keys, request.client);
+                : dependencies.engine().runOrAbortIfUnknown(operation.commands().getFirst(), keys, request.client);
     }
 
     /// Runs the commands with the rows that the given groups have just sent.
-    private void runWith(List<GroupId> senders) {
+    private void addRowsAndRun(List<GroupId> senders) {
         senders.forEach(group -> rows.add(group, LockedRows.of((Reply.Bulk) replyOf(group))));
-        if (isTimed && operation.watched().stream().anyMatch(watched -> rows.isDue(watched.key()))) {
+        if (isTimed && operation.watched().stream().anyMatch(watched -> rows.hasExpired(watched.key()))) {
             // A watched key has expired by the time of the transaction, which counts as a change.
-            release();
+            releaseLocks();
             request.answer(CommitMeter.Event.DISCARDED, Replies.NULL_ARRAY);
             return;
         }
         try {
             runOrFetch();
         } catch (Aborted aborted) {
-            release();
+            releaseLocks();
             request.answer(CommitMeter.Event.FAILED, aborted.reply());
         } catch (CommandDefect defect) {
-            release();
+            releaseLocks();
             request.answer(CommitMeter.Event.FAILED, defect.reply());
         }
     }
@@ -251,26 +251,26 @@ final class Attempt {
     /// Runs the commands on the rows that have been fetched so far. If a row is missing, it fetches the row and
     /// starts again.
     private void runOrFetch() {
-        Workspace keys = open();
+        Workspace keys = openWorkspace();
         Reply reply;
         try {
             reply = execute(keys);
         } catch (RemoteRows.Missing missing) {
-            TransactionStep fetch = rows.fetchOf(header.id(), missing.key());
+            TransactionStep fetch = rows.fetchStepFor(header.id(), missing.key());
             List<GroupId> group = List.of(rows.groupOf(missing.key()));
             request.timeline().add(Stage.COORDINATOR);
-            runRound(group, Stage.READ, _ -> fetch, () -> runWith(group));
+            runRound(group, Stage.READ, _ -> fetch, () -> addRowsAndRun(group));
             return;
         }
-        keys.checkChangeLimit(Replies.weightOf(reply));
+        keys.checkChangeLimit(Replies.estimateBytes(reply));
         Blocked blocked = keys.takeBlocked();
         request.timeline().add(Stage.COORDINATOR);
         if (blocked != null && request.mayBlock()) {
-            release();
+            releaseLocks();
             request.await(blocked, rows);
             return;
         }
-        Function<GroupId, StagedChanges> changes = rows.divide(keys);
+        Function<GroupId, StagedChanges> changes = rows.splitChangesByGroup(keys);
         // Groups without changes vote too. Their votes prove that no lock was lost while the commands ran.
         runRound(
                 header.groups(),
@@ -295,7 +295,7 @@ final class Attempt {
             abortAtHome(() -> request.fail(round));
             return;
         }
-        release();
+        releaseLocks();
         if (round.any(vote -> vote.is(Replies.NULL_ARRAY))) {
             request.answer(CommitMeter.Event.DISCARDED, Replies.NULL_ARRAY);
         } else if (round.all(vote -> agrees(vote) || vote.is(TransactionStep.CONFLICT))) {
@@ -307,19 +307,19 @@ final class Attempt {
         }
     }
 
-    private void choose(Intent next) {
+    private void setIntent(Intent next) {
         Invariant.check(intent == Intent.NONE || intent == next, "the decision of an attempt must never change");
         intent = next;
     }
 
-    private void release() {
-        choose(Intent.ABORT);
+    private void releaseLocks() {
+        setIntent(Intent.ABORT);
         // A group that has refused to prepare holds no locks, unless an earlier round has locked its keys.
         List<GroupId> holders = votes.entrySet().stream()
-                .filter(one -> split == null
+                .filter(entry -> split == null
                         || isLocked
-                        || agrees(one.getValue())
-                        || one.getValue().isUnknown())
+                        || agrees(entry.getValue())
+                        || entry.getValue().isUnknown())
                 .map(Map.Entry::getKey)
                 .toList();
         dependencies.termination().release(header.id(), holders);
@@ -334,25 +334,25 @@ final class Attempt {
         } else if (!dependencies.host().mayLog()) {
             abortAtHome(() -> request.answer(CommitMeter.Event.FAILED, DISK_FULL));
         } else if (dependencies.safeguards().has(Safeguard.DECISION_IS_SYNCED)) {
-            choose(Intent.COMMIT);
+            setIntent(Intent.COMMIT);
             dependencies
                     .decisions()
                     .get()
-                    .commit(header, dependencies.host(), () -> commitLogged(reply), request::giveUp);
+                    .commit(header, dependencies.host(), () -> onCommitLogged(reply), request::giveUp);
         } else {
-            commitLogged(reply);
+            onCommitLogged(reply);
         }
     }
 
-    /// Proposes an abort to the home group, and runs `ifAborted` if that step has aborted the transaction. Otherwise
+    /// Proposes an abort to the home group, and runs `onAborted` if that step has aborted the transaction. Otherwise
     /// the outcome is unknown, because a home group without a record of the transaction may have committed and
     /// forgotten it.
-    private void abortAtHome(Runnable ifAborted) {
+    private void abortAtHome(Runnable onAborted) {
         BiConsumer<Resolution, Rounds.Round> decided = (resolution, _) -> {
             if (resolution == Resolution.ABORTED
                     || (resolution == Resolution.ENDED
                             && !dependencies.safeguards().has(Safeguard.PROVE_ABORT))) {
-                ifAborted.run();
+                onAborted.run();
             } else {
                 request.giveUp();
             }
@@ -361,7 +361,7 @@ final class Attempt {
     }
 
     /// Continues a two-phase commit after the decision has reached this node's disk.
-    private void commitLogged(Reply reply) {
+    private void onCommitLogged(Reply reply) {
         Invariant.check(
                 dependencies.decisions().get().isCommitted(header.id())
                         || !dependencies.safeguards().has(Safeguard.DECISION_IS_SYNCED),
@@ -409,7 +409,7 @@ final class Attempt {
     /// `finished` runs when the round that informs the other groups has ended.
     private void endAtHome(
             boolean commits, BiConsumer<Resolution, Rounds.Round> decided, Consumer<Rounds.Round> finished) {
-        choose(commits ? Intent.COMMIT : Intent.ABORT);
+        setIntent(commits ? Intent.COMMIT : Intent.ABORT);
         dependencies.termination().decide(header, commits, new Termination.Listener() {
             @Override
             public void decided(Resolution resolution, Rounds.Round round) {

@@ -55,7 +55,7 @@ final class ClientTransaction {
     final Client client;
     private final GroupRequest call;
     private final int timeoutMillis;
-    private final long beganNanos;
+    private final long startNanos;
     private CrossGroup operation;
     private Timeline timeline;
     private long deadlineNanos;
@@ -73,7 +73,7 @@ final class ClientTransaction {
         this.call = call;
         this.operation = operation;
         this.timeoutMillis = timeoutMillis;
-        this.beganNanos = dependencies.host().now().nanos();
+        this.startNanos = dependencies.host().now().nanos();
         this.timeline = new Timeline(dependencies.self(), dependencies.host());
     }
 
@@ -94,42 +94,42 @@ final class ClientTransaction {
         List<GroupId> groups = operation.groups();
         Split split = Split.of(operation, groups.getFirst());
         if (split != null && operation.isRead() && hasTransactionTime(groups.getFirst())) {
-            observe(groups, split);
+            readWithoutLocks(groups, split);
         } else {
-            attempt(groups, split, false);
+            startAttempt(groups, split, false);
         }
     }
 
     /// Returns whether the groups can share one transaction time. It is false during a rolling upgrade, while some
     /// leaders may support only the steps without a time.
     boolean hasTransactionTime(GroupId group) {
-        return dependencies.host().surroundingsOf(group).hasTransactionTime();
+        return dependencies.host().environmentOf(group).hasTransactionTime();
     }
 
-    private void attempt(List<GroupId> groups, @Nullable Split split, boolean isInOrder) {
+    private void startAttempt(List<GroupId> groups, @Nullable Split split, boolean locksSequentially) {
         Invariant.check(!isAnswered, "no attempt may begin after the client has its reply");
         replyBytes = 0;
-        new Attempt(this, groups, split, isInOrder).begin();
+        new Attempt(this, groups, split, locksSequentially).begin();
     }
 
     /// Sends an operation to each of the given groups, with the remaining time of the request as the timeout.
     void send(
             Collection<GroupId> groups,
             Stage stage,
-            Function<GroupId, GroupOperation> steps,
-            Consumer<Rounds.Round> then) {
-        long leftMillis = (deadlineNanos - dependencies.host().now().nanos()) / NANOS_PER_MILLI;
+            Function<GroupId, GroupOperation> stepForGroup,
+            Consumer<Rounds.Round> onRoundEnd) {
+        long remainingMillis = (deadlineNanos - dependencies.host().now().nanos()) / NANOS_PER_MILLI;
         dependencies
                 .rounds()
                 .send(
                         groups,
-                        steps,
+                        stepForGroup,
                         client,
-                        (int) Math.max(leftMillis, ROUND_MILLIS_MIN),
+                        (int) Math.max(remainingMillis, ROUND_MILLIS_MIN),
                         this::countReplyBytes,
                         round -> {
                             timeline.add(stage, round);
-                            then.accept(round);
+                            onRoundEnd.accept(round);
                         });
     }
 
@@ -141,7 +141,7 @@ final class ClientTransaction {
 
     /// Runs a read-only transaction in two rounds without locks. If no key changes between the rounds, all values
     /// were current at one moment between them.
-    private void observe(List<GroupId> groups, Split split) {
+    private void readWithoutLocks(List<GroupId> groups, Split split) {
         SortedMap<GroupId, List<Key>> keys = operation.keysByGroup();
         send(
                 groups,
@@ -152,29 +152,29 @@ final class ClientTransaction {
                         fail(round);
                         return;
                     }
-                    long millis = groups.stream()
+                    long latestMillis = groups.stream()
                             .mapToLong(group -> Moment.of(round.replyOf(group)).wallMillis())
                             .max()
                             .orElseThrow();
-                    long chosen = dependencies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME)
-                            ? millis
+                    long transactionMillis = dependencies.safeguards().has(Safeguard.ONE_TRANSACTION_TIME)
+                            ? latestMillis
                             : TransactionStep.UNTIMED;
-                    read(
+                    runReadRound(
                             groups,
                             split,
                             group -> new TransactionStep.Read(
-                                    Moment.of(round.replyOf(group)).at(chosen), split.partOf(group)));
+                                    Moment.of(round.replyOf(group)).withWallMillis(transactionMillis), split.partOf(group)));
                 });
     }
 
-    private void read(List<GroupId> groups, Split split, Function<GroupId, GroupOperation> checked) {
-        send(groups, Stage.READ, checked, round -> {
+    private void runReadRound(List<GroupId> groups, Split split, Function<GroupId, GroupOperation> readStepForGroup) {
+        send(groups, Stage.READ, readStepForGroup, round -> {
             if (round.all(vote -> vote.reply() instanceof Reply.Array)) {
                 answer(CommitMeter.Event.READ, split.merge(round::replyOf));
             } else if (round.any(vote -> vote.is(Replies.NULL_ARRAY))) {
                 // A key has changed between the two rounds. Fall back to an attempt with locks.
-                dependencies.counts().count(CommitMeter.Event.RETRIED);
-                attempt(groups, split, false);
+                dependencies.meter().count(CommitMeter.Event.RETRIED);
+                startAttempt(groups, split, false);
             } else {
                 fail(round);
             }
@@ -193,8 +193,8 @@ final class ClientTransaction {
         if (dependencies.host().now().hasReached(deadlineNanos)) {
             answer(CommitMeter.Event.FAILED, CONTENDED);
         } else {
-            dependencies.counts().count(CommitMeter.Event.RETRIED);
-            attempt(groups, split, true);
+            dependencies.meter().count(CommitMeter.Event.RETRIED);
+            startAttempt(groups, split, true);
         }
     }
 
@@ -210,9 +210,9 @@ final class ClientTransaction {
     }
 
     /// Waits until a key of a blocking command has a different value than it had in the last attempt.
-    void await(Blocked blocked, StoredKeys seen) {
-        operation = operation.with(blocked.again());
-        long waitedMillis = (dependencies.host().now().nanos() - beganNanos) / NANOS_PER_MILLI;
+    void await(Blocked blocked, StoredKeys lastReadKeys) {
+        operation = operation.withCommand(blocked.retryCommand());
+        long waitedMillis = (dependencies.host().now().nanos() - startNanos) / NANOS_PER_MILLI;
         if (blocked.timeoutMillis() > 0 && waitedMillis >= blocked.timeoutMillis()) {
             answer(CommitMeter.Event.READ, Replies.NULL_ARRAY);
             return;
@@ -220,29 +220,29 @@ final class ClientTransaction {
         SortedMap<GroupId, Map<Key, @Nullable Item>> items = new TreeMap<>();
         for (Key key : blocked.keys()) {
             items.computeIfAbsent(operation.groupOf(key), _ -> new LinkedHashMap<>())
-                    .put(key, seen.find(key));
+                    .put(key, lastReadKeys.find(key));
         }
-        long leftMillis = blocked.timeoutMillis() == 0 ? 0 : blocked.timeoutMillis() - waitedMillis;
-        Set<GroupId> waiting = new TreeSet<>(items.keySet());
-        items.forEach((group, own) -> dependencies
+        long remainingMillis = blocked.timeoutMillis() == 0 ? 0 : blocked.timeoutMillis() - waitedMillis;
+        Set<GroupId> waitingGroups = new TreeSet<>(items.keySet());
+        items.forEach((group, groupItems) -> dependencies
                 .rounds()
                 .await(
                         group,
-                        AwaitCommand.of(own, leftMillis),
+                        AwaitCommand.of(groupItems, remainingMillis),
                         client,
                         timeoutMillis,
-                        () -> !waiting.isEmpty() && dependencies.host().isClientWaiting(call.id()),
+                        () -> !waitingGroups.isEmpty() && dependencies.host().isClientWaiting(call.id()),
                         vote -> {
                             // Only the first reply wakes the request. Clearing the set ends the waits in the other
                             // groups.
-                            if (!waiting.isEmpty()) {
-                                waiting.clear();
-                                woken(vote);
+                            if (!waitingGroups.isEmpty()) {
+                                waitingGroups.clear();
+                                onWakeUp(vote);
                             }
                         }));
     }
 
-    private void woken(Rounds.Vote vote) {
+    private void onWakeUp(Rounds.Vote vote) {
         timeline = new Timeline(dependencies.self(), dependencies.host());
         if (vote.is(Replies.NULL_ARRAY) || !dependencies.host().isClientWaiting(call.id())) {
             answer(CommitMeter.Event.READ, Replies.NULL_ARRAY);
@@ -254,7 +254,7 @@ final class ClientTransaction {
     void answer(CommitMeter.Event event, Reply reply) {
         if (!isAnswered) {
             isAnswered = true;
-            dependencies.counts().count(event);
+            dependencies.meter().count(event);
             dependencies.host().answer(call.id(), reply, timeline.served());
         }
     }
@@ -274,7 +274,7 @@ final class ClientTransaction {
     void giveUp() {
         Invariant.check(!isAnswered, "a request must end only once");
         isAnswered = true;
-        dependencies.counts().count(CommitMeter.Event.FAILED);
+        dependencies.meter().count(CommitMeter.Event.FAILED);
         // `true` says that the transaction may have been executed.
         dependencies.host().giveUp(call.id(), true);
     }

@@ -28,5 +28,5 @@ record CommitDependencies(
         RandomGenerator random,
         long changeBytesMax,
         int runMillisMax,
-        CommitMeter counts,
+        CommitMeter meter,
         Safeguards safeguards) {}

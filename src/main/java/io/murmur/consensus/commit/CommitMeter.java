@@ -28,5 +28,5 @@ public interface CommitMeter {
 
     /// Publishes the two-phase transactions in the cluster that are waiting for their coordinators, as far as this
     /// node knows.
-    void show(List<BlockedTransaction> blocked);
+    void publishBlocked(List<BlockedTransaction> blocked);
 }

@@ -28,23 +28,23 @@ public final class Coordinator {
     private final Caller self;
     private final CommitDependencies dependencies;
     private Decisions decisions;
-    private long lastNumber;
+    private long lastTransactionNumber;
 
     /// Creates the coordinator of one process.
     ///
-    /// @param stored the commit decisions that were found on disk
+    /// @param storedDecisions the commit decisions that were found on disk
     /// @param limits the limits for commands that run on this node. Their environment comes from `host`, not from
     ///     `limits`
     public Coordinator(
             Caller self,
-            Decisions stored,
+            Decisions storedDecisions,
             CoordinatorHost host,
             Engine engine,
             GroupSettings limits,
             RandomGenerator random,
-            CommitMeter counts) {
+            CommitMeter meter) {
         this.self = self;
-        this.decisions = stored;
+        this.decisions = storedDecisions;
         Safeguards safeguards = limits.safeguards();
         Rounds rounds = new Rounds(host);
         Termination termination = new Termination(host, rounds, safeguards);
@@ -53,14 +53,14 @@ public final class Coordinator {
                 host,
                 rounds,
                 termination,
-                new Recovery(self.node(), host, termination, this::decisions, counts, safeguards),
+                new Recovery(self.node(), host, termination, this::decisions, meter, safeguards),
                 this::decisions,
                 this::nextHeader,
                 engine,
                 random,
                 Math.min(StagedChanges.BYTES_MAX, limits.changeBytesMax() / 3),
                 limits.runMillisMax(),
-                counts,
+                meter,
                 safeguards);
     }
 
@@ -69,7 +69,7 @@ public final class Coordinator {
         // since.
         long lineage = protocol == CommitProtocol.TWO_PHASE ? decisions.lineage(dependencies.random()) : 0;
         return new TransactionHeader(
-                new TransactionId(self.node(), lineage, self.start(), ++lastNumber), protocol, groups);
+                new TransactionId(self.node(), lineage, self.start(), ++lastTransactionNumber), protocol, groups);
     }
 
     public Decisions decisions() {
@@ -78,9 +78,9 @@ public final class Coordinator {
 
     /// Switches to the decisions of new, empty files, which have replaced this node's corrupt files. The open commits
     /// are logged again in the new files.
-    public void continueWith(Decisions blank) {
-        blank.takeOver(decisions, dependencies.host());
-        decisions = blank;
+    public void replaceDecisions(Decisions emptyDecisions) {
+        emptyDecisions.takeOver(decisions, dependencies.host());
+        decisions = emptyDecisions;
     }
 
     /// Begins a client's request. Its outcome is reported to the [CoordinatorHost].
@@ -90,17 +90,17 @@ public final class Coordinator {
 
     /// Returns whether the request with this id comes from a coordinator rather than from a client.
     public static boolean isOwnRequest(long id) {
-        return Rounds.isOwn(id);
+        return Rounds.isOwnRequest(id);
     }
 
     /// Handles the reply to a [CoordinatorHost#call].
-    public void answered(long id, Reply reply, Served served) {
-        dependencies.rounds().ended(id, new Rounds.Vote(reply, true, served));
+    public void onReply(long id, Reply reply, Served served) {
+        dependencies.rounds().complete(id, new Rounds.Vote(reply, true, served));
     }
 
     /// Handles a [CoordinatorHost#call] that has ended without a reply.
-    public void gaveUp(long id, boolean mayHaveRun) {
-        dependencies.rounds().ended(id, new Rounds.Vote(null, mayHaveRun, null));
+    public void onNoReply(long id, boolean mayHaveRun) {
+        dependencies.rounds().complete(id, new Rounds.Vote(null, mayHaveRun, null));
     }
 
     /// Returns whether a blocking request of this coordinator should keep waiting.
@@ -114,8 +114,8 @@ public final class Coordinator {
     }
 
     /// Ends the blocked transactions of another coordinator without that coordinator, at an operator's request.
-    public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
-        dependencies.recovery().resolve(coordinator, then);
+    public void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> onResolved) {
+        dependencies.recovery().resolve(coordinator, onResolved);
     }
 
     public boolean needsTicks() {

@@ -20,7 +20,7 @@ public interface CoordinatorHost {
     /// Returns the current monotonic time. Unlike [#now], it advances during a long command.
     long runningNanos();
 
-    /// Sends a request to the leader of a group. The host later calls [Coordinator#answered] or [Coordinator#gaveUp].
+    /// Sends a request to the leader of a group. The host later calls [Coordinator#onReply] or [Coordinator#onNoReply].
     void call(GroupId group, GroupRequest request, int timeoutMillis);
 
     /// Sends a message to all nodes, including this node.
@@ -29,11 +29,11 @@ public interface CoordinatorHost {
     /// Returns whether this node's log can currently store decisions.
     boolean mayLog();
 
-    /// Adds a record to this node's log. The host calls [Decisions#synced] when the record is on disk.
+    /// Adds a record to this node's log. The host calls [Decisions#onSynced] when the record is on disk.
     void log(Consumer<BytesWriter> record);
 
     /// Returns the environment in which the commands of a group run.
-    CommandEnvironment surroundingsOf(GroupId group);
+    CommandEnvironment environmentOf(GroupId group);
 
     /// Sends the reply to a client's request. See [CallerStep#answer].
     void answer(long id, Reply reply, Served served);

@@ -34,7 +34,7 @@ public final class Decisions {
     /// The longest time that a client waits for a decision to be synced. A full disk can delay the sync for longer.
     private static final int SYNC_MILLIS_MAX = 5_000;
 
-    private record Unsynced(TransactionId id, Runnable then) {}
+    private record Unsynced(TransactionId id, Runnable onSynced) {}
 
     private record Deadline(TransactionId id, long nanos, Runnable onTimeout) {}
 
@@ -63,8 +63,8 @@ public final class Decisions {
             // Another incarnation means that the disk has lost data, so decisions of the stored lineage may be
             // missing.
             boolean isComplete = in.i64() == incarnation;
-            long stored = in.i64();
-            lineage = isComplete ? stored : NO_LINEAGE;
+            long storedLineage = in.i64();
+            lineage = isComplete ? storedLineage : NO_LINEAGE;
             StepFormat.readList(in, TransactionHeader::readFrom).forEach(header -> commits.put(header.id(), header));
         }
     }
@@ -95,12 +95,12 @@ public final class Decisions {
 
     /// Logs a commit.
     ///
-    /// @param then runs when the commit is on disk
-    /// @param onTimeout runs if the sync takes too long. `then` may still run afterwards
-    void commit(TransactionHeader header, CoordinatorHost host, Runnable then, Runnable onTimeout) {
+    /// @param onSynced runs when the commit is on disk
+    /// @param onTimeout runs if the sync takes too long. `onSynced` may still run afterwards
+    void commit(TransactionHeader header, CoordinatorHost host, Runnable onSynced, Runnable onTimeout) {
         Invariant.check(header.isTwoPhase(), "only two-phase commits are logged by their coordinator");
         deadlines.add(new Deadline(header.id(), host.now().nanosAfterMillis(SYNC_MILLIS_MAX), onTimeout));
-        log(header, host, then);
+        log(header, host, onSynced);
     }
 
     /// Runs the timeout callbacks of the commits whose sync is overdue.
@@ -110,9 +110,9 @@ public final class Decisions {
         }
     }
 
-    private void log(TransactionHeader header, CoordinatorHost host, Runnable then) {
+    private void log(TransactionHeader header, CoordinatorHost host, Runnable onSynced) {
         commits.put(header.id(), header);
-        unsynced.add(new Unsynced(header.id(), then));
+        unsynced.add(new Unsynced(header.id(), onSynced));
         hasChanged = true;
         host.log(out -> {
             header.writeTo(out);
@@ -125,7 +125,7 @@ public final class Decisions {
         return commits.containsKey(id);
     }
 
-    Collection<TransactionHeader> open() {
+    Collection<TransactionHeader> openCommits() {
         return Collections.unmodifiableCollection(commits.values());
     }
 
@@ -143,24 +143,24 @@ public final class Decisions {
     }
 
     /// Records that the decisions up to the last call of [#appended] are on disk, and continues their transactions.
-    public void synced() {
+    public void onSynced() {
         Invariant.check(appended <= unsynced.size(), "only logged decisions can be synced");
         for (; appended > 0; appended--) {
-            Unsynced one = unsynced.remove();
+            Unsynced decision = unsynced.remove();
             // Deadlines are in the order of the decisions. A decision has none if it timed out or was taken over.
-            if (!deadlines.isEmpty() && deadlines.getFirst().id().equals(one.id())) {
+            if (!deadlines.isEmpty() && deadlines.getFirst().id().equals(decision.id())) {
                 deadlines.removeFirst();
             }
-            one.then().run();
+            decision.onSynced().run();
         }
     }
 
-    /// Logs the open commits of `earlier` again, because the files that held them have been replaced.
-    void takeOver(Decisions earlier, CoordinatorHost host) {
-        LookupTable<TransactionId, Runnable> waiting = new LookupTable<>();
-        earlier.unsynced.forEach(one -> waiting.put(one.id(), one.then()));
-        for (TransactionHeader header : earlier.open()) {
-            log(header, host, Objects.requireNonNullElse(waiting.get(header.id()), () -> {}));
+    /// Logs the open commits of `previous` again, because the files that held them have been replaced.
+    void takeOver(Decisions previous, CoordinatorHost host) {
+        LookupTable<TransactionId, Runnable> callbacks = new LookupTable<>();
+        previous.unsynced.forEach(decision -> callbacks.put(decision.id(), decision.onSynced()));
+        for (TransactionHeader header : previous.openCommits()) {
+            log(header, host, Objects.requireNonNullElse(callbacks.get(header.id()), () -> {}));
         }
     }
 
@@ -171,9 +171,9 @@ public final class Decisions {
     /// Returns a writer for a copy of the current state. The writer may run on another thread.
     public Consumer<BytesWriter> beginCheckpoint() {
         hasChanged = false;
-        long current = lineage;
+        long currentLineage = lineage;
         List<TransactionHeader> headers = List.copyOf(commits.values());
         return out -> StepFormat.writeList(
-                headers, TransactionHeader::writeTo, out.i64(incarnation).i64(current));
+                headers, TransactionHeader::writeTo, out.i64(incarnation).i64(currentLineage));
     }
 }

@@ -29,13 +29,13 @@ public final class FlushCoordinator {
 
     /// The maximum number of concurrent steps that can cause an election or delete a page of keys. The limit keeps a
     /// flush from delaying other clients.
-    private static final int SLOW_STEPS_AT_ONCE = 16;
+    private static final int SLOW_STEPS_IN_FLIGHT_MAX = 16;
 
     /// The maximum number of all other concurrent steps. It is higher, because transactions wait for these steps.
-    private static final int QUICK_STEPS_AT_ONCE = 256;
+    private static final int QUICK_STEPS_IN_FLIGHT_MAX = 256;
 
     /// The outcome of a flush.
-    public enum Ending {
+    public enum Outcome {
         /// No data from before the flush is left.
         COMPLETE,
         /// A node runs an older version that does not support these steps.
@@ -47,23 +47,23 @@ public final class FlushCoordinator {
     public interface Host {
         /// Sends a step to the leader of a group.
         ///
-        /// @param then is called later with the reply, or with nil after a timeout
-        void send(GroupId group, FlushStep step, Consumer<Reply> then);
+        /// @param onReply is called later with the reply, or with nil after a timeout
+        void send(GroupId group, FlushStep step, Consumer<Reply> onReply);
 
         /// Returns whether the client is still waiting.
         boolean isAwaited();
 
         /// Receives the outcome of the flush.
         ///
-        /// @param deleted the number of keys that are known to have been deleted
+        /// @param deletedKeys the number of keys that are known to have been deleted
         /// @param mayHaveDeleted false if the flush had no effect
-        void ended(Ending ending, long deleted, boolean mayHaveDeleted);
+        void ended(Outcome finalOutcome, long deletedKeys, boolean mayHaveDeleted);
     }
 
     private record Task(GroupId group, long argument) {}
 
     private final List<GroupId> groups;
-    private final List<GroupId> committing;
+    private final List<GroupId> transactionalGroups;
     private final int databases;
     private final Host host;
 
@@ -76,21 +76,21 @@ public final class FlushCoordinator {
     private int inFlight;
     private int attempts;
     private boolean hasFailed;
-    private long deleted;
+    private long deletedKeys;
     private boolean hasMarked;
 
     /// The outcome to report. It is set only if another attempt would not help.
-    private @Nullable Ending ending;
+    private @Nullable Outcome finalOutcome;
 
     /// Creates the coordinator of one flush.
     ///
-    /// @param commits tests whether a group takes part in transactions across groups
+    /// @param isTransactional tests whether a group takes part in transactions across groups
     /// @param databases the databases to flush, as a bit set
     public FlushCoordinator(
-            List<GroupId> groups, Predicate<GroupId> commits, int databases, Host host, Safeguards safeguards) {
+            List<GroupId> groups, Predicate<GroupId> isTransactional, int databases, Host host, Safeguards safeguards) {
         this.groups = groups;
-        this.committing = safeguards.has(Safeguard.FLUSH_HOLDS_TRANSACTIONS)
-                ? groups.stream().filter(commits).toList()
+        this.transactionalGroups = safeguards.has(Safeguard.FLUSH_HOLDS_TRANSACTIONS)
+                ? groups.stream().filter(isTransactional).toList()
                 : List.of();
         this.databases = databases;
         this.host = host;
@@ -99,24 +99,24 @@ public final class FlushCoordinator {
     public void begin() {
         attempts++;
         tokens.clear();
-        start(FlushStep.Kind.BEGIN, groups, databases);
+        startStep(FlushStep.Kind.BEGIN, groups, databases);
     }
 
-    private void start(FlushStep.Kind next, Collection<GroupId> receivers, long argument) {
+    private void startStep(FlushStep.Kind nextKind, Collection<GroupId> receivers, long argument) {
         Invariant.check(inFlight == 0, "all groups must finish a step of a flush before the next step begins");
-        kind = next;
+        kind = nextKind;
         hasFailed = false;
-        hasMarked |= next == FlushStep.Kind.MARK && !receivers.isEmpty();
+        hasMarked |= nextKind == FlushStep.Kind.MARK && !receivers.isEmpty();
         tasks.clear();
         receivers.forEach(group -> tasks.add(new Task(group, argument)));
-        proceed();
+        sendPendingTasks();
     }
 
     /// Sends queued tasks up to the concurrency limit. When none is in flight, it starts the next step, or `END`
     /// after a failure.
-    private void proceed() {
+    private void sendPendingTasks() {
         boolean isSlow = kind == FlushStep.Kind.BEGIN || kind == FlushStep.Kind.PAGE;
-        while (!hasFailed && !tasks.isEmpty() && inFlight < (isSlow ? SLOW_STEPS_AT_ONCE : QUICK_STEPS_AT_ONCE)) {
+        while (!hasFailed && !tasks.isEmpty() && inFlight < (isSlow ? SLOW_STEPS_IN_FLIGHT_MAX : QUICK_STEPS_IN_FLIGHT_MAX)) {
             Task task = tasks.remove();
             inFlight++;
             host.send(
@@ -129,13 +129,13 @@ public final class FlushCoordinator {
                             handleReply(task.group(), reply);
                             hasFailed |= !isAwaited && !tasks.isEmpty();
                         }
-                        proceed();
+                        sendPendingTasks();
                     });
         }
         if (inFlight == 0 && hasFailed) {
-            start(FlushStep.Kind.END, tokens.keySet(), 0);
+            startStep(FlushStep.Kind.END, tokens.keySet(), 0);
         } else if (inFlight == 0) {
-            startNext();
+            startNextStep();
         }
     }
 
@@ -147,30 +147,30 @@ public final class FlushCoordinator {
             tokens.remove(group);
         } else if (reply instanceof Reply.Array(var parts)) {
             // The reply holds the number of deleted keys, and the argument that requests the next page.
-            deleted += ((Reply.Int) parts.getFirst()).value();
+            deletedKeys += ((Reply.Int) parts.getFirst()).value();
             tasks.add(new Task(group, ((Reply.Int) parts.getLast()).value()));
         } else if (!reply.equals(Replies.OK)) {
             hasFailed = true;
             // A key that is still locked in the second attempt probably belongs to a blocked transaction.
             if (reply instanceof Reply.Failure(var code, _) && (attempts > 1 || !code.equals("TRYAGAIN"))) {
-                ending = code.equals("NOTSUPPORTED") ? Ending.UNSUPPORTED : Ending.FAILED;
+                finalOutcome = code.equals("NOTSUPPORTED") ? Outcome.UNSUPPORTED : Outcome.FAILED;
             } else if (kind == FlushStep.Kind.BEGIN) {
-                ending = Ending.FAILED;
+                finalOutcome = Outcome.FAILED;
             }
         }
     }
 
-    private void startNext() {
+    private void startNextStep() {
         switch (kind) {
-            case BEGIN -> start(FlushStep.Kind.HOLD, committing, 0);
-            case HOLD -> start(FlushStep.Kind.MARK, groups, 0);
-            case MARK -> start(FlushStep.Kind.PAGE, groups, 0);
-            case PAGE -> host.ended(Ending.COMPLETE, deleted, hasMarked);
+            case BEGIN -> startStep(FlushStep.Kind.HOLD, transactionalGroups, 0);
+            case HOLD -> startStep(FlushStep.Kind.MARK, groups, 0);
+            case MARK -> startStep(FlushStep.Kind.PAGE, groups, 0);
+            case PAGE -> host.ended(Outcome.COMPLETE, deletedKeys, hasMarked);
             case END -> {
-                if (ending == null && attempts < ATTEMPTS_MAX && host.isAwaited()) {
+                if (finalOutcome == null && attempts < ATTEMPTS_MAX && host.isAwaited()) {
                     begin();
                 } else {
-                    host.ended(Objects.requireNonNullElse(ending, Ending.FAILED), deleted, hasMarked);
+                    host.ended(Objects.requireNonNullElse(finalOutcome, Outcome.FAILED), deletedKeys, hasMarked);
                 }
             }
         }

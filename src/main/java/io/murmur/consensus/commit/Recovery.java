@@ -37,43 +37,43 @@ final class Recovery {
     private static final int BLOCKED_MILLIS = 2_500;
     private static final int REFRESH_MILLIS = 100;
     /// The maximum number of logged commits that are retried at once. A restart may find many of them.
-    private static final int RETRIES_AT_ONCE = 256;
+    private static final int RETRY_BATCH_MAX = 256;
 
-    private record Blocked(BlockedTransaction shown, long reportedNanos) {}
+    private record BlockedReport(BlockedTransaction transaction, long reportedNanos) {}
 
     private final NodeId self;
     private final CoordinatorHost host;
     private final Termination termination;
     private final Supplier<Decisions> decisions;
-    private final CommitMeter counts;
+    private final CommitMeter meter;
     private final Safeguards safeguards;
     /// The transactions that this node is working on, either in this class or for a client.
     private final Set<TransactionId> inProgress = new LinkedHashSet<>();
 
-    private final Map<TransactionId, Blocked> blocked = new LinkedHashMap<>();
-    private boolean isShowing;
-    private long refreshNanos;
-    private long retryNanos;
+    private final Map<TransactionId, BlockedReport> blocked = new LinkedHashMap<>();
+    private boolean hasPublishedBlocked;
+    private long nextRefreshNanos;
+    private long nextRetryNanos;
 
     Recovery(
             NodeId self,
             CoordinatorHost host,
             Termination termination,
             Supplier<Decisions> decisions,
-            CommitMeter counts,
+            CommitMeter meter,
             Safeguards safeguards) {
         this.self = self;
         this.host = host;
         this.termination = termination;
         this.decisions = decisions;
-        this.counts = counts;
+        this.meter = meter;
         this.safeguards = safeguards;
-        this.refreshNanos = host.now().nanos();
-        this.retryNanos = refreshNanos;
+        this.nextRefreshNanos = host.now().nanos();
+        this.nextRetryNanos = nextRefreshNanos;
     }
 
     /// Records that a client's request is working on this transaction, until [#ended] is called.
-    void begun(TransactionId id) {
+    void markInProgress(TransactionId id) {
         inProgress.add(id);
     }
 
@@ -92,19 +92,19 @@ final class Recovery {
     /// on another node.
     void receive(GroupMessage.InDoubt doubt) {
         TransactionHeader header = doubt.header();
-        Blocked known = blocked.get(header.id());
+        BlockedReport previousReport = blocked.get(header.id());
         if (doubt.isBlocked()) {
-            var shown =
-                    known == null ? new BlockedTransaction(header, host.now().wallMillis()) : known.shown();
-            blocked.put(header.id(), new Blocked(shown, host.now().nanos()));
+            var transaction =
+                    previousReport == null ? new BlockedTransaction(header, host.now().wallMillis()) : previousReport.transaction();
+            blocked.put(header.id(), new BlockedReport(transaction, host.now().nanos()));
         } else if (!inProgress.contains(header.id())
-                && (known == null || header.id().coordinator().equals(self) || isOlder(known, RETRY_MILLIS))) {
+                && (previousReport == null || header.id().coordinator().equals(self) || isOlderThan(previousReport, RETRY_MILLIS))) {
             recover(header);
         }
     }
 
-    private boolean isOlder(Blocked one, int millis) {
-        return host.now().hasReached(new Now(one.reportedNanos(), 0).nanosAfterMillis(millis));
+    private boolean isOlderThan(BlockedReport entry, int millis) {
+        return host.now().hasReached(new Now(entry.reportedNanos(), 0).nanosAfterMillis(millis));
     }
 
     /// Ends a transaction according to the table in the class comment.
@@ -112,29 +112,29 @@ final class Recovery {
         Invariant.check(!inProgress.contains(header.id()), "a transaction in progress must not be recovered");
         TransactionId id = header.id();
         boolean isOwn = id.coordinator().equals(self);
-        Consumer<Resolution> then = resolution -> ended(id, resolution != Resolution.UNDECIDED);
+        Consumer<Resolution> onResolved = resolution -> ended(id, resolution != Resolution.UNDECIDED);
         inProgress.add(id);
         if (!isOwn && !safeguards.has(Safeguard.DECIDE_AT_HOME)) {
             // Deliberately unsafe. Only simulations that switch the safeguard off get here.
             termination.release(id, header.groups());
-            then.accept(Resolution.UNDECIDED);
+            onResolved.accept(Resolution.UNDECIDED);
         } else if (!header.isTwoPhase()) {
-            decide(header, false, then);
+            decide(header, false, onResolved);
         } else if (isOwn && decisions.get().isCommitted(id)) {
-            decide(header, true, then);
+            decide(header, true, onResolved);
         } else if (isOwn
                 && (decisions.get().isCompleteFor(id) || !safeguards.has(Safeguard.PRESUME_ABORT_IN_OWN_LINEAGE))) {
-            decide(header, false, then);
+            decide(header, false, onResolved);
         } else {
-            askForVotes(header, isOwn, then);
+            askForVotes(header, isOwn, onResolved);
         }
     }
 
     /// Proposes an outcome to the home group, and ends the transaction as that group decides.
     ///
-    /// @param then receives the outcome. It also receives `UNDECIDED` if any participant has not confirmed the
+    /// @param onResolved receives the outcome. It also receives `UNDECIDED` if any participant has not confirmed the
     ///     outcome
-    private void decide(TransactionHeader header, boolean commits, Consumer<Resolution> then) {
+    private void decide(TransactionHeader header, boolean commits, Consumer<Resolution> onResolved) {
         termination.decide(header, commits, new Termination.Listener() {
             private Resolution outcome = Resolution.UNDECIDED;
 
@@ -147,10 +147,10 @@ final class Recovery {
             public void finished(boolean isComplete, Rounds.Round round) {
                 if (isComplete) {
                     boolean isAsProposed = outcome == (commits ? Resolution.COMMITTED : Resolution.ABORTED);
-                    counts.count(isAsProposed ? CommitMeter.Event.RECOVERED : CommitMeter.Event.RELAYED);
+                    meter.count(isAsProposed ? CommitMeter.Event.RECOVERED : CommitMeter.Event.RELAYED);
                     blocked.remove(header.id());
                 }
-                then.accept(isComplete ? outcome : Resolution.UNDECIDED);
+                onResolved.accept(isComplete ? outcome : Resolution.UNDECIDED);
             }
         });
     }
@@ -159,68 +159,68 @@ final class Recovery {
     ///
     /// A participant that has already finished a commit also replies that it has no record of the transaction.
     /// Proposing an abort is still safe then, because the home group replies that the transaction has committed.
-    private void askForVotes(TransactionHeader header, boolean mayCommit, Consumer<Resolution> then) {
+    private void askForVotes(TransactionHeader header, boolean mayCommit, Consumer<Resolution> onResolved) {
         termination.send(header.groups(), new TransactionStep.Inquire(header.id()), round -> {
             boolean isPrepared = round.all(vote -> vote.is(TransactionStep.PREPARED));
             if (round.any(vote -> Termination.isGone(vote) || vote.is(TransactionStep.COMMITTED))) {
-                decide(header, false, then);
+                decide(header, false, onResolved);
             } else if (isPrepared && mayCommit) {
-                decide(header, true, then);
+                decide(header, true, onResolved);
             } else {
                 if (isPrepared) {
                     // All groups have prepared, but only the coordinator or an operator may commit. Report the
                     // transaction as blocked.
                     host.announce(new GroupMessage.InDoubt(header, true));
                 }
-                then.accept(Resolution.UNDECIDED);
+                onResolved.accept(Resolution.UNDECIDED);
             }
         });
     }
 
     /// Ends the blocked transactions of a coordinator according to their votes, at an operator's request.
-    void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> then) {
+    void resolve(NodeId coordinator, Consumer<Map<TransactionId, Resolution>> onResolved) {
         List<TransactionHeader> headers = blocked.values().stream()
-                .map(one -> one.shown().header())
+                .map(entry -> entry.transaction().header())
                 .filter(header -> header.id().coordinator().equals(coordinator))
                 .toList();
         Map<TransactionId, Resolution> results = new LinkedHashMap<>();
         if (headers.isEmpty()) {
-            then.accept(results);
+            onResolved.accept(results);
         }
         for (TransactionHeader header : headers) {
             askForVotes(header, true, resolution -> {
                 results.put(header.id(), resolution);
                 if (results.size() == headers.size()) {
-                    show();
-                    then.accept(results);
+                    publishBlocked();
+                    onResolved.accept(results);
                 }
             });
         }
     }
 
     boolean needsTicks() {
-        return !blocked.isEmpty() || isShowing || !decisions.get().open().isEmpty();
+        return !blocked.isEmpty() || hasPublishedBlocked || !decisions.get().openCommits().isEmpty();
     }
 
     void tick() {
         decisions.get().tick(host.now());
-        if (host.now().hasReached(refreshNanos)) {
-            refreshNanos = host.now().nanosAfterMillis(REFRESH_MILLIS);
-            blocked.values().removeIf(one -> isOlder(one, BLOCKED_MILLIS));
-            show();
+        if (host.now().hasReached(nextRefreshNanos)) {
+            nextRefreshNanos = host.now().nanosAfterMillis(REFRESH_MILLIS);
+            blocked.values().removeIf(entry -> isOlderThan(entry, BLOCKED_MILLIS));
+            publishBlocked();
         }
-        if (host.now().hasReached(retryNanos)) {
-            retryNanos = host.now().nanosAfterMillis(RETRY_MILLIS);
-            decisions.get().open().stream()
+        if (host.now().hasReached(nextRetryNanos)) {
+            nextRetryNanos = host.now().nanosAfterMillis(RETRY_MILLIS);
+            decisions.get().openCommits().stream()
                     .filter(header -> !inProgress.contains(header.id()))
-                    .limit(RETRIES_AT_ONCE)
+                    .limit(RETRY_BATCH_MAX)
                     .toList()
                     .forEach(this::recover);
         }
     }
 
-    private void show() {
-        isShowing = !blocked.isEmpty();
-        counts.show(blocked.values().stream().map(Blocked::shown).toList());
+    private void publishBlocked() {
+        hasPublishedBlocked = !blocked.isEmpty();
+        meter.publishBlocked(blocked.values().stream().map(BlockedReport::transaction).toList());
     }
 }

@@ -67,21 +67,21 @@ final class RemoteRows implements StoredKeys {
 
     private final CrossGroup request;
     private final GroupId home;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private final int runMillisMax;
     private final Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
     private final LookupTable<Key, Location> locations = new LookupTable<>();
-    private final LookupTable<Key, Integer> fetchesOf = new LookupTable<>();
-    private final SortedMap<GroupId, Long> lastPages = new TreeMap<>();
+    private final LookupTable<Key, Integer> fetchCountByOwner = new LookupTable<>();
+    private final SortedMap<GroupId, Long> lastPageNumbers = new TreeMap<>();
     private long wallMillis;
-    private long bytes;
-    private int fetches;
-    private long runNanos;
+    private long fetchedBytes;
+    private int fetchCount;
+    private long runStartNanos;
 
-    RemoteRows(CrossGroup request, GroupId home, LongSupplier nanos, int runMillisMax) {
+    RemoteRows(CrossGroup request, GroupId home, LongSupplier nanoClock, int runMillisMax) {
         this.request = request;
         this.home = home;
-        this.nanos = nanos;
+        this.nanoClock = nanoClock;
         this.runMillisMax = runMillisMax;
     }
 
@@ -91,25 +91,25 @@ final class RemoteRows implements StoredKeys {
     }
 
     /// Returns whether a locked key, or one of its fields, has expired at [#wallMillis].
-    boolean isDue(Key key) {
+    boolean hasExpired(Key key) {
         Item item = rows.get(key);
         return item != null && item.dueAt() <= wallMillis;
     }
 
     /// Starts the time limit for one run of the commands.
     void beginRun() {
-        runNanos = nanos.getAsLong();
+        runStartNanos = nanoClock.getAsLong();
     }
 
     @Override
     public void checkTime() {
-        if (nanos.getAsLong() - runNanos > runMillisMax * NANOS_PER_MILLI) {
-            throw Aborted.afterMillis(runMillisMax);
+        if (nanoClock.getAsLong() - runStartNanos > runMillisMax * NANOS_PER_MILLI) {
+            throw Aborted.timeLimitExceeded(runMillisMax);
         }
     }
 
     @Override
-    public boolean holds(Key key, CommandEnvironment surroundings) {
+    public boolean mayAccess(Key key, CommandEnvironment environment) {
         return request.groupByKey().containsKey(key);
     }
 
@@ -121,9 +121,9 @@ final class RemoteRows implements StoredKeys {
     @Override
     public Key inGroupOf(Key owner, Key hidden) {
         GroupId group = request.groupByKey().getOrDefault(owner, home);
-        Key name = HiddenKeys.foreign(group.number(), hidden);
-        locations.put(name, new Location(group, hidden, owner));
-        return name;
+        Key qualifiedKey = HiddenKeys.foreign(group.number(), hidden);
+        locations.put(qualifiedKey, new Location(group, hidden, owner));
+        return qualifiedKey;
     }
 
     @Override
@@ -141,10 +141,10 @@ final class RemoteRows implements StoredKeys {
             // This row holds the last page number that the group has assigned.
             boolean isCounter = key.equals(HiddenKeys.LAST_PAGE);
             if (isCounter) {
-                lastPages.put(group, Pages.numberIn(item));
+                lastPageNumbers.put(group, Pages.decodeCounter(item));
             }
             rows.put(isCounter || HiddenKeys.isPage(key) ? HiddenKeys.foreign(group.number(), key) : key, item);
-            bytes += item == null ? 0 : item.weight();
+            fetchedBytes += item == null ? 0 : item.weight();
         });
     }
 
@@ -156,18 +156,18 @@ final class RemoteRows implements StoredKeys {
     /// Returns the step that fetches a missing row. It must be sent to the group that [#groupOf] returns for the key.
     ///
     /// @throws Aborted if the transaction is not allowed to read the row
-    TransactionStep.Fetch fetchOf(TransactionId id, Key key) {
+    TransactionStep.Fetch fetchStepFor(TransactionId id, Key key) {
         Location location = locations.get(key);
         // Only scripts and pages can be fetched on demand. All other rows must have arrived with the locks.
         if (location == null ? !HiddenKeys.isScript(key) : !HiddenKeys.isPage(location.row())) {
             throw notSupported();
-        } else if (++fetches > FETCHES_MAX || bytes > 2 * StagedChanges.BYTES_MAX) {
+        } else if (++fetchCount > FETCHES_MAX || fetchedBytes > 2 * StagedChanges.BYTES_MAX) {
             throw tooLarge();
         } else if (location == null) {
             return new TransactionStep.Fetch(id, key, null);
         }
-        int count = Objects.requireNonNullElse(fetchesOf.get(location.owner()), 0) + 1;
-        fetchesOf.put(location.owner(), count);
+        int count = Objects.requireNonNullElse(fetchCountByOwner.get(location.owner()), 0) + 1;
+        fetchCountByOwner.put(location.owner(), count);
         // Naming the owner asks for all pages of its collection at once.
         return new TransactionStep.Fetch(id, location.row(), count == PAGES_BEFORE_ALL ? location.owner() : null);
     }
@@ -189,9 +189,9 @@ final class RemoteRows implements StoredKeys {
     /// Divides the changes of a run among the groups.
     ///
     /// @throws Aborted if the changes of a group are too large or not supported
-    Function<GroupId, StagedChanges> divide(Workspace keys) {
+    Function<GroupId, StagedChanges> splitChangesByGroup(Workspace workspace) {
         SortedMap<GroupId, Map<Key, @Nullable Item>> changes = new TreeMap<>();
-        keys.changes().forEach((key, item) -> {
+        workspace.changes().forEach((key, item) -> {
             Location location = locations.get(key);
             GroupId group = groupOf(key);
             if (location == null && !rows.containsKey(key) && !HiddenKeys.isScript(key)) {
@@ -199,14 +199,14 @@ final class RemoteRows implements StoredKeys {
             } else if (location == null || HiddenKeys.isPage(location.row())) {
                 changes.computeIfAbsent(group, _ -> new LinkedHashMap<>())
                         .put(location == null ? key : location.row(), item);
-            } else if (Pages.numberIn(item) - lastPages.getOrDefault(group, 0L) > TransactionStep.PAGE_NUMBERS) {
+            } else if (Pages.decodeCounter(item) - lastPageNumbers.getOrDefault(group, 0L) > TransactionStep.PAGE_NUMBERS) {
                 // The row is the group's page counter, and the run has used more page numbers than a transaction may
                 // use.
                 throw tooLarge();
             }
         });
         SortedMap<GroupId, List<Notice>> notices = new TreeMap<>();
-        for (Notice notice : keys.notices()) {
+        for (Notice notice : workspace.notices()) {
             GroupId group = notice instanceof Notice.KeyEvent event ? groupOf(event.key()) : home;
             notices.computeIfAbsent(group, _ -> new ArrayList<>()).add(notice);
         }

@@ -43,8 +43,8 @@ final class Rounds {
             boolean mayHaveRun,
             @Nullable Served served) {
 
-        boolean is(Reply wanted) {
-            return wanted.equals(reply);
+        boolean is(Reply expected) {
+            return expected.equals(reply);
         }
 
         /// Returns whether it is unknown if the participant has executed the request.
@@ -64,16 +64,16 @@ final class Rounds {
                     Objects.requireNonNull(votes.get(group)).reply());
         }
 
-        boolean all(Predicate<Vote> holds) {
-            return votes.values().stream().allMatch(holds);
+        boolean all(Predicate<Vote> predicate) {
+            return votes.values().stream().allMatch(predicate);
         }
 
-        boolean any(Predicate<Vote> holds) {
-            return votes.values().stream().anyMatch(holds);
+        boolean any(Predicate<Vote> predicate) {
+            return votes.values().stream().anyMatch(predicate);
         }
     }
 
-    private record PendingRequest(Consumer<Vote> then, BooleanSupplier isAwaited) {}
+    private record PendingRequest(Consumer<Vote> callback, BooleanSupplier isAwaited) {}
 
     private final CoordinatorHost host;
     private final LookupTable<Long, PendingRequest> pending = new LookupTable<>();
@@ -84,11 +84,11 @@ final class Rounds {
     }
 
     /// Returns whether the request with this id was sent by this class.
-    static boolean isOwn(long id) {
+    static boolean isOwnRequest(long id) {
         return id < 0;
     }
 
-    /// Sends an operation to each of the given groups, and calls `then` when all requests have ended.
+    /// Sends an operation to each of the given groups, and calls `callback` when all requests have ended.
     ///
     /// @param acceptsBytes is called once with the size of each reply. If it returns false, the reply is replaced
     ///     by [#DROPPED]
@@ -98,23 +98,23 @@ final class Rounds {
             Client client,
             int timeoutMillis,
             LongPredicate acceptsBytes,
-            Consumer<Round> then) {
+            Consumer<Round> callback) {
         SortedMap<GroupId, Vote> votes = new TreeMap<>();
         if (groups.isEmpty()) {
-            then.accept(new Round(votes, null));
+            callback.accept(new Round(votes, null));
         }
-        int count = groups.size();
+        int groupCount = groups.size();
         for (GroupId group : groups) {
-            Consumer<Vote> take = vote -> {
+            Consumer<Vote> onVote = vote -> {
                 Reply reply = vote.reply();
-                boolean fits = reply == null || acceptsBytes.test(Replies.weightOf(reply));
-                Vote kept = fits ? vote : new Vote(DROPPED, true, vote.served());
-                votes.put(group, kept);
-                if (votes.size() == count) {
-                    then.accept(new Round(votes, kept));
+                boolean isWithinLimit = reply == null || acceptsBytes.test(Replies.estimateBytes(reply));
+                Vote acceptedVote = isWithinLimit ? vote : new Vote(DROPPED, true, vote.served());
+                votes.put(group, acceptedVote);
+                if (votes.size() == groupCount) {
+                    callback.accept(new Round(votes, acceptedVote));
                 }
             };
-            send(group, operations.apply(group), client, false, timeoutMillis, new PendingRequest(take, () -> true));
+            send(group, operations.apply(group), client, false, timeoutMillis, new PendingRequest(onVote, () -> true));
         }
     }
 
@@ -125,14 +125,14 @@ final class Rounds {
             Client client,
             int timeoutMillis,
             BooleanSupplier isAwaited,
-            Consumer<Vote> then) {
+            Consumer<Vote> callback) {
         send(
                 group,
                 new GroupOperation.Command(command),
                 client,
                 true,
                 timeoutMillis,
-                new PendingRequest(then, isAwaited));
+                new PendingRequest(callback, isAwaited));
     }
 
     /// Sends one request. Each request has its own connection number, so that it never waits behind another request.
@@ -140,22 +140,22 @@ final class Rounds {
             GroupId group,
             GroupOperation operation,
             Client client,
-            boolean blocks,
+            boolean mayBlock,
             int timeoutMillis,
-            PendingRequest waiting) {
+            PendingRequest pendingRequest) {
         long number = ++lastNumber;
-        pending.put(number, waiting);
+        pending.put(number, pendingRequest);
         // The number serves as both the request id and the connection id.
-        host.call(group, new GroupRequest(number, number, client, blocks, operation), timeoutMillis);
+        host.call(group, new GroupRequest(number, number, client, mayBlock, operation), timeoutMillis);
     }
 
     /// Passes the outcome of the request with this id to its callback.
-    void ended(long id, Vote vote) {
-        Objects.requireNonNull(pending.remove(id)).then().accept(vote);
+    void complete(long id, Vote vote) {
+        Objects.requireNonNull(pending.remove(id)).callback().accept(vote);
     }
 
     boolean isAwaited(long id) {
-        PendingRequest waiting = pending.get(id);
-        return waiting != null && waiting.isAwaited().getAsBoolean();
+        PendingRequest pendingRequest = pending.get(id);
+        return pendingRequest != null && pendingRequest.isAwaited().getAsBoolean();
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Split {
 
     /// The way in which the replies of the groups are combined into the reply of one command.
-    private enum Merge {
+    private enum MergeMode {
         /// All replies are the same, or there is only one.
         FIRST,
         /// The replies are numbers, which are added.
@@ -37,13 +37,13 @@ final class Split {
     ///
     /// @param groups the group of each key of the command
     /// @param indexes for each group, the index of this command among the commands of that group
-    private record Merged(Merge merge, List<GroupId> groups, SortedMap<GroupId, Integer> indexes) {}
+    private record MergePlan(MergeMode merge, List<GroupId> groups, SortedMap<GroupId, Integer> indexes) {}
 
-    private static final List<String> SUMMED = List.of("DEL", "UNLINK", "EXISTS", "TOUCH");
+    private static final List<String> SUMMED_COMMANDS = List.of("DEL", "UNLINK", "EXISTS", "TOUCH");
 
     private final CrossGroup transaction;
     private final SortedMap<GroupId, List<Request>> parts = new TreeMap<>();
-    private final List<Merged> merges = new ArrayList<>();
+    private final List<MergePlan> mergePlans = new ArrayList<>();
 
     private Split(CrossGroup transaction) {
         this.transaction = transaction;
@@ -52,8 +52,8 @@ final class Split {
     /// Divides the commands of a transaction, or returns null if they must all run on one node.
     static @Nullable Split of(CrossGroup transaction, GroupId home) {
         Split split = new Split(transaction);
-        for (CrossGroup.KeyedCommand keyed : transaction.keyed()) {
-            if (!split.add(keyed, home)) {
+        for (CrossGroup.KeyedCommand keyed : transaction.keyedCommands()) {
+            if (!split.tryAdd(keyed, home)) {
                 return null;
             }
         }
@@ -61,38 +61,38 @@ final class Split {
     }
 
     /// Assigns a command to the groups of its keys. Returns false if the command cannot be divided.
-    private boolean add(CrossGroup.KeyedCommand keyed, GroupId home) {
+    private boolean tryAdd(CrossGroup.KeyedCommand keyed, GroupId home) {
         Request command = keyed.command();
         List<GroupId> groups = keyed.keys().stream().map(transaction::groupOf).toList();
         SortedMap<GroupId, Integer> indexes = new TreeMap<>();
-        Merge merge = Merge.FIRST;
+        MergeMode merge = MergeMode.FIRST;
         if (command.is(0, "SELECT") || command.is(0, "KV.ONCE") || command.is(0, Sequenced.RUN)) {
             return false;
         } else if (groups.isEmpty() || Collections.frequency(groups, groups.getFirst()) == groups.size()) {
             // The command stays whole. A command without keys goes to the home group, the first participant.
-            GroupId only = groups.isEmpty() ? home : groups.getFirst();
-            indexes.put(only, append(only, command));
+            GroupId onlyGroup = groups.isEmpty() ? home : groups.getFirst();
+            indexes.put(onlyGroup, append(onlyGroup, command));
         } else if (command.is(0, "MSET") && command.size() == 1 + 2 * groups.size()) {
             divide(command, groups, 2, indexes);
-        } else if (command.is(0, "MGET") || SUMMED.stream().anyMatch(name -> command.is(0, name))) {
-            merge = command.is(0, "MGET") ? Merge.ELEMENTS : Merge.SUM;
+        } else if (command.is(0, "MGET") || SUMMED_COMMANDS.stream().anyMatch(name -> command.is(0, name))) {
+            merge = command.is(0, "MGET") ? MergeMode.ELEMENTS : MergeMode.SUM;
             divide(command, groups, 1, indexes);
         } else {
             return false;
         }
-        return merges.add(new Merged(merge, groups, indexes));
+        return mergePlans.add(new MergePlan(merge, groups, indexes));
     }
 
     /// Gives each group a copy of the command with only that group's keys. For example, `MSET a 1 b 2` becomes
     /// `MSET a 1` and `MSET b 2`.
-    private void divide(Request command, List<GroupId> groups, int wordsPerKey, Map<GroupId, Integer> indexes) {
-        SortedMap<GroupId, List<byte[]>> words = new TreeMap<>();
-        for (int at = 1; at < command.size(); at++) {
+    private void divide(Request command, List<GroupId> groups, int argumentsPerKey, Map<GroupId, Integer> indexes) {
+        SortedMap<GroupId, List<byte[]>> argumentsByGroup = new TreeMap<>();
+        for (int position = 1; position < command.size(); position++) {
             // Argument 0 is the command's name, which begins each copy.
-            words.computeIfAbsent(groups.get((at - 1) / wordsPerKey), _ -> new ArrayList<>(List.of(command.at(0))))
-                    .add(command.at(at));
+            argumentsByGroup.computeIfAbsent(groups.get((position - 1) / argumentsPerKey), _ -> new ArrayList<>(List.of(command.bytesAt(0))))
+                    .add(command.bytesAt(position));
         }
-        words.forEach((group, own) -> indexes.put(group, append(group, Request.ofBytes(own.toArray(byte[][]::new)))));
+        argumentsByGroup.forEach((group, arguments) -> indexes.put(group, append(group, Request.ofBytes(arguments.toArray(byte[][]::new)))));
     }
 
     /// Appends a command to a group's part, and returns its index in that part.
@@ -112,38 +112,38 @@ final class Split {
     /// @param results returns the list of results of a group's commands
     Reply merge(Function<GroupId, Reply> results) {
         List<Reply> replies = new ArrayList<>();
-        for (Merged command : merges) {
-            SortedMap<GroupId, Reply> pieces = new TreeMap<>();
+        for (MergePlan command : mergePlans) {
+            SortedMap<GroupId, Reply> repliesByGroup = new TreeMap<>();
             command.indexes()
-                    .forEach((group, index) -> pieces.put(
+                    .forEach((group, index) -> repliesByGroup.put(
                             group,
                             ((Reply.Array) results.apply(group)).elements().get(index)));
-            replies.add(merge(command, pieces));
+            replies.add(merge(command, repliesByGroup));
         }
         return transaction.isExec() ? new Reply.Array(replies) : replies.getFirst();
     }
 
-    private static Reply merge(Merged command, SortedMap<GroupId, Reply> pieces) {
-        for (Reply piece : pieces.values()) {
-            if (piece instanceof Reply.Failure) {
-                return piece;
+    private static Reply merge(MergePlan command, SortedMap<GroupId, Reply> repliesByGroup) {
+        for (Reply groupReply : repliesByGroup.values()) {
+            if (groupReply instanceof Reply.Failure) {
+                return groupReply;
             }
         }
         return switch (command.merge()) {
-            case FIRST -> pieces.firstEntry().getValue();
+            case FIRST -> repliesByGroup.firstEntry().getValue();
             case SUM ->
-                Reply.number(pieces.values().stream()
-                        .mapToLong(piece -> ((Reply.Int) piece).value())
+                Reply.number(repliesByGroup.values().stream()
+                        .mapToLong(groupReply -> ((Reply.Int) groupReply).value())
                         .sum());
             case ELEMENTS -> {
                 SortedMap<GroupId, Iterator<Reply>> elements = new TreeMap<>();
-                pieces.forEach((group, piece) ->
-                        elements.put(group, ((Reply.Array) piece).elements().iterator()));
-                List<Reply> all = new ArrayList<>();
+                repliesByGroup.forEach((group, groupReply) ->
+                        elements.put(group, ((Reply.Array) groupReply).elements().iterator()));
+                List<Reply> orderedElements = new ArrayList<>();
                 command.groups()
-                        .forEach(group -> all.add(
+                        .forEach(group -> orderedElements.add(
                                 Objects.requireNonNull(elements.get(group)).next()));
-                yield new Reply.Array(all);
+                yield new Reply.Array(orderedElements);
             }
         };
     }

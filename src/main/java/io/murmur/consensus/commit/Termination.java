@@ -24,8 +24,8 @@ final class Termination {
     private static final int TIMEOUT_MILLIS = 3_000;
     /// How long a request to forget a decision waits for another message to the home group that can carry it. After
     /// this time, the request is sent on its own.
-    private static final int FORGET_MILLIS = 1_000;
-    private static final Client NO_CLIENT = Client.in(0);
+    private static final int FORGET_DELAY_MILLIS = 1_000;
+    private static final Client NO_CLIENT = Client.forDatabase(0);
 
     /// Receives the outcome of a transaction.
     interface Listener {
@@ -54,14 +54,14 @@ final class Termination {
     }
 
     /// Proposes an outcome to the home group, and then sends that group's decision to the other groups.
-    void decide(TransactionHeader header, boolean commits, Listener listener) {
-        Forgettable old = forgettable.remove(header.home());
-        var step = new TransactionStep.Decide(header.id(), commits, old == null ? List.of() : old.ids());
+    void decide(TransactionHeader header, boolean isCommit, Listener listener) {
+        Forgettable forgettableAtHome = forgettable.remove(header.home());
+        var step = new TransactionStep.Decide(header.id(), isCommit, forgettableAtHome == null ? List.of() : forgettableAtHome.ids());
         send(List.of(header.home()), step, round -> {
             Resolution resolution = resolutionOf(round);
             // Send the decision to the other groups first, so that it precedes any step that the listener sends.
             if (resolution != Resolution.UNDECIDED) {
-                finish(header, resolution == Resolution.COMMITTED, listener);
+                notifyOtherGroups(header, resolution == Resolution.COMMITTED, listener);
             }
             listener.decided(resolution, round);
             if (resolution == Resolution.UNDECIDED) {
@@ -84,17 +84,17 @@ final class Termination {
         return vote.is(TransactionStep.ABORTED) || vote.is(TransactionStep.ABSENT);
     }
 
-    private void finish(TransactionHeader header, boolean commits, Listener listener) {
+    private void notifyOtherGroups(TransactionHeader header, boolean isCommit, Listener listener) {
         // The home group is the first of the groups.
-        List<GroupId> others = header.groups().subList(1, header.groups().size());
-        send(others, new TransactionStep.Finish(header.id(), commits), round -> {
+        List<GroupId> otherGroups = header.groups().subList(1, header.groups().size());
+        send(otherGroups, new TransactionStep.Finish(header.id(), isCommit), round -> {
             boolean isComplete = round.all(vote -> vote.is(Replies.OK));
             // Once all groups have applied the commit, none of them will ask the home group about it again.
-            if (commits && (isComplete || !safeguards.has(Safeguard.KEEP_DECISION))) {
+            if (isCommit && (isComplete || !safeguards.has(Safeguard.KEEP_DECISION))) {
                 forgettable
                         .computeIfAbsent(
                                 header.home(),
-                                _ -> new Forgettable(host.now().nanosAfterMillis(FORGET_MILLIS), new ArrayList<>()))
+                                _ -> new Forgettable(host.now().nanosAfterMillis(FORGET_DELAY_MILLIS), new ArrayList<>()))
                         .ids()
                         .add(header.id());
             }
@@ -107,8 +107,8 @@ final class Termination {
         send(groups, new TransactionStep.Finish(id, false), _ -> {});
     }
 
-    void send(Collection<GroupId> groups, TransactionStep step, Consumer<Rounds.Round> then) {
-        rounds.send(groups, _ -> step, NO_CLIENT, TIMEOUT_MILLIS, _ -> true, then);
+    void send(Collection<GroupId> groups, TransactionStep step, Consumer<Rounds.Round> onRoundEnd) {
+        rounds.send(groups, _ -> step, NO_CLIENT, TIMEOUT_MILLIS, _ -> true, onRoundEnd);
     }
 
     boolean needsTicks() {

@@ -61,9 +61,9 @@ public final class GroupReplica {
     /// The replies of executed writes, as of the last applied entry. They are replicated so that a retry gets the
     /// same reply.
     private ResultMemory results;
-    private final SeenCommands seen = new SeenCommands();
+    private final SeenCommands seenCommands = new SeenCommands();
     /// The index of the last entry that the rows include.
-    private long applied;
+    private long appliedIndex;
     private long appliedTerm;
     /// The time of the last batch that this replica has applied, see [LogTime].
     private long wallMillis;
@@ -93,9 +93,9 @@ public final class GroupReplica {
         this.engine = engine;
         this.rows = rows;
         this.settings = settings;
-        this.applied = state.index();
+        this.appliedIndex = state.index();
         this.appliedTerm = state.indexTerm();
-        noteTime(state.wallMillis());
+        updateWallMillis(state.wallMillis());
         this.results = state.results().copy();
     }
 
@@ -104,7 +104,7 @@ public final class GroupReplica {
         return raft;
     }
 
-    private void noteTime(long millis) {
+    private void updateWallMillis(long millis) {
         wallMillis = millis;
         maxWallMillis = Math.max(maxWallMillis, millis);
     }
@@ -117,7 +117,7 @@ public final class GroupReplica {
     public GroupMessage.ReplicaStatus status() {
         boolean isComplete = raft.isMember() && !raft.needsSnapshot() && !hasSnapshot();
         return new GroupMessage.ReplicaStatus(
-                applied,
+                appliedIndex,
                 isComplete ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING,
                 // A leader counts only when it is ready, which means that it has committed an entry of its own term.
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
@@ -127,7 +127,7 @@ public final class GroupReplica {
     /// no such batch.
     public long newestMillis() {
         long newest = maxWallMillis;
-        for (long index = Math.max(applied, raft.baseIndex()) + 1; index <= raft.lastIndex(); index++) {
+        for (long index = Math.max(appliedIndex, raft.baseIndex()) + 1; index <= raft.lastIndex(); index++) {
             newest = Math.max(newest, Change.wallMillisOf(raft.entry(index).payload()));
         }
         return newest;
@@ -137,31 +137,31 @@ public final class GroupReplica {
     public Checkpoint state() {
         // A complete snapshot has restored what this replica had lost, so the checkpoint records it as a full member
         // again.
-        Membership membership = hasSnapshot() ? raft.membership().regained() : raft.membership();
-        return new Checkpoint(raft.ballot(), membership, applied, appliedTerm, wallMillis, results.copy());
+        Membership membership = hasSnapshot() ? raft.membership().asMember() : raft.membership();
+        return new Checkpoint(raft.ballot(), membership, appliedIndex, appliedTerm, wallMillis, results.copy());
     }
 
     /// Continues after the rows as of `index` and their [Checkpoint] have reached the disk. Installs a fetched
     /// snapshot if the checkpoint includes it, and otherwise compacts the log.
-    public void checkpointed(long index, GroupStep step) {
-        SnapshotReceiver current = snapshot;
-        GroupMessage.SnapshotEnd end = current == null ? null : current.end();
-        if (current != null && end != null && index >= end.index()) {
-            current.stored();
+    public void onCheckpointStored(long index, GroupStep step) {
+        SnapshotReceiver receiver = snapshot;
+        GroupMessage.SnapshotEnd end = receiver == null ? null : receiver.end();
+        if (receiver != null && end != null && index >= end.index()) {
+            receiver.onStored();
             raft.installSnapshot(end.index(), end.indexTerm(), step);
         } else {
             raft.compact(Math.max(raft.baseIndex(), index));
         }
     }
 
-    /// Returns the number of log records written so far, for [#synced].
-    public long written() {
-        return raft.written();
+    /// Returns the number of log records written so far, for [#onSynced].
+    public long writtenRecordCount() {
+        return raft.writtenRecordCount();
     }
 
-    /// Continues after the first `mark` records of this replica's log have reached the disk.
-    public void synced(long mark, GroupStep step) {
-        raft.synced(mark, step);
+    /// Continues after the first `recordCount` records of this replica's log have reached the disk.
+    public void onSynced(long recordCount, GroupStep step) {
+        raft.synced(recordCount, step);
         advance(step);
     }
 
@@ -186,19 +186,19 @@ public final class GroupReplica {
             // A transfer that only fills a new replica is paused while the node limits background copying.
             if (!raft.isBeingCopied() || step.mayCopy() || !snapshot.mayPause(step)) {
                 boolean isMember = raft.prepareSnapshotRequest(step);
-                snapshot.tick(leader, isMember, isMember ? applied : 0, step);
+                snapshot.tick(leader, isMember, isMember ? appliedIndex : 0, step);
             }
         }
         advance(step);
     }
 
-    /// Adopts the group's replicas from a new partition map, see [RaftReplica#follow].
-    public void follow(Replicas replicas, GroupStep step) {
+    /// Adopts the group's replicas from a new partition map, see [RaftReplica#updateReplicas].
+    public void updateReplicas(Replicas replicas, GroupStep step) {
         // A leader appends an entry in each new epoch, but the open batch has reserved the next log index.
         if (settings.safeguards().has(Safeguard.END_BATCH_BEFORE_EPOCH)) {
             endBatch(step);
         }
-        raft.follow(replicas, step);
+        raft.updateReplicas(replicas, step);
         advance(step);
     }
 
@@ -210,8 +210,8 @@ public final class GroupReplica {
     }
 
     /// Asks the leader for the entries that this replica has missed, see [RaftReplica#seekLeader].
-    public void seekLeader(boolean mayStand, GroupStep step) {
-        raft.seekLeader(mayStand, step);
+    public void seekLeader(boolean mayCampaign, GroupStep step) {
+        raft.seekLeader(mayCampaign, step);
         advance(step);
     }
 
@@ -231,39 +231,39 @@ public final class GroupReplica {
 
     /// Returns the reply of a node that has no replica of the group. The reply says that the command may have run,
     /// because the node may still have had a replica when a duplicate of the message arrived.
-    public static Declined notHere(Submit submit) {
+    public static Declined declineAsNonReplica(Submit submit) {
         return new Declined(submit.attemptId(), true, null);
     }
 
     /// Starts a recovery from the loss of a majority, see [RaftReplica#recover].
-    public void recover(Set<NodeId> remaining) {
-        raft.recover(remaining);
+    public void recover(Set<NodeId> survivors) {
+        raft.recover(survivors);
     }
 
     /// Records a recovery that has already filled this node, see [RaftReplica#recovered].
-    public void recovered(Set<NodeId> remaining) {
-        raft.recovered(remaining);
+    public void recovered(Set<NodeId> survivors) {
+        raft.recovered(survivors);
     }
 
     /// Handles another replica's request for a snapshot page. Ignores the request unless this replica leads in the
     /// request's term.
-    public void handleSnapshotRequest(NodeId from, AskRows ask, GroupStep step) {
-        if (leaderTerm != null && ask.term() == leaderTerm.term()) {
-            leaderTerm.handleSnapshotRequest(from, ask, step);
+    public void handleSnapshotRequest(NodeId from, AskRows request, GroupStep step) {
+        if (leaderTerm != null && request.term() == leaderTerm.term()) {
+            leaderTerm.handleSnapshotRequest(from, request, step);
             advance(step);
         }
     }
 
     /// Applies a snapshot page that this replica has requested.
     public void applySnapshotPage(Page page, GroupStep step) {
-        SnapshotReceiver current = snapshot;
-        if (current != null && raft.needsSnapshot() && current.term == raft.term()) {
-            current.apply(page, step);
-            GroupMessage.SnapshotEnd end = current.end();
+        SnapshotReceiver receiver = snapshot;
+        if (receiver != null && raft.needsSnapshot() && receiver.term == raft.term()) {
+            receiver.apply(page, step);
+            GroupMessage.SnapshotEnd end = receiver.end();
             if (end != null) {
-                applied = end.index();
+                appliedIndex = end.index();
                 appliedTerm = end.indexTerm();
-                noteTime(end.wallMillis());
+                updateWallMillis(end.wallMillis());
                 results = end.results().copy();
             }
             tick(step);
@@ -271,7 +271,7 @@ public final class GroupReplica {
     }
 
     /// Returns whether a complete snapshot has been fetched but not yet stored. The owner must then store the rows
-    /// with [#state], and call [#checkpointed].
+    /// with [#state], and call [#onCheckpointStored].
     public boolean hasSnapshot() {
         return snapshot != null && snapshot.end() != null;
     }
@@ -280,8 +280,8 @@ public final class GroupReplica {
     /// earlier attempt is dropped.
     public void submit(Submit submit, GroupStep step) {
         AttemptId attemptId = submit.attemptId();
-        if (!seen.add(submit)) {
-            GroupMessage.Outdated outdated = seen.outdated(attemptId);
+        if (!seenCommands.add(submit)) {
+            GroupMessage.Outdated outdated = seenCommands.outdated(attemptId);
             if (outdated != null) {
                 step.send(attemptId.caller().node(), outdated);
             }
@@ -318,9 +318,9 @@ public final class GroupReplica {
     }
 
     /// Continues the commands and snapshot transfers that were waiting for rows from disk.
-    public void loaded(GroupStep step) {
+    public void onRowsLoaded(GroupStep step) {
         if (leaderTerm != null) {
-            leaderTerm.loaded(step);
+            leaderTerm.onRowsLoaded(step);
         }
         advance(step);
     }
@@ -340,10 +340,10 @@ public final class GroupReplica {
         }
     }
 
-    private void expireAsLeader(LeaderTerm leading, long nowMillis, GroupStep step) {
+    private void expireAsLeader(LeaderTerm leader, long nowMillis, GroupStep step) {
         List<Key> expired = rows.expiredBy(nowMillis, EXPIRED_KEYS_MAX);
         if (!expired.isEmpty()) {
-            leading.expire(expired, step);
+            leader.expire(expired, step);
             advance(step);
         }
         hasWantedLeader = false;
@@ -375,7 +375,7 @@ public final class GroupReplica {
         return !followsReachableLeader(step)
                 && !raft.isLeader()
                 && settings.environment().mayShareTransactions()
-                && LockTable.hasOpen(rows);
+                && LockTable.hasOpenTransaction(rows);
     }
 
     /// Ends the open batch: appends its changes to the log as one entry, and sends the entry to the followers.
@@ -396,15 +396,15 @@ public final class GroupReplica {
             leaderTerm = null;
         }
         if (leaderTerm == null && raft.isLeader()) {
-            leaderTerm = new LeaderTerm(raft, engine, rows, state(), settings, seen, random, step.now());
+            leaderTerm = new LeaderTerm(raft, engine, rows, state(), settings, seenCommands, random, step.now());
         }
         // Apply nothing while a fetched snapshot waits to be stored. It may be older than the commit index of the
         // local log.
-        while (!hasSnapshot() && applied < raft.commitIndex()) {
-            apply(raft.entry(applied + 1), wasLeader || leaderTerm != null, step);
+        while (!hasSnapshot() && appliedIndex < raft.commitIndex()) {
+            apply(raft.entry(appliedIndex + 1), wasLeader || leaderTerm != null, step);
         }
         if (leaderTerm != null) {
-            leaderTerm.sendDue(applied, wallMillis, results, step);
+            leaderTerm.sendDue(appliedIndex, wallMillis, results, step);
         }
     }
 
@@ -419,7 +419,7 @@ public final class GroupReplica {
             snapshot = null;
         }
         long index = entry.index();
-        Change change = leaderTerm == null ? Change.of(entry.payload()) : leaderTerm.takeCommitted(entry, step);
+        Change change = leaderTerm == null ? Change.decode(entry.payload()) : leaderTerm.takeCommitted(entry, step);
         Map<Key, Long> writers = leaderTerm == null ? Collections.emptyMap() : leaderTerm.takeWriters(index);
         change.items().forEach((key, item) -> {
             if (item == null) {
@@ -431,17 +431,17 @@ public final class GroupReplica {
                 leaderTerm.noteCommitted(key, index);
             }
             if (invalidates) {
-                settings.environment().changed(key, writers.getOrDefault(key, 0L));
+                settings.environment().onKeyChanged(key, writers.getOrDefault(key, 0L));
             }
         });
         change.results().forEach(result -> results.add(result, index));
-        noteTime(change.timeAfter(wallMillis));
-        applied = index;
+        updateWallMillis(change.timeAfter(wallMillis));
+        appliedIndex = index;
         appliedTerm = entry.term();
     }
 
     @Override
     public String toString() {
-        return raft + ", applied up to " + applied + (hasSnapshot() ? ", has fetched rows" : "");
+        return raft + ", applied up to " + appliedIndex + (hasSnapshot() ? ", has fetched rows" : "");
     }
 }

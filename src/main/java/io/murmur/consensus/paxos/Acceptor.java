@@ -43,7 +43,7 @@ final class Acceptor {
     private Ballot minPromiseIfAbsent = Ballot.NONE;
 
     private long age;
-    private long purges;
+    private long purgeCount;
 
     Acceptor(Registers registers, Ledger ledger, ReplicaContext context) {
         this.registers = registers;
@@ -131,9 +131,9 @@ final class Acceptor {
         return new PaxosMessage.Accepted(request.requestId());
     }
 
-    /// Returns whether `next` may follow `previous`. A test that lets acceptors break promises allows any order.
-    private boolean isInOrder(Ballot previous, Ballot next) {
-        return !previous.isAfter(next) || !context.safeguards.has(Safeguard.KEEP_PROMISE);
+    /// Returns whether `newValue` may follow `previous`. A test that lets acceptors break promises allows any order.
+    private boolean isInOrder(Ballot previous, Ballot newValue) {
+        return !previous.isAfter(newValue) || !context.safeguards.has(Safeguard.KEEP_PROMISE);
     }
 
     /// Returns the promise that forbids a ballot, or null if the ballot is allowed.
@@ -141,13 +141,13 @@ final class Acceptor {
         if (!context.safeguards.has(Safeguard.KEEP_PROMISE)) {
             return null;
         }
-        Promise own = promises.get(key);
+        Promise keyPromise = promises.get(key);
         Invariant.check(
-                own == null || own.ballot().isAfter(accepted),
+                keyPromise == null || keyPromise.ballot().isAfter(accepted),
                 "a promise in memory must be later than the accepted ballot");
         // The accepted ballot counts as a promise, unless a later promise is in memory.
-        Ballot promised = minPromise.max(own == null ? accepted : own.ballot());
-        if (own == null && accepted.equals(Ballot.NONE) && !ballot.isAfter(minPromiseIfAbsent)) {
+        Ballot promised = minPromise.max(keyPromise == null ? accepted : keyPromise.ballot());
+        if (keyPromise == null && accepted.equals(Ballot.NONE) && !ballot.isAfter(minPromiseIfAbsent)) {
             return promised.max(minPromiseIfAbsent);
         }
         return promised.isAfter(ballot) ? promised : null;
@@ -156,18 +156,18 @@ final class Acceptor {
     /// Replaces a register without checking the promises, which stay in force. On a voter, the proposal must be later
     /// than the current one, and a majority must have accepted it.
     void copy(Key key, Proposal proposal) {
-        Ballot before = held(key).ballot();
-        Invariant.check(!isVoter() || proposal.ballot().isAfter(before), "a voter must copy only later values");
-        if (before.equals(Ballot.NONE)) {
+        Ballot previousBallot = held(key).ballot();
+        Invariant.check(!isVoter() || proposal.ballot().isAfter(previousBallot), "a voter must copy only later values");
+        if (previousBallot.equals(Ballot.NONE)) {
             // The key gets a row, so the minimum for absent keys no longer covers it. That minimum may include a
             // promise for it.
             minPromise = minPromise.max(minPromiseIfAbsent);
         }
-        store(key, before, proposal);
+        store(key, previousBallot, proposal);
         context.step.changed(key, 0);
     }
 
-    private void store(Key key, Ballot before, Proposal proposal) {
+    private void store(Key key, Ballot previousBallot, Proposal proposal) {
         Promise promise = promises.remove(key);
         // A promise above the stored ballot must stay in force. Any other is covered by the row.
         if (promise != null && promise.ballot().isAfter(proposal.ballot())) {
@@ -177,7 +177,7 @@ final class Acceptor {
         Invariant.check(
                 !proposal.ballot().isAfter(ledger.state().ceiling()),
                 "the ceiling must be logged before a ballot above it is accepted");
-        registers.store(key, before, proposal);
+        registers.store(key, previousBallot, proposal);
     }
 
     /// Removes an empty register, unless a later value has been accepted. A later promise for the key stays in force.
@@ -189,7 +189,7 @@ final class Acceptor {
             if (context.safeguards.has(Safeguard.PURGE_RAISES_FLOOR)) {
                 minPromiseIfAbsent = minPromiseIfAbsent.max(purge.ballot());
             }
-            purges++;
+            purgeCount++;
             store(purge.key(), purge.ballot(), Proposal.NONE);
             context.step.count(PaxosMeter.Event.PURGE);
         }
@@ -201,8 +201,8 @@ final class Acceptor {
     }
 
     /// Returns the number of registers that this process has purged.
-    long purges() {
-        return purges;
+    long purgeCount() {
+        return purgeCount;
     }
 
     /// Drops old promises from memory, and raises the minimum promises to cover them. Must be called about once a
@@ -210,11 +210,11 @@ final class Acceptor {
     void age() {
         age++;
         while (!promises.isEmpty() && age - promises.firstEntry().getValue().age() > AGE_MAX) {
-            Promise old = promises.pollFirstEntry().getValue();
-            if (old.mayHaveRow()) {
-                minPromise = minPromise.max(old.ballot());
+            Promise oldest = promises.pollFirstEntry().getValue();
+            if (oldest.mayHaveRow()) {
+                minPromise = minPromise.max(oldest.ballot());
             } else {
-                minPromiseIfAbsent = minPromiseIfAbsent.max(old.ballot());
+                minPromiseIfAbsent = minPromiseIfAbsent.max(oldest.ballot());
             }
         }
     }
@@ -222,7 +222,7 @@ final class Acceptor {
     /// Persists the era and the purge history that a page request of a [Sweep] carries, and reads the page.
     ///
     /// @throws RowOnDisk if the page must first be loaded from disk
-    PaxosMessage.Page page(PaxosMessage.AskPage request) {
+    PaxosMessage.Page readPage(PaxosMessage.AskPage request) {
         // Refuse all ballots of earlier eras from now on.
         minPromise = minPromise.max(new Ballot(request.terms().active(), 0, 0, 0));
         raiseCeiling(minPromise);
@@ -242,13 +242,13 @@ final class Acceptor {
     /// even after a restart.
     void beginFill() {
         if (ledger.state().memory() == Ledger.Memory.WHOLE) {
-            persist(ledger.state().with(Ledger.Memory.BLANK, 0));
+            persist(ledger.state().withMemory(Ledger.Memory.BLANK, 0));
         }
     }
 
     /// Marks the replica as filled, so that it votes from now on.
     void endFill(PurgeHistory purgeHistory) {
-        persist(ledger.state().with(Ledger.Memory.WHOLE, context.epoch()).atLeast(Ballot.NONE, 0, purgeHistory));
+        persist(ledger.state().withMemory(Ledger.Memory.WHOLE, context.epoch()).atLeast(Ballot.NONE, 0, purgeHistory));
     }
 
     /// Raises the ceiling on disk if `ballot` is above it.
@@ -259,9 +259,9 @@ final class Acceptor {
         }
     }
 
-    private void persist(Ledger.AcceptorState next) {
-        if (!next.equals(ledger.state())) {
-            context.step.write(ledger.changeState(next));
+    private void persist(Ledger.AcceptorState newValue) {
+        if (!newValue.equals(ledger.state())) {
+            context.step.write(ledger.changeState(newValue));
         }
     }
 }

@@ -16,10 +16,10 @@ import java.util.TreeSet;
 /// the deleted key would come back.
 final class Cleanup {
 
-    private static final int REGISTERS_AT_ONCE = 32;
+    private static final int BATCH_REGISTERS_MAX = 32;
 
     /// An empty register that is to be purged, with the replicas that have not yet confirmed that they hold it.
-    private record Candidate(PaxosMessage.Purge purge, Set<NodeId> missing) {}
+    private record Candidate(PaxosMessage.Purge purge, Set<NodeId> unconfirmedReplicas) {}
 
     private final ReplicaContext context;
     private final Registers registers;
@@ -27,8 +27,8 @@ final class Cleanup {
     private final Proposer proposer;
 
     private final Map<Long, Candidate> candidates = new LinkedHashMap<>();
-    private int deciding;
-    private boolean hasMore;
+    private int pendingDecisions;
+    private boolean isSearchDue;
 
     Cleanup(ReplicaContext context, Registers registers, Acceptor acceptor, Proposer proposer) {
         this.context = context;
@@ -50,19 +50,19 @@ final class Cleanup {
                 .forEach(unconfirmed ->
                         postpone(unconfirmed.purge().key(), unconfirmed.purge().ballot()));
         candidates.clear();
-        hasMore = true;
+        isSearchDue = true;
     }
 
     boolean needsTicks() {
-        return hasMore;
+        return isSearchDue;
     }
 
     /// Cleans the next few registers that are due, once the previous ones are finished.
-    void proceed() {
-        if (!hasMore || deciding > 0 || !candidates.isEmpty()) {
+    void cleanDueRegisters() {
+        if (!isSearchDue || pendingDecisions > 0 || !candidates.isEmpty()) {
             return;
         }
-        boolean isFirst = acceptor.isVoter()
+        boolean isResponsible = acceptor.isVoter()
                 && context.reachesMajority()
                 && context.replicas().voters().stream()
                         .filter(context::isReachable)
@@ -70,13 +70,13 @@ final class Cleanup {
                         .anyMatch(context.self::equals);
         // The other replicas search too, because the search removes the outdated entries of the expiry index that it
         // passes.
-        List<Key> due = registers.due(isFirst ? REGISTERS_AT_ONCE : 1);
-        hasMore = isFirst && due.size() >= REGISTERS_AT_ONCE;
-        for (Key key : isFirst ? due : List.<Key>of()) {
-            if (context.step.hasRoom()) {
+        List<Key> dueKeys = registers.dueKeys(isResponsible ? BATCH_REGISTERS_MAX : 1);
+        isSearchDue = isResponsible && dueKeys.size() >= BATCH_REGISTERS_MAX;
+        for (Key key : isResponsible ? dueKeys : List.<Key>of()) {
+            if (context.step.hasBatchCapacity()) {
                 clean(key);
             } else {
-                hasMore = true;
+                isSearchDue = true;
             }
         }
     }
@@ -84,38 +84,38 @@ final class Cleanup {
     /// Deletes the expired rows of a register. If the register is empty, asks all replicas whether they hold the
     /// same value.
     private void clean(Key key) {
-        Proposal held = acceptor.held(key);
-        Register register = new Register(key, held);
-        List<NodeId> needed = context.safeguards.has(Safeguard.PURGE_NEEDS_ALL)
-                ? context.all()
-                : context.all().stream().filter(context::isReachable).toList();
+        Proposal accepted = acceptor.held(key);
+        Register register = new Register(key, accepted);
+        List<NodeId> requiredReplicas = context.safeguards.has(Safeguard.PURGE_NEEDS_ALL)
+                ? context.allNodes()
+                : context.allNodes().stream().filter(context::isReachable).toList();
         if (!register.isEmpty()) {
             // Reading through the proposer deletes the expired rows.
-            deciding++;
-            proposer.read(key, _ -> deciding--);
-        } else if (needed.stream().allMatch(context::isReachable)) {
+            pendingDecisions++;
+            proposer.read(key, _ -> pendingDecisions--);
+        } else if (requiredReplicas.stream().allMatch(context::isReachable)) {
             var read = new PaxosMessage.Read(context.nextRequestId(), context.epoch(), key);
-            var purge = new PaxosMessage.Purge(context.epoch(), key, held.ballot(), register.purgeHistory());
-            candidates.put(read.requestId(), new Candidate(purge, new TreeSet<>(needed)));
-            needed.forEach(node -> context.step.send(node, read));
+            var purge = new PaxosMessage.Purge(context.epoch(), key, accepted.ballot(), register.purgeHistory());
+            candidates.put(read.requestId(), new Candidate(purge, new TreeSet<>(requiredReplicas)));
+            requiredReplicas.forEach(node -> context.step.send(node, read));
         } else {
-            postpone(key, held.ballot());
+            postpone(key, accepted.ballot());
         }
     }
 
     /// Postpones the purge of a register. The delay grows with the time for which the register has been due, because
     /// a replica may be down for a long time.
     private void postpone(Key key, Ballot ballot) {
-        Proposal held = acceptor.held(key);
-        if (held.exists() && held.ballot().equals(ballot)) {
-            long now = context.step.now().wallMillis();
-            registers.postpone(key, now + Math.max(context.settings.purgeMillis(), now - held.dueMillis()));
+        Proposal accepted = acceptor.held(key);
+        if (accepted.exists() && accepted.ballot().equals(ballot)) {
+            long nowMillis = context.step.now().wallMillis();
+            registers.postpone(key, nowMillis + Math.max(context.settings.purgeMillis(), nowMillis - accepted.dueMillis()));
         }
     }
 
     /// Handles a replica's report of the ballot that it holds. Purges the register when all replicas have confirmed
     /// it.
-    void answered(NodeId from, PaxosMessage.Holds answer) {
+    void onReply(NodeId from, PaxosMessage.Holds answer) {
         Candidate candidate = candidates.isEmpty() ? null : candidates.get(answer.requestId());
         if (candidate == null) {
             return;
@@ -125,12 +125,12 @@ final class Cleanup {
             // This replica holds another value. Have the register accepted again, so that all replicas agree next
             // time.
             candidates.remove(answer.requestId());
-            deciding++;
-            proposer.rewrite(purge.key(), answer.accepted(), _ -> deciding--);
-        } else if (candidate.missing().remove(from) && candidate.missing().isEmpty()) {
+            pendingDecisions++;
+            proposer.rewrite(purge.key(), answer.accepted(), _ -> pendingDecisions--);
+        } else if (candidate.unconfirmedReplicas().remove(from) && candidate.unconfirmedReplicas().isEmpty()) {
             candidates.remove(answer.requestId());
             acceptor.purge(purge);
-            context.all().stream()
+            context.allNodes().stream()
                     .filter(node -> !node.equals(context.self))
                     .forEach(node -> context.step.send(node, purge));
         }

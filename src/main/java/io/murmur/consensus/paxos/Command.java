@@ -33,24 +33,24 @@ final class Command {
         this.arrivedNanos = arrivedNanos;
     }
 
-    NodeId node() {
+    NodeId callerNode() {
         return submit.attemptId().caller().node();
     }
 
-    void ran(long nanos) {
+    void addRunTime(long nanos) {
         ranNanos += nanos;
     }
 
     /// Adds the duration of a Paxos round to the total for that kind of round.
-    void waited(PaxosMessage.Ask round, long nanos) {
-        switch (round) {
+    void addRoundTime(PaxosMessage.Ask request, long nanos) {
+        switch (request) {
             case PaxosMessage.Read _ -> readNanos += nanos;
             case PaxosMessage.Prepare _ -> prepareNanos += nanos;
             case PaxosMessage.Accept _ -> acceptNanos += nanos;
         }
     }
 
-    GroupMessage.Decided decided(Reply reply, long nowNanos) {
+    GroupMessage.Decided toReplyMessage(Reply reply, long nowNanos) {
         return new GroupMessage.Decided(
                 submit.attemptId(),
                 reply,

@@ -18,7 +18,7 @@ final class Commands {
 
     /// The limit for reply bytes in flight to one node. Above it, that node's commands are declined, except its
     /// oldest one.
-    private static final long UNCONFIRMED_BYTES = 4 << 20;
+    private static final long UNCONFIRMED_BYTES_MAX = 4 << 20;
 
     /// A batch executes no further command after this time, because all groups of a node share one thread.
     private static final long BATCH_NANOS_MAX = 20_000_000;
@@ -30,21 +30,21 @@ final class Commands {
 
     private final ReplicaContext context;
     private final Execution execution;
-    private final SeenCommands seen = new SeenCommands();
-    private final WaitQueues blocked;
+    private final SeenCommands seenCommands = new SeenCommands();
+    private final WaitQueues waitQueues;
 
     Commands(ReplicaContext context, Execution execution, Engine engine) {
         this.context = context;
         this.execution = execution;
-        this.blocked = new WaitQueues(engine);
+        this.waitQueues = new WaitQueues(engine);
     }
 
     /// Returns whether this attempt of a command is new and its caller is still waiting for it.
     boolean admit(GroupMessage.Submit submit) {
-        if (seen.add(submit)) {
+        if (seenCommands.add(submit)) {
             return true;
         }
-        GroupMessage.Outdated outdated = seen.outdated(submit.attemptId());
+        GroupMessage.Outdated outdated = seenCommands.outdated(submit.attemptId());
         if (outdated != null) {
             context.step.send(submit.attemptId().caller().node(), outdated);
         }
@@ -57,13 +57,13 @@ final class Commands {
     /// @return the commands that were also removed because the batch took too long. They belong to the next batch
     List<Command> execute(
             List<Command> batch, Register register, PurgeHistory purgeHistory, Execution.Effects effects) {
-        long began = context.step.runningNanos();
-        List<Command> all = List.copyOf(batch);
+        long startNanos = context.step.runningNanos();
+        List<Command> commands = List.copyOf(batch);
         batch.clear();
         execution.expire(register, effects);
-        int next = 0;
-        while (next < all.size() && (next == 0 || context.step.runningNanos() - began < BATCH_NANOS_MAX)) {
-            Command command = all.get(next++);
+        int nextIndex = 0;
+        while (nextIndex < commands.size() && (nextIndex == 0 || context.step.runningNanos() - startNanos < BATCH_NANOS_MAX)) {
+            Command command = commands.get(nextIndex++);
             if (execute(command, register, purgeHistory, effects)) {
                 batch.add(command);
             }
@@ -71,30 +71,30 @@ final class Commands {
         if (register.isChanged()) {
             execution.expire(register, effects);
         }
-        return all.subList(next, all.size());
+        return commands.subList(nextIndex, commands.size());
     }
 
     /// Executes one command, or finds its stored reply. Returns false if the command is dropped or declined.
     private boolean execute(Command command, Register register, PurgeHistory purgeHistory, Execution.Effects effects) {
         GroupMessage.Submit submit = command.submit;
-        GroupMessage.AttemptId name = submit.attemptId();
-        Reply known = register.replyTo(name);
-        if (known != null) {
-            command.outcome = new Execution.Outcome(known, true, null);
+        GroupMessage.AttemptId attemptId = submit.attemptId();
+        Reply storedReply = register.replyTo(attemptId);
+        if (storedReply != null) {
+            command.outcome = new Execution.Outcome(storedReply, true, null);
             return true;
-        } else if (isCovered(command, register.markOf(command.node()))
-                || (command.use != Target.Use.READ && isCovered(command, purgeHistory.markOf(command.node())))) {
+        } else if (isCovered(command, register.markOf(command.callerNode()))
+                || (command.use != Target.Use.READ && isCovered(command, purgeHistory.markOf(command.callerNode())))) {
             return false;
-        } else if (name.number() != submit.floor() && seen.unconfirmedBytes(name.caller()) > UNCONFIRMED_BYTES) {
+        } else if (attemptId.number() != submit.floor() && seenCommands.unconfirmedBytes(attemptId.caller()) > UNCONFIRMED_BYTES_MAX) {
             // Flow control. The caller's oldest open command (its floor) is exempt, because only that one lets the
             // caller confirm replies.
-            context.step.send(command.node(), new GroupMessage.Declined(name, command.isProposed, context.self));
+            context.step.send(command.callerNode(), new GroupMessage.Declined(attemptId, command.isProposed, context.self));
             return false;
         }
-        long began = context.step.runningNanos();
+        long startNanos = context.step.runningNanos();
         command.outcome = execution.run(submit, register, purgeHistory.token(), effects);
-        command.ran(context.step.runningNanos() - began);
-        seen.noteExecuted(name, context.epoch(), command.outcome.reply(), true);
+        command.addRunTime(context.step.runningNanos() - startNanos);
+        seenCommands.recordExecution(attemptId, context.epoch(), command.outcome.reply(), true);
         if (command.use == Target.Use.READ) {
             if (submit.mayHaveRun()) {
                 // Raising the floor keeps the caller's unanswered earlier commands from running after this read.
@@ -102,7 +102,7 @@ final class Commands {
             }
         } else if ((command.outcome.hasEffect() || submit.mayHaveRun())
                 && context.safeguards.has(Safeguard.REMEMBER_RESULTS)) {
-            register.remember(submit, command.outcome.reply());
+            register.storeReply(submit, command.outcome.reply());
         }
         return true;
     }
@@ -110,34 +110,34 @@ final class Commands {
     /// Returns whether `mark` forbids a command, because the command may have run and its reply is no longer stored.
     /// Also notifies the caller if an earlier process of its node had a higher start number.
     private boolean isCovered(Command command, PurgeHistory.@Nullable Mark mark) {
-        GroupMessage.AttemptId name = command.submit.attemptId();
-        if (mark != null && mark.caller().start() > name.caller().start()) {
+        GroupMessage.AttemptId attemptId = command.submit.attemptId();
+        if (mark != null && mark.caller().start() > attemptId.caller().start()) {
             context.step.send(
-                    command.node(),
-                    new GroupMessage.Outdated(name, true, mark.caller().start()));
+                    command.callerNode(),
+                    new GroupMessage.Outdated(attemptId, true, mark.caller().start()));
         }
-        return mark != null && mark.covers(name.caller(), name.number());
+        return mark != null && mark.covers(attemptId.caller(), attemptId.number());
     }
 
     /// Sends the replies of a batch. Must be called only when the value that the batch has read or produced is
     /// chosen.
     ///
     /// @param requestId a unique number, which distinguishes the notices of this batch from those of other batches
-    void answer(List<Command> batch, Key key, Execution.Effects effects, long requestId) {
+    void sendReplies(List<Command> batch, Key key, Execution.Effects effects, long requestId) {
         // Before a namespace changes, it is searched for existing keys. That search may have missed a value that is
         // chosen only now.
-        boolean isOpen = execution.isOpen(key) || !context.safeguards.has(Safeguard.SEARCH_AFTER_WRITES);
+        boolean isKeyUsable = execution.isKeyUsable(key) || !context.safeguards.has(Safeguard.SEARCH_AFTER_WRITES);
         Now now = context.step.now();
         long nanos = context.step.runningNanos();
         for (Command command : batch) {
             Reply refusal =
                     command.isProposed || command.submit.mayHaveRun() ? NAMESPACE_CHANGING_UNKNOWN : NAMESPACE_CHANGING;
-            context.step.send(command.node(), command.decided(isOpen ? command.outcome.reply() : refusal, nanos));
+            context.step.send(command.callerNode(), command.toReplyMessage(isKeyUsable ? command.outcome.reply() : refusal, nanos));
             GroupMessage.Waiter waiter = command.submit.waiter();
             if (waiter != null) {
-                blocked.attempted(command.node(), waiter, command.outcome.blocked(), command.submit.client(), now);
+                waitQueues.recordAttempt(command.callerNode(), waiter, command.outcome.blocked(), command.submit.client(), now);
                 // Check the key again, because another proposer may have changed it since the command ran.
-                blocked.note(key);
+                waitQueues.onKeyChanged(key);
             }
         }
         effects.lookups().forEach(Lookups::report);
@@ -149,16 +149,16 @@ final class Commands {
     }
 
     /// Records that this replica's acceptor has a new value for a key, which may wake blocking commands.
-    void changed(Key key) {
-        blocked.note(key);
+    void onKeyChanged(Key key) {
+        waitQueues.onKeyChanged(key);
     }
 
     /// Wakes the blocking commands that would now succeed.
     void endBatch() {
-        blocked.wake(execution::openDryRun, context.step.now(), context.step::send);
+        waitQueues.wake(execution::openDryRun, context.step.now(), context.step::send);
     }
 
     boolean needsTicks() {
-        return blocked.needsTicks();
+        return waitQueues.needsTicks();
     }
 }

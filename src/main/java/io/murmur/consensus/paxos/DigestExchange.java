@@ -20,13 +20,13 @@ final class DigestExchange {
     private final Ledger ledger;
 
     /// The last digests received from each other replica.
-    private final Map<NodeId, List<Long>> received = new TreeMap<>();
+    private final Map<NodeId, List<Long>> digestsByNode = new TreeMap<>();
 
     /// For each replica, a bit set of the ranges that have differed in all its summaries since the last check.
-    private final Map<NodeId, Integer> differing = new TreeMap<>();
+    private final Map<NodeId, Integer> differingRangesByNode = new TreeMap<>();
 
     /// For each range, the number of consecutive checks in which it has differed.
-    private final int[] differingChecks = new int[Ledger.RANGES];
+    private final int[] differingChecks = new int[Ledger.RANGE_COUNT];
     private int checksNeeded = CHECKS_MIN;
 
     DigestExchange(ReplicaContext context, Ledger ledger) {
@@ -36,78 +36,78 @@ final class DigestExchange {
 
     /// Discards the received digests, because the group's replicas have changed.
     void restart() {
-        received.clear();
-        differing.clear();
+        digestsByNode.clear();
+        differingRangesByNode.clear();
     }
 
     /// Sends this replica's digests to the replicas that are not known to have the same digests.
-    void ask(boolean isSweeping) {
-        List<Long> own = ledger.digests();
-        for (NodeId node : context.all()) {
-            if (!node.equals(context.self) && context.isReachable(node) && !own.equals(received.get(node))) {
-                context.step.send(node, new PaxosMessage.Summary(context.epoch(), true, isSweeping, own));
+    void sendDigests(boolean isSweeping) {
+        List<Long> ownDigests = ledger.digests();
+        for (NodeId node : context.allNodes()) {
+            if (!node.equals(context.self) && context.isReachable(node) && !ownDigests.equals(digestsByNode.get(node))) {
+                context.step.send(node, new PaxosMessage.Summary(context.epoch(), true, isSweeping, ownDigests));
             }
         }
     }
 
     /// Records another replica's digests, and replies with this replica's digests if the sender asks for them.
-    void take(NodeId from, PaxosMessage.Summary summary, boolean isSweeping) {
-        List<Long> own = ledger.digests();
-        received.put(from, summary.digests());
+    void receive(NodeId from, PaxosMessage.Summary summary, boolean isSweeping) {
+        List<Long> ownDigests = ledger.digests();
+        digestsByNode.put(from, summary.digests());
         // A replica that is repairing itself is expected to differ, so its digests do not trigger a repair here.
         if (!summary.isSweeping()) {
-            differing.merge(from, rangesThatDiffer(own, summary.digests()), (one, other) -> one & other);
+            differingRangesByNode.merge(from, rangesThatDiffer(ownDigests, summary.digests()), (left, right) -> left & right);
         }
         if (summary.isRequest()) {
-            context.step.send(from, new PaxosMessage.Summary(context.epoch(), false, isSweeping, own));
+            context.step.send(from, new PaxosMessage.Summary(context.epoch(), false, isSweeping, ownDigests));
         }
     }
 
-    private static int rangesThatDiffer(List<Long> one, List<Long> other) {
+    private static int rangesThatDiffer(List<Long> left, List<Long> right) {
         int ranges = 0;
-        for (int range = 0; range < Ledger.RANGES; range++) {
-            ranges |= one.get(range).equals(other.get(range)) ? 0 : 1 << range;
+        for (int range = 0; range < Ledger.RANGE_COUNT; range++) {
+            ranges |= left.get(range).equals(right.get(range)) ? 0 : 1 << range;
         }
         return ranges;
     }
 
     /// Returns whether the digests of a majority are known, counting this replica.
     boolean hasMajority() {
-        return context.replicas().isMajority(node -> node.equals(context.self) || received.containsKey(node));
+        return context.replicas().isMajority(node -> node.equals(context.self) || digestsByNode.containsKey(node));
     }
 
     /// Returns a bit set of the ranges in which the last digests of any other replica differ from this replica's
     /// digests.
-    int differences() {
-        List<Long> own = ledger.digests();
-        return received.values().stream()
-                .mapToInt(other -> rangesThatDiffer(own, other))
-                .reduce(0, (one, other) -> one | other);
+    int differingRanges() {
+        List<Long> ownDigests = ledger.digests();
+        return digestsByNode.values().stream()
+                .mapToInt(right -> rangesThatDiffer(ownDigests, right))
+                .reduce(0, (left, right) -> left | right);
     }
 
     /// Returns a bit set of the ranges that should be repaired now. Must be called about once a second.
-    int check() {
-        if (differing.isEmpty()) {
+    int checkForDueRanges() {
+        if (differingRangesByNode.isEmpty()) {
             return 0;
         }
-        int ranges = differing.values().stream().reduce(0, (one, other) -> one | other);
-        differing.clear();
+        int ranges = differingRangesByNode.values().stream().reduce(0, (left, right) -> left | right);
+        differingRangesByNode.clear();
         checksNeeded = ranges == 0 ? CHECKS_MIN : checksNeeded;
-        int due = 0;
+        int dueRanges = 0;
         for (int range = 0; range < differingChecks.length; range++) {
             // Count one more check if this range's bit is set, and otherwise start again at 0.
             differingChecks[range] = (ranges >> range & 1) == 0 ? 0 : differingChecks[range] + 1;
-            due |= differingChecks[range] >= checksNeeded ? 1 << range : 0;
+            dueRanges |= differingChecks[range] >= checksNeeded ? 1 << range : 0;
         }
-        return due;
+        return dueRanges;
     }
 
     /// Records that a repair has ended.
     ///
     /// @param hasChanged whether the repair has found any register to update
-    void swept(boolean hasChanged) {
+    void onRepairEnded(boolean hasChanged) {
         checksNeeded = hasChanged ? CHECKS_MIN : Math.min(2 * checksNeeded, CHECKS_MAX);
-        differing.clear();
+        differingRangesByNode.clear();
         Arrays.fill(differingChecks, 0);
     }
 }

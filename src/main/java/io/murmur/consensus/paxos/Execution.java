@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class Execution {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final String ONE_KEY = "with protocol = paxos a command works on one declared key";
+    private static final String ONE_KEY_MESSAGE = "with protocol = paxos a command works on one declared key";
 
     /// The result of executing a command.
     ///
@@ -70,26 +70,26 @@ final class Execution {
     }
 
     /// Returns whether clients may currently use a key. They may not while the key's namespace is being changed.
-    boolean isOpen(Key key) {
-        return HiddenKeys.isHidden(key) || settings.environment().holds(key);
+    boolean isKeyUsable(Key key) {
+        return HiddenKeys.isHidden(key) || settings.environment().ownsKey(key);
     }
 
     /// Returns whether a key belongs to this group, rather than to a namespace that was added later.
     boolean belongsToGroup(Key key) {
-        return isOpen(key) || settings.environment().isReserved(key);
+        return isKeyUsable(key) || settings.environment().isReserved(key);
     }
 
     /// Runs an operation, and applies its changes to the register unless the operation is aborted.
     ///
-    /// @param token the last fencing token of the group. The register's own last token is used if it is higher
-    Outcome run(GroupMessage.Submit submit, Register register, long token, Effects effects) {
-        Workspace keys = open(register, token);
+    /// @param lastToken the last fencing token of the group. The register's own last token is used if it is higher
+    Outcome run(GroupMessage.Submit submit, Register register, long lastToken, Effects effects) {
+        Workspace workspace = openWorkspace(register, lastToken);
         try {
             Reply reply = submit.operation() instanceof GroupOperation.Command(var command)
-                    ? engine.runKnown(command, keys, submit.client())
-                    : engine.runAll(submit.operation().commands(), keys, submit.client());
-            keys.checkChangeLimit(Replies.weightOf(reply));
-            Map<Key, @Nullable Item> changes = changesOf(keys, register.key());
+                    ? engine.runOrAbortIfUnknown(command, workspace, submit.client())
+                    : engine.runAll(submit.operation().commands(), workspace, submit.client());
+            workspace.checkChangeLimit(Replies.estimateBytes(reply));
+            Map<Key, @Nullable Item> changes = changesOf(workspace, register.key());
             boolean isOverLimit = !register.fits(changes);
             if (isOverLimit && !fitsWithoutGarbage(submit.operation(), changes, register)) {
                 throw new Aborted(
@@ -100,15 +100,15 @@ final class Execution {
             if (isScriptFlush(submit.operation()) && reply.equals(Replies.OK)) {
                 node.forgetScripts();
             }
-            applyChanges(changes, keys, register, effects);
+            applyChanges(changes, workspace, register, effects);
             if (isOverLimit) {
                 // The changes fit only without the unused pages, so remove those now.
                 expire(register, effects);
             }
-            Blocked blocked = submit.waiter() == null ? null : keys.takeBlocked();
+            Blocked blocked = submit.waiter() == null ? null : workspace.takeBlocked();
             return new Outcome(
-                    blocked == null ? reply : BlockedCalls.replyTo(blocked),
-                    !changes.isEmpty() || !keys.notices().isEmpty(),
+                    blocked == null ? reply : BlockedCalls.noDataReply(blocked),
+                    !changes.isEmpty() || !workspace.notices().isEmpty(),
                     blocked);
         } catch (CommandDefect defect) {
             return new Outcome(defect.reply(), false, null);
@@ -120,11 +120,11 @@ final class Execution {
     /// Returns whether the changes fit into the register once unused pages are removed. Deleting or replacing a
     /// collection only marks its pages as expired.
     private boolean fitsWithoutGarbage(GroupOperation operation, Map<Key, @Nullable Item> changes, Register register) {
-        Register trial = register.copyOfRows();
-        changes.forEach(trial::put);
-        expire(trial, new Effects());
-        boolean settles = operation instanceof GroupOperation.Command(var command) && command.is(0, Sequenced.SETTLE);
-        return trial.bytes() <= (settles ? Register.SETTLED_BYTES_MAX : Register.BYTES_MAX);
+        Register scratchRegister = register.copyOfRows();
+        changes.forEach(scratchRegister::put);
+        expire(scratchRegister, new Effects());
+        boolean storesSequencedError = operation instanceof GroupOperation.Command(var command) && command.is(0, Sequenced.SETTLE);
+        return scratchRegister.bytes() <= (storesSequencedError ? Register.SETTLED_BYTES_MAX : Register.BYTES_MAX);
     }
 
     private static boolean isScriptFlush(GroupOperation operation) {
@@ -135,11 +135,11 @@ final class Execution {
     }
 
     /// Returns the changes that belong in the register of `key`. Changes to scripts go to the node's memory instead.
-    private Map<Key, @Nullable Item> changesOf(Workspace keys, Key key) {
+    private Map<Key, @Nullable Item> changesOf(Workspace workspace, Key key) {
         Map<Key, @Nullable Item> changes = new LinkedHashMap<>();
-        keys.changes().forEach((row, item) -> {
-            requireOwn(key, row);
-            if (isOutside(key, row)) {
+        workspace.changes().forEach((row, item) -> {
+            requireRowOfKey(key, row);
+            if (isStoredOutsideRegister(key, row)) {
                 node.putScript(row, item);
             } else {
                 changes.put(row, item);
@@ -148,7 +148,7 @@ final class Execution {
         return changes;
     }
 
-    private static boolean isOutside(Key key, Key row) {
+    private static boolean isStoredOutsideRegister(Key key, Key row) {
         return HiddenKeys.isScript(row) && !key.equals(HiddenKeys.KEYLESS);
     }
 
@@ -157,29 +157,29 @@ final class Execution {
     void expire(Register register, Effects effects) {
         long millis = step.now().wallMillis();
         for (List<Key> expired = register.expiredBy(millis); !expired.isEmpty(); expired = register.expiredBy(millis)) {
-            Workspace keys = new Workspace(register::find, millis, settings.environment(), random, Long.MAX_VALUE);
+            Workspace workspace = new Workspace(register::find, millis, settings.environment(), random, Long.MAX_VALUE);
             // Looking up an expired row deletes it.
-            expired.forEach(keys::has);
-            applyChanges(keys.changes(), keys, register, effects);
+            expired.forEach(workspace::has);
+            applyChanges(workspace.changes(), workspace, register, effects);
         }
     }
 
     private static void applyChanges(
-            Map<Key, @Nullable Item> changes, Workspace keys, Register register, Effects effects) {
+            Map<Key, @Nullable Item> changes, Workspace workspace, Register register, Effects effects) {
         changes.forEach(register::put);
-        effects.notices().addAll(keys.notices());
-        effects.lookups().add(keys.lookups());
+        effects.notices().addAll(workspace.notices());
+        effects.lookups().add(workspace.lookups());
     }
 
-    private static void requireOwn(Key key, Key row) {
+    private static void requireRowOfKey(Key key, Key row) {
         if (!row.equals(key) && !HiddenKeys.isHidden(row)) {
-            throw new Aborted("CROSSSLOT", ONE_KEY + "; nothing was done");
+            throw new Aborted("CROSSSLOT", ONE_KEY_MESSAGE + "; nothing was done");
         }
     }
 
     /// Returns whether an operation refers to a script that this replica does not have.
     boolean lacksScript(GroupOperation operation) {
-        Request command = Target.innerOf(operation);
+        Request command = Target.unwrappedCommandOf(operation);
         return (command.is(0, "EVALSHA") || command.is(0, "EVALSHA_RO"))
                 && command.size() > 1
                 && findScript(HiddenKeys.script(Value.of(command.text(1).toLowerCase(Locale.ROOT))
@@ -201,31 +201,31 @@ final class Execution {
 
     /// Returns a workspace for a dry run on the value that this replica has accepted. Changes to it are discarded.
     Workspace openDryRun(Key key) {
-        return open(new Register(key, registers.find(key)), 0);
+        return openWorkspace(new Register(key, registers.find(key)), 0);
     }
 
-    private Workspace open(Register register, long token) {
+    private Workspace openWorkspace(Register register, long lastToken) {
         StoredKeys stored = new StoredKeys() {
-            private boolean isTimed;
-            private long sinceNanos;
+            private boolean hasStartTime;
+            private long startNanos;
 
             @Override
             public @Nullable Item find(Key row) {
-                requireOwn(register.key(), row);
-                Item item = isOutside(register.key(), row) ? findScript(row) : register.find(row);
+                requireRowOfKey(register.key(), row);
+                Item item = isStoredOutsideRegister(register.key(), row) ? findScript(row) : register.find(row);
                 // Fencing tokens must grow across the group, so the counter is at least the group's last token.
                 return row.equals(HiddenKeys.LAST_TOKEN)
-                        ? Pages.counterAt(Math.max(token, Pages.numberIn(item)))
+                        ? Pages.encodeCounter(Math.max(lastToken, Pages.decodeCounter(item)))
                         : item;
             }
 
             // A script gets the same error for every other key, whether or not that key is in this group.
             @Override
-            public boolean holds(Key key, CommandEnvironment surroundings) {
+            public boolean mayAccess(Key key, CommandEnvironment environment) {
                 if (!key.equals(register.key())) {
-                    throw new CommandError("CROSSSLOT", ONE_KEY);
+                    throw new CommandError("CROSSSLOT", ONE_KEY_MESSAGE);
                 }
-                return surroundings.holds(key);
+                return environment.ownsKey(key);
             }
 
             @Override
@@ -236,10 +236,10 @@ final class Execution {
             @Override
             public void checkTime() {
                 // The running time counts from the first call, so that short commands never read the clock.
-                sinceNanos = isTimed ? sinceNanos : step.runningNanos();
-                isTimed = true;
-                if ((step.runningNanos() - sinceNanos) / NANOS_PER_MILLI > settings.runMillisMax()) {
-                    throw Aborted.afterMillis(settings.runMillisMax());
+                startNanos = hasStartTime ? startNanos : step.runningNanos();
+                hasStartTime = true;
+                if ((step.runningNanos() - startNanos) / NANOS_PER_MILLI > settings.runMillisMax()) {
+                    throw Aborted.timeLimitExceeded(settings.runMillisMax());
                 }
             }
         };

@@ -33,7 +33,7 @@ public final class FenceListing implements GroupTask.Work {
     private final Execution execution;
     private final GroupTask task;
     private final Map<Key, Long> fences = new TreeMap<>();
-    private @Nullable Key last;
+    private @Nullable Key lastKey;
     private long lastToken;
     private int pendingReads;
 
@@ -42,8 +42,8 @@ public final class FenceListing implements GroupTask.Work {
         this.proposer = proposer;
         this.execution = execution;
         this.task = task;
-        Key after = request.size() > 1 ? Key.ofOwned(request.at(1)) : Key.beforeHash(0);
-        var rows = new WantedRows(after, PAGE_ROWS, Key.ALL_DATABASES);
+        Key startAfter = request.size() > 1 ? Key.ofOwned(request.bytesAt(1)) : Key.beforeHash(0);
+        var rows = new WantedRows(startAfter, PAGE_ROWS, Key.ALL_DATABASES);
         // Only this replica sends values. The others send just their ballots, which are enough to check for
         // agreement.
         task.survey = new Survey(context, PaxosMessage.Terms.NONE, rows, List.of(context.self));
@@ -52,17 +52,17 @@ public final class FenceListing implements GroupTask.Work {
     @Override
     public void proceed() {
         Survey survey = task.survey;
-        if (survey != null && survey.hasMajority() && survey.has(context.self)) {
+        if (survey != null && survey.hasMajority() && survey.hasReplied(context.self)) {
             task.survey = null;
-            last = survey.upTo();
+            lastKey = survey.lastCoveredKey();
             survey.pages()
                     .forEach(page ->
                             lastToken = Math.max(lastToken, page.purgeHistory().token()));
             survey.registers().forEach((key, copies) -> addOrRead(key, copies.agreedBy(context.replicas())));
         }
         if (task.survey == null && pendingReads == 0) {
-            task.answer(Reply.array(
-                    last == null ? Replies.NULL : Reply.bulk(last.bytes()),
+            task.complete(Reply.array(
+                    lastKey == null ? Replies.NULL : Reply.bulk(lastKey.bytes()),
                     Reply.number(lastToken),
                     new Reply.Array(fences.entrySet().stream()
                             .map(fence ->
@@ -74,7 +74,7 @@ public final class FenceListing implements GroupTask.Work {
     private void addOrRead(Key key, @Nullable Proposal agreed) {
         // Without agreement, or without the agreed value itself, only a read through the proposer can tell the fence.
         if (agreed != null && agreed.isComplete()) {
-            add(key, agreed);
+            addFence(key, agreed);
             return;
         }
         pendingReads++;
@@ -83,15 +83,15 @@ public final class FenceListing implements GroupTask.Work {
             if (chosen == null) {
                 task.decline();
             } else {
-                add(key, chosen);
+                addFence(key, chosen);
             }
         });
     }
 
-    private void add(Key key, Proposal chosen) {
+    private void addFence(Key key, Proposal chosen) {
         Register register = new Register(key, chosen);
-        lastToken = Math.max(lastToken, Pages.numberIn(register.find(HiddenKeys.LAST_TOKEN)));
-        long fence = Pages.numberIn(register.find(HiddenKeys.fence(key)));
+        lastToken = Math.max(lastToken, Pages.decodeCounter(register.find(HiddenKeys.LAST_TOKEN)));
+        long fence = Pages.decodeCounter(register.find(HiddenKeys.fence(key)));
         if (fence > 0 && execution.belongsToGroup(key)) {
             fences.put(key, fence);
         }

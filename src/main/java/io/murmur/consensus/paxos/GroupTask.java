@@ -42,14 +42,14 @@ final class GroupTask {
     }
 
     /// Returns whether this task is still working on the given request. The attempt number is ignored.
-    boolean isFor(GroupMessage.AttemptId name) {
-        GroupMessage.AttemptId own = command.submit.attemptId();
-        return !isDone && own.caller().equals(name.caller()) && own.number() == name.number();
+    boolean isFor(GroupMessage.AttemptId attemptId) {
+        GroupMessage.AttemptId taskAttemptId = command.submit.attemptId();
+        return !isDone && taskAttemptId.caller().equals(attemptId.caller()) && taskAttemptId.number() == attemptId.number();
     }
 
-    void take(NodeId from, PaxosMessage.Page page) {
+    void receive(NodeId from, PaxosMessage.Page page) {
         if (survey != null) {
-            survey.take(from, page);
+            survey.receive(from, page);
         }
     }
 
@@ -68,9 +68,9 @@ final class GroupTask {
     }
 
     /// Ends the task, and sends the reply to the caller.
-    void answer(Reply reply) {
+    void complete(Reply reply) {
         isDone = true;
-        context.step.send(command.node(), command.decided(reply, context.step.runningNanos()));
+        context.step.send(command.callerNode(), command.toReplyMessage(reply, context.step.runningNanos()));
     }
 
     /// Ends the task, and tells the caller to send its request again.
@@ -78,7 +78,7 @@ final class GroupTask {
         if (!isDone) {
             isDone = true;
             context.step.send(
-                    command.node(), new GroupMessage.Declined(command.submit.attemptId(), false, context.self));
+                    command.callerNode(), new GroupMessage.Declined(command.submit.attemptId(), false, context.self));
         }
     }
 }

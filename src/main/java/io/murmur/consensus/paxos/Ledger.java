@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 public final class Ledger {
 
     /// The number of ranges into which the key hashes are divided. Each range has its own digest.
-    static final int RANGES = 16;
+    static final int RANGE_COUNT = 16;
 
     /// The top four bits of a key's hash select its range.
     private static final int RANGE_SHIFT = 60;
@@ -42,22 +42,22 @@ public final class Ledger {
     /// @param reservedEra the highest reserved era. An era is reserved at a majority before any ballot uses it
     record AcceptorState(Memory memory, long filledEpoch, Ballot ceiling, long reservedEra, PurgeHistory purgeHistory) {
 
-        AcceptorState with(Memory other, long epoch) {
-            return new AcceptorState(other, epoch, ceiling, reservedEra, purgeHistory);
+        AcceptorState withMemory(Memory newMemory, long epoch) {
+            return new AcceptorState(newMemory, epoch, ceiling, reservedEra, purgeHistory);
         }
 
         /// Returns this state with the ceiling, the reserved era and the purge history raised to at least the given
         /// values.
-        AcceptorState atLeast(Ballot ballot, long era, PurgeHistory more) {
+        AcceptorState atLeast(Ballot ballot, long era, PurgeHistory otherHistory) {
             return new AcceptorState(
-                    memory, filledEpoch, ceiling.max(ballot), Math.max(reservedEra, era), purgeHistory.with(more));
+                    memory, filledEpoch, ceiling.max(ballot), Math.max(reservedEra, era), purgeHistory.merge(otherHistory));
         }
     }
 
-    private final long[] digests = new long[RANGES];
+    private final long[] digests = new long[RANGE_COUNT];
     private final Map<Key, Proposal> replayed = new LinkedHashMap<>();
     private AcceptorState state;
-    private long entries;
+    private long entryCount;
     private long newestMillis;
     private boolean hasGap;
 
@@ -70,7 +70,7 @@ public final class Ledger {
 
     /// Reads a ledger from a checkpoint.
     public Ledger(BytesReader in) {
-        this.entries = in.varint();
+        this.entryCount = in.varint();
         this.newestMillis = in.varint();
         this.state = readState(in);
         Arrays.setAll(digests, _ -> in.i64());
@@ -78,13 +78,13 @@ public final class Ledger {
 
     /// Returns a writer for a copy of the current state. The writer may run on any thread.
     public Consumer<BytesWriter> checkpoint() {
-        long count = entries;
+        long count = entryCount;
         long millis = newestMillis;
-        AcceptorState current = state;
-        List<Long> sums = digests();
+        AcceptorState stateCopy = state;
+        List<Long> digestsCopy = digests();
         return out -> {
-            write(current, out.varint(count).varint(millis));
-            sums.forEach(out::i64);
+            writeState(stateCopy, out.varint(count).varint(millis));
+            digestsCopy.forEach(out::i64);
         };
     }
 
@@ -93,8 +93,8 @@ public final class Ledger {
     }
 
     /// Returns the number of entries that have been written since the replica was created.
-    public long entries() {
-        return entries;
+    public long entryCount() {
+        return entryCount;
     }
 
     /// Returns the wall time at which a register was last stored, or 0 if none was.
@@ -129,44 +129,44 @@ public final class Ledger {
     /// Records that a register is replaced, and returns a writer for the log entry. The entry contains the change of
     /// the digest, so that a replay does not have to read rows.
     ///
-    /// @param before the previous ballot of the register
+    /// @param previousBallot the previous ballot of the register
     /// @param proposal the new proposal, or [Proposal#NONE] if the register is removed
-    Consumer<BytesWriter> store(Key key, Ballot before, Proposal proposal, long wallMillis) {
-        long number = ++entries;
+    Consumer<BytesWriter> store(Key key, Ballot previousBallot, Proposal proposal, long wallMillis) {
+        long entryNumber = ++entryCount;
         // XOR removes the old ballot from the digest and adds the new one.
-        long change = before.digestWith(key) ^ proposal.ballot().digestWith(key);
-        digests[rangeOf(key)] ^= change;
+        long digestDelta = previousBallot.digestWith(key) ^ proposal.ballot().digestWith(key);
+        digests[rangeOf(key)] ^= digestDelta;
         newestMillis = Math.max(newestMillis, wallMillis);
-        return out -> proposal.writeTo(out.varint(number)
+        return out -> proposal.writeTo(out.varint(entryNumber)
                 .u8(STORED)
                 .varint(wallMillis)
                 .bytes(key.bytes())
-                .i64(change));
+                .i64(digestDelta));
     }
 
     /// Replaces the acceptor state, and returns a writer for the log entry.
-    Consumer<BytesWriter> changeState(AcceptorState next) {
-        Invariant.check(!state.ceiling().isAfter(next.ceiling()), "the ceiling must never decrease");
-        Invariant.check(next.reservedEra() >= state.reservedEra(), "the reserved era must never decrease");
+    Consumer<BytesWriter> changeState(AcceptorState newState) {
+        Invariant.check(!state.ceiling().isAfter(newState.ceiling()), "the ceiling must never decrease");
+        Invariant.check(newState.reservedEra() >= state.reservedEra(), "the reserved era must never decrease");
         Invariant.check(
-                next.purgeHistory().token() >= state.purgeHistory().token(),
+                newState.purgeHistory().token() >= state.purgeHistory().token(),
                 "the last fencing token must never decrease");
-        long number = ++entries;
-        state = next;
-        return out -> write(next, out.varint(number).u8(STATE_CHANGED));
+        long entryNumber = ++entryCount;
+        state = newState;
+        return out -> writeState(newState, out.varint(entryNumber).u8(STATE_CHANGED));
     }
 
     /// Records that the disk may have lost promises or values, and returns a writer for the log entry.
     public Consumer<BytesWriter> suspend() {
-        return changeState(state.with(Memory.RESTORED, 0));
+        return changeState(state.withMemory(Memory.RESTORED, 0));
     }
 
     /// Applies an entry of the log, unless the checkpoint already includes it.
     public void replay(BytesReader in) {
-        long number = in.varint();
-        if (number > entries) {
-            hasGap |= number > entries + 1;
-            entries = number;
+        long entryNumber = in.varint();
+        if (entryNumber > entryCount) {
+            hasGap |= entryNumber > entryCount + 1;
+            entryCount = entryNumber;
             // `count` reads the entry type, and checks that it is at most `STATE_CHANGED`.
             if (in.count(STATE_CHANGED) == STORED) {
                 newestMillis = Math.max(newestMillis, in.varint());
@@ -185,7 +185,7 @@ public final class Ledger {
         replayed.clear();
     }
 
-    private static void write(AcceptorState all, BytesWriter out) {
+    private static void writeState(AcceptorState all, BytesWriter out) {
         out.u8(List.of(Memory.values()).indexOf(all.memory())).varint(all.filledEpoch());
         all.purgeHistory().writeTo(all.ceiling().writeTo(out).varint(all.reservedEra()));
     }

@@ -33,10 +33,10 @@ final class Listing implements GroupTask.Work {
     private final long[] counts = new long[Key.DATABASES];
 
     /// The registers of the current page. The value says whether the client's key exists in that register.
-    private final NavigableMap<Key, Boolean> page = new TreeMap<>();
+    private final NavigableMap<Key, Boolean> keyExistence = new TreeMap<>();
 
     private Key position;
-    private int scanned;
+    private int scannedRows;
     private int pendingReads;
 
     Listing(ReplicaContext context, Proposer proposer, Execution execution, GroupTask task, GroupOperation.Walk walk) {
@@ -52,11 +52,11 @@ final class Listing implements GroupTask.Work {
                 this.rowsMax = KeyPages.ROWS_MAX;
                 this.databases = (1 << (int) database) & Key.ALL_DATABASES;
             }
-            case GroupOperation.CountKeys(_, var rows, var wanted) -> {
+            case GroupOperation.CountKeys(_, var rows, var requestedDatabases) -> {
                 this.isList = false;
                 this.keysMax = Long.MAX_VALUE;
                 this.rowsMax = (int) Math.min(rows, KeyPages.ROWS_MAX);
-                this.databases = wanted;
+                this.databases = requestedDatabases;
             }
         }
     }
@@ -65,35 +65,35 @@ final class Listing implements GroupTask.Work {
     /// or replies.
     @Override
     public void proceed() {
-        Survey current = task.survey;
+        Survey survey = task.survey;
         boolean needsMajority = context.safeguards.has(Safeguard.LIST_FROM_ENOUGH);
-        if (current != null && (needsMajority ? current.hasMajority() : current.has(context.self))) {
+        if (survey != null && (needsMajority ? survey.hasMajority() : survey.hasReplied(context.self))) {
             task.survey = null;
-            current.registers()
+            survey.registers()
                     .forEach((key, copies) -> addOrRead(
-                            key, needsMajority ? copies.agreedBy(context.replicas()) : copies.at(context.self)));
-            if (page.isEmpty()) {
+                            key, needsMajority ? copies.agreedBy(context.replicas()) : copies.proposalAt(context.self)));
+            if (keyExistence.isEmpty()) {
                 // No replica has further registers, so this is the last page.
-                answer(0, true);
+                sendReply(0, true);
             }
         }
         if (task.isDone() || task.survey != null || pendingReads > 0) {
             return;
         }
-        while (!page.isEmpty() && isBelowLimits()) {
-            add(page.pollFirstEntry());
+        while (!keyExistence.isEmpty() && isBelowLimits()) {
+            addToResult(keyExistence.pollFirstEntry());
         }
         if (isBelowLimits()) {
-            int rows = (int) Math.min(rowsMax - scanned, Math.max(keysMax, PAGE_ROWS_MIN));
+            int rows = (int) Math.min(rowsMax - scannedRows, Math.max(keysMax, PAGE_ROWS_MIN));
             task.survey =
                     new Survey(context, PaxosMessage.Terms.NONE, new WantedRows(position, rows, databases), List.of());
         } else {
-            answer(position.hash() + 1, false);
+            sendReply(position.hash() + 1, false);
         }
     }
 
     private boolean isBelowLimits() {
-        return scanned < rowsMax && keys.size() < keysMax;
+        return scannedRows < rowsMax && keys.size() < keysMax;
     }
 
     private void addOrRead(Key key, @Nullable Proposal agreed) {
@@ -101,7 +101,7 @@ final class Listing implements GroupTask.Work {
                 && agreed.expiresAt() != 0
                 && agreed.expiresAt() <= context.step.now().wallMillis();
         // An expiry time of 0 means that the client's key does not exist in the register.
-        page.put(key, agreed != null && agreed.expiresAt() != 0);
+        keyExistence.put(key, agreed != null && agreed.expiresAt() != 0);
         if (agreed == null || hasExpired) {
             pendingReads++;
             proposer.read(key, chosen -> {
@@ -109,15 +109,15 @@ final class Listing implements GroupTask.Work {
                 if (chosen == null) {
                     task.decline();
                 } else {
-                    page.put(key, chosen.expiresAt() != 0);
+                    keyExistence.put(key, chosen.expiresAt() != 0);
                 }
             });
         }
     }
 
-    private void add(Map.Entry<Key, Boolean> register) {
+    private void addToResult(Map.Entry<Key, Boolean> register) {
         position = register.getKey();
-        scanned++;
+        scannedRows++;
         if (register.getValue() && execution.belongsToGroup(position)) {
             counts[position.database()]++;
             if (isList) {
@@ -126,7 +126,7 @@ final class Listing implements GroupTask.Work {
         }
     }
 
-    private void answer(long next, boolean isLast) {
-        task.answer(KeyPages.answer(next, isLast, isList, keys, counts));
+    private void sendReply(long nextHash, boolean isLast) {
+        task.complete(KeyPages.answer(nextHash, isLast, isList, keys, counts));
     }
 }

@@ -51,8 +51,8 @@ public final class PaxosCaller implements Requester {
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// The range of the offset that [#startAbove] adds to a new *start number*, the number that tells the processes
-    /// of one node apart. The offset makes two processes of a node choose different numbers.
+    /// The range of the offset that [#raiseStartNumber] adds to a new *start number*, the number that tells the
+    /// processes of one node apart. The offset makes two processes of a node choose different numbers.
     private static final long START_SPREAD = 1 << 20;
 
     /// Identifies the commands of one connection for one key, which are sent one at a time.
@@ -60,7 +60,7 @@ public final class PaxosCaller implements Requester {
 
     /// A command that is waiting for its reply.
     private static final class PendingCommand {
-        private final GroupRequest call;
+        private final GroupRequest request;
         private final GroupMessage.@Nullable Waiter waiter;
         private final long number;
         private final long deadlineNanos;
@@ -74,7 +74,7 @@ public final class PaxosCaller implements Requester {
         private int attempt;
 
         /// The number of attempts that got no reply. These attempts may still take effect.
-        private int unanswered;
+        private int unansweredAttempts;
 
         /// The node that got the last attempt, or null while the command is waiting to be sent.
         private @Nullable NodeId proposer;
@@ -83,12 +83,12 @@ public final class PaxosCaller implements Requester {
         private boolean wasSilent;
 
         private PendingCommand(
-                GroupRequest call,
+                GroupRequest request,
                 GroupMessage.@Nullable Waiter waiter,
                 long number,
                 long deadlineNanos,
                 Target target) {
-            this.call = call;
+            this.request = request;
             this.waiter = waiter;
             this.number = number;
             this.deadlineNanos = deadlineNanos;
@@ -96,15 +96,15 @@ public final class PaxosCaller implements Requester {
         }
 
         private Sequence sequence() {
-            return new Sequence(call.connection(), target.key());
+            return new Sequence(request.connection(), target.key());
         }
     }
 
     private final CallerSettings settings;
-    private final CommandTable table;
+    private final CommandTable commandTable;
     private final Suspects suspects;
     private final PaxosMeter meter;
-    private final BlockedCalls blocked;
+    private final BlockedCalls blockedCalls;
 
     /// The pending commands, in the order of their numbers.
     private final LinkedHashMap<Long, PendingCommand> pending = new LinkedHashMap<>();
@@ -115,7 +115,7 @@ public final class PaxosCaller implements Requester {
     private final Map<Key, Long> barriers = new TreeMap<>();
 
     /// The voters that cannot serve this group, each with the time until which it is skipped.
-    private final Map<NodeId, Long> avoided = new TreeMap<>();
+    private final Map<NodeId, Long> avoidedVoters = new TreeMap<>();
 
     /// The term and index of the most recent announcements, for detecting duplicates.
     private final LinkedHashSet<List<Long>> announced = new LinkedHashSet<>();
@@ -134,42 +134,42 @@ public final class PaxosCaller implements Requester {
         this.self = self;
         this.voters = List.copyOf(voters);
         this.settings = settings;
-        this.table = node.table;
+        this.commandTable = node.commandTable;
         this.suspects = suspects;
         this.meter = meter;
-        this.blocked = new BlockedCalls(this::begin, settings.safeguards());
+        this.blockedCalls = new BlockedCalls(this::begin, settings.safeguards());
     }
 
     @Override
-    public void follow(List<NodeId> next, CallerStep step) {
+    public void updateVoters(List<NodeId> next, CallerStep step) {
         voters = List.copyOf(next);
-        avoided.clear();
+        avoidedVoters.clear();
     }
 
     @Override
-    public void drop() {
+    public void onGroupDropped() {
         isDropped = true;
         barriers.clear();
     }
 
     @Override
     public boolean needsTicks() {
-        return !pending.isEmpty() || !blocked.isEmpty();
+        return !pending.isEmpty() || !blockedCalls.isEmpty();
     }
 
     @Override
-    public void submit(GroupRequest call, int timeoutMillis, CallerStep step) {
-        if (call.mayBlock()) {
-            blocked.begin(call, timeoutMillis, step);
+    public void submit(GroupRequest request, int timeoutMillis, CallerStep step) {
+        if (request.mayBlock()) {
+            blockedCalls.begin(request, timeoutMillis, step);
         } else {
-            begin(call, null, timeoutMillis, step);
+            begin(request, null, timeoutMillis, step);
         }
     }
 
-    private void begin(GroupRequest call, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
-        Target target = Target.of(call.operation(), call.client().database(), table);
+    private void begin(GroupRequest request, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
+        Target target = Target.of(request.operation(), request.client().database(), commandTable);
         PendingCommand command =
-                new PendingCommand(call, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
+                new PendingCommand(request, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
         pending.put(command.number, command);
         PendingCommand earlier = lastOfSequence.put(command.sequence(), command);
         if (earlier == null) {
@@ -183,7 +183,7 @@ public final class PaxosCaller implements Requester {
     }
 
     /// Releases and returns the command that was waiting for `ended`, or returns null if there is none.
-    private @Nullable PendingCommand release(PendingCommand ended, CallerStep step) {
+    private @Nullable PendingCommand releaseSuccessor(PendingCommand ended, CallerStep step) {
         PendingCommand next = ended.next;
         if (next == null) {
             lastOfSequence.remove(ended.sequence());
@@ -201,20 +201,20 @@ public final class PaxosCaller implements Requester {
         command.proposer = proposer;
         command.sentNanos = step.now().nanos();
         command.wasSilent = false;
-        var name = new GroupMessage.AttemptId(self, command.number, ++command.attempt);
-        GroupRequest call = command.call;
+        var attemptId = new GroupMessage.AttemptId(self, command.number, ++command.attempt);
+        GroupRequest request = command.request;
         step.send(
                 proposer,
                 new GroupMessage.Submit(
-                        name,
+                        attemptId,
                         // The next two arguments are the floor, and the predecessor. There is never a predecessor,
                         // because it is awaited here.
-                        oldest().number,
+                        oldestPending().number,
                         0,
                         mustBeStored(command),
-                        call.client(),
+                        request.client(),
                         command.waiter,
-                        call.operation()));
+                        request.operation()));
     }
 
     /// Returns whether the proposer must record this command in the register even if it changes nothing. Otherwise an
@@ -222,20 +222,20 @@ public final class PaxosCaller implements Requester {
     private boolean mustBeStored(PendingCommand command) {
         Target target = command.target;
         return barriers.containsKey(target.key())
-                || (command.unanswered > 0
+                || (command.unansweredAttempts > 0
                         && target.use() != Target.Use.READ
                         && settings.safeguards().has(Safeguard.LOG_BEHIND_RESENT));
     }
 
-    private PendingCommand oldest() {
+    private PendingCommand oldestPending() {
         return pending.values().iterator().next();
     }
 
     /// Returns the first voter that is expected to reply, or null if there is none.
     private @Nullable NodeId preferredProposer(CallerStep step) {
         for (NodeId voter : voters) {
-            Long until = avoided.get(voter);
-            if (isAlive(voter, step) && (until == null || step.now().hasReached(until))) {
+            Long avoidedUntilNanos = avoidedVoters.get(voter);
+            if (isAlive(voter, step) && (avoidedUntilNanos == null || step.now().hasReached(avoidedUntilNanos))) {
                 return voter;
             }
         }
@@ -244,10 +244,10 @@ public final class PaxosCaller implements Requester {
 
     private boolean isAlive(NodeId node, CallerStep step) {
         if (!step.isReachable(node)) {
-            suspects.noteUnreachable(node, step.now());
+            suspects.startProbation(node, step.now());
             return false;
         }
-        boolean isSuspect = suspects.has(node);
+        boolean isSuspect = suspects.isSuspect(node);
         if (isSuspect && suspects.isProbeDue(node, step.now())) {
             step.send(node, new GroupMessage.AskLeader());
         }
@@ -258,16 +258,16 @@ public final class PaxosCaller implements Requester {
     public void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step) {
         switch (message) {
             case GroupMessage.Decided decided -> {
-                PendingCommand command = find(decided.attemptId());
+                PendingCommand command = findPending(decided.attemptId());
                 // A read has no effect, so the reply to any of its attempts is valid.
                 if (command != null
                         && (command.target.use() == Target.Use.READ || isLastAttempt(command, decided.attemptId()))) {
-                    answer(command, from, decided, step);
+                    complete(command, from, decided, step);
                 }
             }
-            case GroupMessage.Declined(var name, var mayHaveRun, var proposer) ->
-                withPending(name, command -> {
-                    command.unanswered += mayHaveRun ? 1 : 0;
+            case GroupMessage.Declined(var attemptId, var mayHaveRun, var proposer) ->
+                ifLastAttempt(attemptId, command -> {
+                    command.unansweredAttempts += mayHaveRun ? 1 : 0;
                     command.proposer = null;
                     command.sentNanos = step.now().nanos();
                     if (proposer == null) {
@@ -276,61 +276,61 @@ public final class PaxosCaller implements Requester {
                         avoid(from, step);
                     }
                 });
-            case GroupMessage.Outdated(var name, _, var start) -> withPending(name, _ -> startAbove(start, step));
-            case GroupMessage.Woken(var waiter) -> blocked.wake(waiter, step);
+            case GroupMessage.Outdated(var attemptId, _, var start) -> ifLastAttempt(attemptId, _ -> raiseStartNumber(start, step));
+            case GroupMessage.Woken(var waiter) -> blockedCalls.wake(waiter, step);
             case GroupMessage.Announced notices -> deliver(notices, step);
             case GroupMessage.KnownLeader _, GroupMessage.Answered _ -> {}
         }
     }
 
-    private @Nullable PendingCommand find(GroupMessage.AttemptId name) {
-        return name.caller().equals(self) ? pending.get(name.number()) : null;
+    private @Nullable PendingCommand findPending(GroupMessage.AttemptId attemptId) {
+        return attemptId.caller().equals(self) ? pending.get(attemptId.number()) : null;
     }
 
-    /// Returns whether `name` is the command's latest attempt. The reply to an earlier attempt is not final: that
+    /// Returns whether `attemptId` is the command's latest attempt. The reply to an earlier attempt is not final: that
     /// attempt may have changed nothing, while the latest attempt may still change something.
-    private static boolean isLastAttempt(PendingCommand command, GroupMessage.AttemptId name) {
-        return command.attempt == name.attempt() && command.proposer != null;
+    private static boolean isLastAttempt(PendingCommand command, GroupMessage.AttemptId attemptId) {
+        return command.attempt == attemptId.attempt() && command.proposer != null;
     }
 
-    private void withPending(GroupMessage.AttemptId name, Consumer<PendingCommand> action) {
-        PendingCommand command = find(name);
-        if (command != null && isLastAttempt(command, name)) {
+    private void ifLastAttempt(GroupMessage.AttemptId attemptId, Consumer<PendingCommand> action) {
+        PendingCommand command = findPending(attemptId);
+        if (command != null && isLastAttempt(command, attemptId)) {
             action.accept(command);
         }
     }
 
     private void avoid(NodeId node, CallerStep step) {
-        avoided.put(node, step.now().nanosAfterMillis(settings.silenceTimeoutMillis()));
+        avoidedVoters.put(node, step.now().nanosAfterMillis(settings.silenceTimeoutMillis()));
     }
 
-    private void answer(PendingCommand command, NodeId from, GroupMessage.Decided decided, CallerStep step) {
+    private void complete(PendingCommand command, NodeId from, GroupMessage.Decided decided, CallerStep step) {
         pending.remove(command.number);
-        PendingCommand next = release(command, step);
+        PendingCommand next = releaseSuccessor(command, step);
         if (next != null) {
             send(next, step);
         }
         long roundTripNanos = step.replyArrivedNanos() - command.sentNanos;
-        suspects.answered(roundTripNanos);
-        if (command.call.id() == BARRIER_ID) {
+        suspects.recordReplyTime(roundTripNanos);
+        if (command.request.id() == BARRIER_ID) {
             barriers.remove(command.target.key(), command.number);
         } else if (command.waiter != null) {
-            blocked.answered(
-                    command.call.id(),
+            blockedCalls.onReply(
+                    command.request.id(),
                     decided.reply(),
                     servedBy(from, decided, roundTripNanos),
-                    command.unanswered > 0,
+                    command.unansweredAttempts > 0,
                     step);
         } else {
-            step.answer(command.call.id(), decided.reply(), servedBy(from, decided, roundTripNanos));
+            step.answer(command.request.id(), decided.reply(), servedBy(from, decided, roundTripNanos));
         }
     }
 
     private Served servedBy(NodeId proposer, GroupMessage.Decided decided, long roundTripNanos) {
         List<Span> rounds = new ArrayList<>(2);
-        Span.add(rounds, Stage.READ, proposer, decided.readMicros() * NANOS_PER_MICRO);
-        Span.add(rounds, Stage.PREPARE, proposer, decided.prepareMicros() * NANOS_PER_MICRO);
-        Span.add(rounds, Stage.ACCEPT, proposer, decided.acceptMicros() * NANOS_PER_MICRO);
+        Span.addIfNotEmpty(rounds, Stage.READ, proposer, decided.readMicros() * NANOS_PER_MICRO);
+        Span.addIfNotEmpty(rounds, Stage.PREPARE, proposer, decided.prepareMicros() * NANOS_PER_MICRO);
+        Span.addIfNotEmpty(rounds, Stage.ACCEPT, proposer, decided.acceptMicros() * NANOS_PER_MICRO);
         long nanos = decided.micros() * NANOS_PER_MICRO;
         long ranNanos = decided.ranMicros() * NANOS_PER_MICRO;
         long roundNanos = (decided.readMicros() + decided.prepareMicros() + decided.acceptMicros()) * NANOS_PER_MICRO;
@@ -351,18 +351,18 @@ public final class PaxosCaller implements Requester {
 
     /// Switches to a start number above `start`, which an earlier process of this node has used. The pending commands
     /// fail, because no register would recognize them under the new start number.
-    private void startAbove(long start, CallerStep step) {
+    private void raiseStartNumber(long start, CallerStep step) {
         self = new Caller(self.node(), start + 1 + self.start() % START_SPREAD);
-        List<PendingCommand> all = List.copyOf(pending.values());
+        List<PendingCommand> abandoned = List.copyOf(pending.values());
         pending.clear();
-        all.forEach(command -> giveUp(command, step));
+        abandoned.forEach(command -> giveUp(command, step));
     }
 
     @Override
     public void tick(CallerStep step) {
         // Commands time out in the order of their numbers. The lowest pending number thus passes each of them
         // immediately.
-        while (!pending.isEmpty() && isOverdue(oldest(), step)) {
+        while (!pending.isEmpty() && isOverdue(oldestPending(), step)) {
             giveUp(pending.pollFirstEntry().getValue(), step);
         }
         for (PendingCommand command : pending.values()) {
@@ -372,13 +372,13 @@ public final class PaxosCaller implements Requester {
                         && step.now().hasReached(command.sentNanos + settings.retryDelayMillis() * NANOS_PER_MILLI)) {
                     send(command, step);
                 }
-            } else if (isTakenOver(command, proposer, step) || isLost(command, proposer, step)) {
-                command.unanswered++;
+            } else if (needsTakeover(command, proposer, step) || isLost(command, proposer, step)) {
+                command.unansweredAttempts++;
                 send(command, step);
             }
         }
-        if (!blocked.isEmpty()) {
-            blocked.tick(Objects.requireNonNullElse(preferredProposer(step), voters.getFirst()), step);
+        if (!blockedCalls.isEmpty()) {
+            blockedCalls.tick(Objects.requireNonNullElse(preferredProposer(step), voters.getFirst()), step);
         }
     }
 
@@ -390,19 +390,19 @@ public final class PaxosCaller implements Requester {
     /// Returns whether a command should move to another proposer, because its proposer is silent, unreachable or no
     /// longer a voter. The silence must last for two ticks, because after a pause of this process the replies may
     /// simply be unread.
-    private boolean isTakenOver(PendingCommand command, NodeId proposer, CallerStep step) {
-        int doublings = Math.min(command.unanswered + (step.isDelayed(proposer) ? 1 : 0), DOUBLINGS_MAX);
+    private boolean needsTakeover(PendingCommand command, NodeId proposer, CallerStep step) {
+        int doublings = Math.min(command.unansweredAttempts + (step.isDelayed(proposer) ? 1 : 0), DOUBLINGS_MAX);
         boolean isSilent =
                 !proposer.equals(self.node()) && suspects.isSilent(proposer, command.sentNanos, doublings, step.now());
         if (isSilent && command.wasSilent) {
             suspects.add(proposer, step.now());
         }
         command.wasSilent = isSilent;
-        boolean isTaken = !(isAlive(proposer, step) && voters.contains(proposer)) && preferredProposer(step) != null;
-        if (isTaken) {
+        boolean needsTakeover = !(isAlive(proposer, step) && voters.contains(proposer)) && preferredProposer(step) != null;
+        if (needsTakeover) {
             meter.count(PaxosMeter.Event.TAKEOVER);
         }
-        return isTaken;
+        return needsTakeover;
     }
 
     /// Returns whether a reply is overdue, so that a message was probably lost. If this happens twice, the
@@ -412,8 +412,8 @@ public final class PaxosCaller implements Requester {
                 && step.now()
                         .hasReached(command.sentNanos
                                 + ((settings.silenceTimeoutMillis() * NANOS_PER_MILLI)
-                                        << Math.min(command.unanswered, DOUBLINGS_MAX)));
-        if (isLost && command.unanswered > 0) {
+                                        << Math.min(command.unansweredAttempts, DOUBLINGS_MAX)));
+        if (isLost && command.unansweredAttempts > 0) {
             avoid(proposer, step);
         }
         return isLost;
@@ -423,25 +423,25 @@ public final class PaxosCaller implements Requester {
     ///
     /// @param command a command that has already been removed from the pending commands
     private void giveUp(PendingCommand command, CallerStep step) {
-        boolean mayHaveRun = command.unanswered > 0 || command.proposer != null;
-        release(command, step);
+        boolean mayHaveRun = command.unansweredAttempts > 0 || command.proposer != null;
+        releaseSuccessor(command, step);
         Target target = command.target;
         Key key = target.key();
         boolean needsBarrier;
-        if (command.call.id() == BARRIER_ID) {
+        if (command.request.id() == BARRIER_ID) {
             needsBarrier = barriers.remove(key, command.number);
         } else {
-            blocked.end(command.call.id());
-            step.giveUp(command.call.id(), mayHaveRun);
+            blockedCalls.remove(command.request.id());
+            step.giveUp(command.request.id(), mayHaveRun);
             needsBarrier = mayHaveRun && target.use() != Target.Use.READ && !HiddenKeys.isHidden(key);
         }
         if (needsBarrier && !isDropped && settings.safeguards().has(Safeguard.FENCE_AFTER_TIMEOUT)) {
             // The barrier is an `EXISTS`. The entry in `barriers` makes the proposer store it, and `begin` gives it
             // the next number.
             barriers.put(key, lastNumber + 1);
-            var read = new GroupOperation.Command(
+            var barrierOperation = new GroupOperation.Command(
                     Request.ofBytes(Value.of("EXISTS").bytes(), key.name()));
-            begin(new GroupRequest(BARRIER_ID, BARRIER_ID, key.database(), read), null, BARRIER_TIMEOUT_MILLIS, step);
+            begin(new GroupRequest(BARRIER_ID, BARRIER_ID, key.database(), barrierOperation), null, BARRIER_TIMEOUT_MILLIS, step);
         }
     }
 }

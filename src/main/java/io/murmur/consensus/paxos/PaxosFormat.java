@@ -30,16 +30,16 @@ public final class PaxosFormat {
 
     public static void write(Message message, BytesWriter out) {
         switch ((PaxosMessage) message) {
-            case PaxosMessage.Read request -> begin(READ, request, out);
+            case PaxosMessage.Read request -> writeHeader(READ, request, out);
             case PaxosMessage.Prepare request ->
-                request.known().writeTo(request.ballot().writeTo(begin(PREPARE, request, out)));
+                request.known().writeTo(request.ballot().writeTo(writeHeader(PREPARE, request, out)));
             case PaxosMessage.Accept request
             // An accept with a `NOLOOP` writer has its own type, because it has an additional field.
             when request.writer() != 0 ->
                 request.proposal()
-                        .writeTo(begin(ACCEPT_OF_WRITER, request, out))
+                        .writeTo(writeHeader(ACCEPT_OF_WRITER, request, out))
                         .i64(request.writer());
-            case PaxosMessage.Accept request -> request.proposal().writeTo(begin(ACCEPT, request, out));
+            case PaxosMessage.Accept request -> request.proposal().writeTo(writeHeader(ACCEPT, request, out));
             case PaxosMessage.Purge(var epoch, var key, var ballot, var purgeHistory) ->
                 purgeHistory.writeTo(ballot.writeTo(out.u8(PURGE).varint(epoch).bytes(key.bytes())));
             case PaxosMessage.Holds(var requestId, var ballot) ->
@@ -58,8 +58,8 @@ public final class PaxosFormat {
         }
     }
 
-    private static BytesWriter begin(int kind, PaxosMessage.Ask request, BytesWriter out) {
-        return out.u8(kind)
+    private static BytesWriter writeHeader(int messageType, PaxosMessage.Ask request, BytesWriter out) {
+        return out.u8(messageType)
                 .i64(request.requestId())
                 .varint(request.epoch())
                 .bytes(request.key().bytes());
@@ -72,8 +72,8 @@ public final class PaxosFormat {
                 .varint(request.epoch())
                 .varint(terms.reserved())
                 .varint(terms.active());
-        Key after = Objects.requireNonNullElse(request.rows().key(), Key.beforeHash(0));
-        terms.purgeHistory().writeTo(out).i64(after.hash()).bytes(after.bytes());
+        Key startAfter = Objects.requireNonNullElse(request.rows().key(), Key.beforeHash(0));
+        terms.purgeHistory().writeTo(out).i64(startAfter.hash()).bytes(startAfter.bytes());
         out.varint(request.rows().limit()).i64(request.rows().databases()).u8(request.withValues() ? 1 : 0);
     }
 
@@ -85,13 +85,13 @@ public final class PaxosFormat {
                         .varint(page.era()));
         StepFormat.writeList(
                 page.registers(),
-                (one, to) -> one.proposal().writeTo(to.bytes(one.key().bytes())),
+                (element, writer) -> element.proposal().writeTo(writer.bytes(element.key().bytes())),
                 out);
     }
 
     public static Message read(BytesReader in) {
-        int kind = in.u8();
-        return switch (kind) {
+        int messageType = in.u8();
+        return switch (messageType) {
             case READ -> new PaxosMessage.Read(in.i64(), in.varint(), Key.ofOwned(in.bytes()));
             case PREPARE ->
                 new PaxosMessage.Prepare(
@@ -122,14 +122,14 @@ public final class PaxosFormat {
                         in.varint(),
                         PurgeHistory.readFrom(in),
                         StepFormat.readList(
-                                in, one -> new PaxosMessage.Listed(Key.ofOwned(one.bytes()), Proposal.readFrom(one))));
+                                in, element -> new PaxosMessage.Listed(Key.ofOwned(element.bytes()), Proposal.readFrom(element))));
             case SUMMARY ->
                 new PaxosMessage.Summary(
                         in.varint(),
                         in.u8() != 0,
                         in.u8() != 0,
-                        Stream.generate(in::i64).limit(Ledger.RANGES).toList());
-            default -> throw new MalformedBytes("a Paxos message has the unknown type " + kind);
+                        Stream.generate(in::i64).limit(Ledger.RANGE_COUNT).toList());
+            default -> throw new MalformedBytes("a Paxos message has the unknown type " + messageType);
         };
     }
 

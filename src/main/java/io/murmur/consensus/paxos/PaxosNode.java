@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
 public final class PaxosNode {
 
     /// The maximum number of sweeps that have a page in flight. A page can be a few megabytes.
-    private static final int PERMITS = 16;
+    private static final int SWEEP_PERMITS_MAX = 16;
 
     /// A sweep that is stuck loses its permit for a page after this time.
-    private static final int PERMIT_MILLIS = 2_000;
+    private static final int PERMIT_TIMEOUT_MILLIS = 2_000;
 
     /// New rounds on large registers wait while the running rounds on large registers hold this number of bytes.
     static final long ROUND_BYTES_MAX = 8 << 20;
 
     private static final long SCRIPT_BYTES_MAX = 8 << 20;
 
-    private record LargeRound(int bytes, long untilNanos) {}
+    private record LargeRound(int bytes, long deadlineNanos) {}
 
-    final CommandTable table;
+    final CommandTable commandTable;
     final PaxosSettings settings;
 
-    private final Map<Sweep, Long> permits = new LinkedHashMap<>();
+    private final Map<Sweep, Long> permitDeadlines = new LinkedHashMap<>();
 
     /// The hidden rows of the scripts that have run on this node. They are not stored in the register of the script's
     /// key, because a script from `EVAL` would then outlive that key.
@@ -37,13 +37,13 @@ public final class PaxosNode {
 
     private long scriptBytes;
     private final LinkedHashMap<Long, LargeRound> largeRounds = new LinkedHashMap<>();
-    private long roundBytes;
+    private long largeRoundBytes;
 
     /// Creates the shared state of one node.
     ///
-    /// @param table the command table, which says where the key of a command is
-    public PaxosNode(CommandTable table, PaxosSettings settings) {
-        this.table = table;
+    /// @param commandTable the command table, which says where the key of a command is
+    public PaxosNode(CommandTable commandTable, PaxosSettings settings) {
+        this.commandTable = commandTable;
         this.settings = settings;
     }
 
@@ -51,35 +51,35 @@ public final class PaxosNode {
     /// because its replica may have been dropped.
     boolean mayBeginLargeRound(Now now) {
         while (!largeRounds.isEmpty()
-                && now.hasReached(largeRounds.firstEntry().getValue().untilNanos())) {
+                && now.hasReached(largeRounds.firstEntry().getValue().deadlineNanos())) {
             endLargeRound(largeRounds.firstEntry().getKey());
         }
-        return roundBytes < ROUND_BYTES_MAX;
+        return largeRoundBytes < ROUND_BYTES_MAX;
     }
 
     void beginLargeRound(long requestId, int bytes, Now now) {
         largeRounds.put(requestId, new LargeRound(bytes, now.nanosAfterMillis(Proposer.TIMEOUT_MILLIS)));
-        roundBytes += bytes;
+        largeRoundBytes += bytes;
     }
 
     void endLargeRound(long requestId) {
         LargeRound ended = largeRounds.remove(requestId);
-        roundBytes -= ended == null ? 0 : ended.bytes();
+        largeRoundBytes -= ended == null ? 0 : ended.bytes();
     }
 
     /// Returns whether a sweep may request a page, and if so, gives it a permit. A *sweep* is a pass over a group's
     /// registers that repairs or fills a replica.
     boolean tryAcquirePermit(Sweep sweep, Now now) {
-        permits.values().removeIf(now::hasReached);
-        boolean isFree = permits.size() < PERMITS;
-        if (isFree) {
-            permits.put(sweep, now.nanosAfterMillis(PERMIT_MILLIS));
+        permitDeadlines.values().removeIf(now::hasReached);
+        boolean isAvailable = permitDeadlines.size() < SWEEP_PERMITS_MAX;
+        if (isAvailable) {
+            permitDeadlines.put(sweep, now.nanosAfterMillis(PERMIT_TIMEOUT_MILLIS));
         }
-        return isFree;
+        return isAvailable;
     }
 
     void releasePermit(Sweep sweep) {
-        permits.remove(sweep);
+        permitDeadlines.remove(sweep);
     }
 
     @Nullable
@@ -95,8 +95,8 @@ public final class PaxosNode {
             // The cache has no eviction order. It is emptied when it is full.
             forgetScripts();
         }
-        Item before = item == null ? scripts.remove(row) : scripts.put(row, item);
-        scriptBytes += (item == null ? 0 : item.weight()) - (before == null ? 0 : before.weight());
+        Item previous = item == null ? scripts.remove(row) : scripts.put(row, item);
+        scriptBytes += (item == null ? 0 : item.weight()) - (previous == null ? 0 : previous.weight());
     }
 
     void forgetScripts() {

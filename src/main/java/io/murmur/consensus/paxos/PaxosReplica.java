@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
 /// and parks requests until their rows have been read from disk.
 public final class PaxosReplica {
 
-    private static final int ASK_EVERY_TICKS = 3;
+    private static final int CATCH_UP_REQUEST_INTERVAL_TICKS = 3;
 
     /// A reply that is sent when the first `entries` entries of the ledger are on disk.
-    private record Deferred(NodeId to, Message answer, long entries) {}
+    private record DeferredReply(NodeId to, Message answer, long entries) {}
 
     /// Work that is waiting for rows to be read from disk.
-    private record Parked(WantedRows rows, Runnable work) {}
+    private record ParkedWork(WantedRows rows, Runnable work) {}
 
     private final ReplicaContext context;
     private final Ledger ledger;
-    private final CommandTable table;
+    private final CommandTable commandTable;
     private final Registers registers;
     private final Acceptor acceptor;
     private final Execution execution;
@@ -48,8 +48,8 @@ public final class PaxosReplica {
     private final Cleanup cleanup;
 
     private final List<GroupTask> tasks = new ArrayList<>();
-    private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
-    private final ArrayDeque<Parked> parked = new ArrayDeque<>();
+    private final ArrayDeque<DeferredReply> deferred = new ArrayDeque<>();
+    private final ArrayDeque<ParkedWork> parked = new ArrayDeque<>();
     /// The number of ledger entries that are on disk.
     private long synced;
 
@@ -62,14 +62,14 @@ public final class PaxosReplica {
                 dependencies.settings().safeguards(),
                 dependencies.random().nextLong());
         this.ledger = dependencies.ledger();
-        this.table = dependencies.node().table;
-        this.synced = ledger.entries();
+        this.commandTable = dependencies.node().commandTable;
+        this.synced = ledger.entryCount();
         this.registers = new Registers(dependencies.rows(), ledger, step);
         this.acceptor = new Acceptor(registers, ledger, context);
         this.execution = new Execution(dependencies, registers, step);
         this.commands = new Commands(context, execution, dependencies.engine());
         this.proposer = new Proposer(context, acceptor, ask -> answer(context.self, ask), commands, dependencies);
-        this.sweeps = new SweepScheduler(new Sweep.Parts(context, acceptor, proposer, dependencies.node()), ledger);
+        this.sweeps = new SweepScheduler(new Sweep.Dependencies(context, acceptor, proposer, dependencies.node()), ledger);
         this.cleanup = new Cleanup(context, registers, acceptor, proposer);
     }
 
@@ -81,23 +81,23 @@ public final class PaxosReplica {
 
     /// Returns the private keyspace that is stored in the row of a key.
     public static StoredKeys contentOf(Key key, Row row) {
-        return new Register(key, Proposal.of(row))::find;
+        return new Register(key, Proposal.fromRow(row))::find;
     }
 
     // Messages.
 
     public void receive(NodeId from, Message message) {
         switch (message) {
-            case PaxosMessage.InEpoch request -> runInMemory(() -> serve(from, request));
+            case PaxosMessage.InEpoch request -> runInMemory(() -> handleRequest(from, request));
             case PaxosMessage.Answer answer -> {
-                proposer.answered(from, answer);
+                proposer.onReply(from, answer);
                 if (answer instanceof PaxosMessage.Holds holds) {
-                    cleanup.answered(from, holds);
+                    cleanup.onReply(from, holds);
                 }
             }
             case PaxosMessage.Page page -> {
-                sweeps.take(from, page);
-                tasks.forEach(task -> task.take(from, page));
+                sweeps.receive(from, page);
+                tasks.forEach(task -> task.receive(from, page));
             }
             case GroupMessage.Submit submit when commands.admit(submit) -> submit(submit);
             case GroupMessage.AskLeader _ -> context.step.send(from, new GroupMessage.KnownLeader(context.self));
@@ -105,27 +105,27 @@ public final class PaxosReplica {
         }
     }
 
-    private void serve(NodeId from, PaxosMessage.InEpoch request) {
+    private void handleRequest(NodeId from, PaxosMessage.InEpoch request) {
         // Requests from another epoch are dropped, because their senders count on other majorities.
         if (request.epoch() != context.epoch() && context.safeguards.has(Safeguard.REFUSE_OTHER_EPOCH)) {
             return;
         }
-        boolean votes = acceptor.isVoter() || !context.safeguards.has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
+        boolean mayVote = acceptor.isVoter() || !context.safeguards.has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
         switch (request) {
             case PaxosMessage.Ask ask -> {
-                if (votes) {
+                if (mayVote) {
                     acceptor.requireInMemory(ask.key());
                     answer(from, ask);
                 }
             }
             case PaxosMessage.Purge purge -> {
-                if (votes) {
+                if (mayVote) {
                     acceptor.requireInMemory(purge.key());
                     acceptor.purge(purge);
                 }
             }
-            case PaxosMessage.AskPage ask -> sendWhenDurable(from, acceptor.page(ask));
-            case PaxosMessage.Summary summary -> sweeps.take(from, summary);
+            case PaxosMessage.AskPage ask -> sendWhenDurable(from, acceptor.readPage(ask));
+            case PaxosMessage.Summary summary -> sweeps.receive(from, summary);
         }
     }
 
@@ -136,7 +136,7 @@ public final class PaxosReplica {
         if (ask instanceof PaxosMessage.Prepare prepare) {
             proposer.observe(prepare.ballot());
         } else if (answer instanceof PaxosMessage.Accepted) {
-            commands.changed(ask.key());
+            commands.onKeyChanged(ask.key());
         }
         sendWhenDurable(to, answer);
         return answer;
@@ -144,11 +144,11 @@ public final class PaxosReplica {
 
     /// Sends an acceptor's reply as soon as all ledger entries written so far are on disk.
     private void sendWhenDurable(NodeId to, Message answer) {
-        if (ledger.entries() <= synced || !context.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
+        if (ledger.entryCount() <= synced || !context.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
             Invariant.check(deferred.isEmpty(), "no reply may overtake a reply that waits for a sync");
             context.step.send(to, answer);
         } else {
-            deferred.add(new Deferred(to, answer, ledger.entries()));
+            deferred.add(new DeferredReply(to, answer, ledger.entryCount()));
         }
     }
 
@@ -156,19 +156,19 @@ public final class PaxosReplica {
     /// them.
     public void synced(long entries) {
         Invariant.check(entries >= synced, "the number of synced entries must never decrease");
-        Invariant.check(entries <= ledger.entries(), "only written entries can be synced");
+        Invariant.check(entries <= ledger.entryCount(), "only written entries can be synced");
         synced = entries;
         while (!deferred.isEmpty() && deferred.getFirst().entries() <= synced) {
-            Deferred one = deferred.remove();
-            context.step.send(one.to(), one.answer());
+            DeferredReply item = deferred.remove();
+            context.step.send(item.to(), item.answer());
         }
     }
 
     private void submit(GroupMessage.Submit submit) {
-        Target target = Target.of(submit.operation(), submit.client().database(), table);
+        Target target = Target.of(submit.operation(), submit.client().database(), commandTable);
         Command command = new Command(submit, target.use(), context.step.arrivedNanos());
         if (!acceptor.isVoter() || !context.reachesMajority()) {
-            context.step.send(command.node(), new GroupMessage.Declined(submit.attemptId(), false, null));
+            context.step.send(command.callerNode(), new GroupMessage.Declined(submit.attemptId(), false, null));
         } else if (Target.isGroupTask(submit.operation())) {
             // Do not start a second task for a retry. The caller accepts the reply to any attempt of a read.
             if (tasks.stream().noneMatch(task -> task.isFor(submit.attemptId()))) {
@@ -205,7 +205,7 @@ public final class PaxosReplica {
         try {
             work.run();
         } catch (RowOnDisk missing) {
-            parked.add(new Parked(missing.wanted(), work));
+            parked.add(new ParkedWork(missing.wanted(), work));
             context.step.load(missing.wanted());
         }
     }
@@ -213,17 +213,17 @@ public final class PaxosReplica {
     /// Resumes the work whose rows have been read from disk.
     ///
     /// @return false if the batch became full before all such work had run
-    public boolean loaded() {
+    public boolean onRowsLoaded() {
         // Visit each item at most once, although items that must keep waiting are added again at the end.
-        for (int left = parked.size(); left > 0; left--) {
-            if (!context.step.hasRoom()) {
+        for (int remaining = parked.size(); remaining > 0; remaining--) {
+            if (!context.step.hasBatchCapacity()) {
                 return false;
             }
-            Parked one = parked.remove();
-            if (context.step.isLoading(one.rows())) {
-                parked.add(one);
+            ParkedWork item = parked.remove();
+            if (context.step.isLoading(item.rows())) {
+                parked.add(item);
             } else {
-                runInMemory(one.work());
+                runInMemory(item.work());
             }
         }
         return true;
@@ -231,7 +231,7 @@ public final class PaxosReplica {
 
     /// Returns whether any work is waiting for a page of rows.
     public boolean waitsForPage() {
-        return parked.stream().anyMatch(one -> one.rows().isPage());
+        return parked.stream().anyMatch(item -> item.rows().isPage());
     }
 
     // Time.
@@ -239,7 +239,7 @@ public final class PaxosReplica {
     /// Starts the rounds and the other work that the messages of this batch have made possible.
     public void endBatch() {
         sweeps.proceed();
-        cleanup.proceed();
+        cleanup.cleanDueRegisters();
         if (!tasks.isEmpty()) {
             tasks.forEach(GroupTask::proceed);
             tasks.removeIf(GroupTask::isDone);
@@ -273,10 +273,10 @@ public final class PaxosReplica {
     // Moves, starts and recovery.
 
     /// Applies a new partition map in which this node still has a replica of the group.
-    public void follow(Replicas next) {
-        boolean isNew = next.epoch() != context.epoch() || !next.all().equals(context.all());
-        context.follow(next);
-        if (isNew) {
+    public void updateReplicas(Replicas newReplicas) {
+        boolean hasChanged = newReplicas.epoch() != context.epoch() || !newReplicas.all().equals(context.allNodes());
+        context.updateReplicas(newReplicas);
+        if (hasChanged) {
             proposer.restart();
             sweeps.restart();
             cleanup.restart();
@@ -303,15 +303,15 @@ public final class PaxosReplica {
 
     /// Requests missed writes, and returns whether the replica is making progress. Must be called ten times a second.
     ///
-    /// @param stalled the number of consecutive earlier calls that have returned false
-    public boolean catchUp(int stalled) {
-        return sweeps.catchUp(stalled % ASK_EVERY_TICKS == 0);
+    /// @param stalledCalls the number of consecutive earlier calls that have returned false
+    public boolean catchUp(int stalledCalls) {
+        return sweeps.catchUp(stalledCalls % CATCH_UP_REQUEST_INTERVAL_TICKS == 0);
     }
 
     /// Starts or ends a recovery, in which an operator has declared the data of all but some nodes lost.
     ///
-    /// @param left the surviving nodes, or null when the recovery has filled this node
-    public void recover(@Nullable Set<NodeId> left) {
-        sweeps.recover(left);
+    /// @param remaining the surviving nodes, or null when the recovery has filled this node
+    public void recover(@Nullable Set<NodeId> remaining) {
+        sweeps.recover(remaining);
     }
 }

@@ -38,9 +38,9 @@ public interface PaxosStep extends PaxosMeter {
     void write(Consumer<BytesWriter> record);
 
     /// Returns whether the current batch may write another register before the log is synced.
-    boolean hasRoom();
+    boolean hasBatchCapacity();
 
-    /// Starts reading rows from disk. [PaxosReplica#loaded] is called when they are in memory.
+    /// Starts reading rows from disk. [PaxosReplica#onRowsLoaded] is called when they are in memory.
     void load(WantedRows wanted);
 
     /// Returns whether a [#load] of these rows is still running.
@@ -50,5 +50,5 @@ public interface PaxosStep extends PaxosMeter {
     boolean mayCopy();
 
     /// Counts a page against that rate limit. It is called for a replica that is moving to this node.
-    void copied(long bytes);
+    void recordCopiedBytes(long bytes);
 }

@@ -36,12 +36,12 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
     }
 
     Row toRow() {
-        BytesWriter out = new BytesWriter(HEADER_BYTES + BytesWriter.copiedOf(state.length()));
+        BytesWriter out = new BytesWriter(HEADER_BYTES + BytesWriter.copiedLengthOf(state.length()));
         // The row expires at `dueMillis`, so that the expiry index finds the registers that need cleaning.
-        return new Row(Item.text(writeTo(out).toByteArray()).until(dueMillis), version);
+        return new Row(Item.text(writeTo(out).toByteArray()).withExpiry(dueMillis), version);
     }
 
-    static Proposal of(@Nullable Row row) {
+    static Proposal fromRow(@Nullable Row row) {
         return row == null
                 ? NONE
                 : readFrom(new BytesReader(row.item().content().value().bytes()));

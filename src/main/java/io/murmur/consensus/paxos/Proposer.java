@@ -56,8 +56,8 @@ final class Proposer {
     ///
     /// @param rewrites whether the value must be accepted again even if it is already chosen, so that all replicas
     ///     get it
-    /// @param then receives the chosen value, or null if no majority has replied in time
-    private record Reader(boolean rewrites, Consumer<@Nullable Proposal> then) {}
+    /// @param callback receives the chosen value, or null if no majority has replied in time
+    private record Reader(boolean rewrites, Consumer<@Nullable Proposal> callback) {}
 
     /// The work on one key: the batch in progress, its current round, and the commands that wait for the next batch.
     private static final class KeyQueue {
@@ -69,7 +69,7 @@ final class Proposer {
         private Execution.Effects effects = new Execution.Effects();
 
         /// The last ballot under which the batch was proposed.
-        private @Nullable Ballot proposed;
+        private @Nullable Ballot lastProposedBallot;
 
         /// The request of the current round, or null between rounds.
         private PaxosMessage.@Nullable Ask ask;
@@ -101,15 +101,15 @@ final class Proposer {
 
     private final Map<Key, KeyQueue> queues = new LinkedHashMap<>();
     private final LookupTable<Long, KeyQueue> byRequestId = new LookupTable<>();
-    private final ArrayDeque<KeyQueue> ready = new ArrayDeque<>();
+    private final ArrayDeque<KeyQueue> readyQueues = new ArrayDeque<>();
 
     /// The keys with large registers that are waiting for other large rounds to end.
-    private final ArrayDeque<KeyQueue> large = new ArrayDeque<>();
+    private final ArrayDeque<KeyQueue> largeQueues = new ArrayDeque<>();
 
     /// The highest ballot that this proposer has used or seen.
-    private Ballot highest = Ballot.NONE;
+    private Ballot highestBallot = Ballot.NONE;
     private PurgeHistory purgeHistory = PurgeHistory.NONE;
-    private long id;
+    private long proposerId;
 
     Proposer(
             ReplicaContext context,
@@ -123,7 +123,7 @@ final class Proposer {
         this.commands = commands;
         this.node = dependencies.node();
         this.random = dependencies.random();
-        this.id = random.nextLong();
+        this.proposerId = random.nextLong();
     }
 
     boolean isIdle() {
@@ -132,14 +132,14 @@ final class Proposer {
 
     /// Records a ballot that another proposer has used, so that the next prepare uses a higher one.
     void observe(Ballot ballot) {
-        highest = highest.max(ballot);
+        highestBallot = highestBallot.max(ballot);
     }
 
     /// Restarts the running rounds when a new epoch begins. The majorities of the new epoch have promised nothing, so
     /// the proposer takes a new id, which makes it prepare every key again.
     void restart() {
-        id = random.nextLong();
-        queues.values().stream().filter(queue -> queue.ask != null).toList().forEach(this::fail);
+        proposerId = random.nextLong();
+        queues.values().stream().filter(queue -> queue.ask != null).toList().forEach(this::onRoundFailed);
     }
 
     void submit(Key key, Command command) {
@@ -147,40 +147,40 @@ final class Proposer {
     }
 
     /// Reads the chosen value of a register, and deletes any expired rows in it.
-    void read(Key key, Consumer<@Nullable Proposal> then) {
-        queueOf(key).waitingReaders.add(new Reader(false, then));
+    void read(Key key, Consumer<@Nullable Proposal> callback) {
+        queueOf(key).waitingReaders.add(new Reader(false, callback));
     }
 
-    /// Reads the chosen value like [#read], and has it accepted again under a ballot later than `seen`.
-    void rewrite(Key key, Ballot seen, Consumer<@Nullable Proposal> then) {
-        observe(seen);
-        queueOf(key).waitingReaders.add(new Reader(true, then));
+    /// Reads the chosen value like [#read], and has it accepted again under a ballot later than `seenBallot`.
+    void rewrite(Key key, Ballot seenBallot, Consumer<@Nullable Proposal> callback) {
+        observe(seenBallot);
+        queueOf(key).waitingReaders.add(new Reader(true, callback));
     }
 
     private KeyQueue queueOf(Key key) {
         return queues.computeIfAbsent(key, _ -> {
-            ready.add(new KeyQueue(key));
-            return ready.getLast();
+            readyQueues.add(new KeyQueue(key));
+            return readyQueues.getLast();
         });
     }
 
     /// Begins the rounds that are due, until the shard's batch is full.
     void endBatch() {
-        while (!large.isEmpty() && context.step.hasRoom() && node.mayBeginLargeRound(context.step.now())) {
-            begin(large.remove());
+        while (!largeQueues.isEmpty() && context.step.hasBatchCapacity() && node.mayBeginLargeRound(context.step.now())) {
+            beginBatch(largeQueues.remove());
         }
-        while (!ready.isEmpty() && context.step.hasRoom()) {
-            KeyQueue queue = ready.remove();
+        while (!readyQueues.isEmpty() && context.step.hasBatchCapacity()) {
+            KeyQueue queue = readyQueues.remove();
             if (node.mayBeginLargeRound(context.step.now())
                     || acceptor.held(queue.key).state().length() <= SMALL_BYTES_MAX) {
-                begin(queue);
+                beginBatch(queue);
             } else {
-                large.add(queue);
+                largeQueues.add(queue);
             }
         }
     }
 
-    private void begin(KeyQueue queue) {
+    private void beginBatch(KeyQueue queue) {
         if (queue.failures == 0) {
             queue.deadlineNanos = context.step.now().nanosAfterMillis(TIMEOUT_MILLIS);
         }
@@ -189,40 +189,40 @@ final class Proposer {
         }
         queue.readers.addAll(queue.waitingReaders);
         queue.waitingReaders.clear();
-        Proposal held = acceptor.isVoter() ? acceptor.held(queue.key) : Proposal.NONE;
-        if (queue.failures > 0 || queue.rewrites() || !beginSingleRound(queue, held)) {
-            observe(acceptor.minPromise().max(held.ballot()));
-            highest = new Ballot(highest.era(), highest.round() + 1, id, 0);
+        Proposal accepted = acceptor.isVoter() ? acceptor.held(queue.key) : Proposal.NONE;
+        if (queue.failures > 0 || queue.rewrites() || !beginSingleRound(queue, accepted)) {
+            observe(acceptor.minPromise().max(accepted.ballot()));
+            highestBallot = new Ballot(highestBallot.era(), highestBallot.round() + 1, proposerId, 0);
             context.step.count(PaxosMeter.Event.PREPARE);
             ask(
                     queue,
                     new PaxosMessage.Prepare(
-                            context.nextRequestId(), context.epoch(), queue.key, highest, held.ballot()),
-                    held);
+                            context.nextRequestId(), context.epoch(), queue.key, highestBallot, accepted.ballot()),
+                    accepted);
         }
     }
 
     /// Tries to handle the batch with a single read or accept round. Returns false if the batch needs a prepare.
-    private boolean beginSingleRound(KeyQueue queue, Proposal held) {
+    private boolean beginSingleRound(KeyQueue queue, Proposal accepted) {
         // If this proposer wrote the current value, its promises may still hold, and the prepare can be skipped.
-        boolean isOwn = held.exists() && held.ballot().proposer() == id;
-        if (!isOwn && queue.batch.stream().anyMatch(command -> command.use == Target.Use.WRITE)) {
+        boolean isOwnBallot = accepted.exists() && accepted.ballot().proposer() == proposerId;
+        if (!isOwnBallot && queue.batch.stream().anyMatch(command -> command.use == Target.Use.WRITE)) {
             return false;
         }
-        Register register = execute(queue, held);
+        Register register = execute(queue, accepted);
         if (!register.isChanged()) {
             context.step.count(PaxosMeter.Event.READ);
-            ask(queue, new PaxosMessage.Read(context.nextRequestId(), context.epoch(), queue.key), held);
-        } else if (isOwn) {
-            accept(queue, register, held.ballot().nextStep(), held);
+            ask(queue, new PaxosMessage.Read(context.nextRequestId(), context.epoch(), queue.key), accepted);
+        } else if (isOwnBallot) {
+            startAccept(queue, register, accepted.ballot().nextStep(), accepted);
         }
-        return isOwn || !register.isChanged();
+        return isOwnBallot || !register.isChanged();
     }
 
     /// Executes the batch on the value `base`. If `base` is the batch's own earlier proposal, the commands that are
     /// recorded in it do not run again, so their side effects are kept.
     private Register execute(KeyQueue queue, Proposal base) {
-        if (!base.ballot().equals(queue.proposed)) {
+        if (!base.ballot().equals(queue.lastProposedBallot)) {
             queue.effects = new Execution.Effects();
         }
         if (acceptor.lastPurgedToken() > purgeHistory.token()) {
@@ -236,68 +236,68 @@ final class Proposer {
         return register;
     }
 
-    private void accept(KeyQueue queue, Register register, Ballot ballot, Proposal base) {
+    private void startAccept(KeyQueue queue, Register register, Ballot ballot, Proposal base) {
         queue.batch.forEach(command -> command.isProposed |= command.outcome.hasEffect());
-        Invariant.check(ballot.proposer() == id, "a proposer must use only its own ballots of this epoch");
+        Invariant.check(ballot.proposer() == proposerId, "a proposer must use only its own ballots of this epoch");
         Invariant.check(
-                queue.proposed == null || ballot.isAfter(queue.proposed), "a retried batch must use a later ballot");
-        queue.proposed = ballot;
+                queue.lastProposedBallot == null || ballot.isAfter(queue.lastProposedBallot), "a retried batch must use a later ballot");
+        queue.lastProposedBallot = ballot;
         long purgeMillis = context.step.now().wallMillis() + context.settings.purgeMillis();
-        Proposal next = register.propose(ballot, base.version() + 1, purgeMillis);
+        Proposal proposal = register.toProposal(ballot, base.version() + 1, purgeMillis);
         context.step.count(PaxosMeter.Event.ACCEPT);
         ask(
                 queue,
-                new PaxosMessage.Accept(context.nextRequestId(), context.epoch(), queue.key, next, writerOf(queue)),
-                next);
+                new PaxosMessage.Accept(context.nextRequestId(), context.epoch(), queue.key, proposal, writerOf(queue)),
+                proposal);
     }
 
     /// Returns the `NOLOOP` connection that alone has caused the changes of a batch, or 0 if there is none.
     private static long writerOf(KeyQueue queue) {
         long writer = queue.batch.isEmpty()
                 ? 0
-                : queue.batch.getFirst().submit.client().writer();
-        boolean isAlone = writer != 0
+                : queue.batch.getFirst().submit.client().writerId();
+        boolean isSoleWriter = writer != 0
                 && queue.batch.stream()
-                        .allMatch(command -> command.submit.client().writer() == writer)
+                        .allMatch(command -> command.submit.client().writerId() == writer)
                 && queue.effects.lookups().stream().noneMatch(Lookups::hasExpired);
-        return isAlone ? writer : 0;
+        return isSoleWriter ? writer : 0;
     }
 
     /// Starts a round. The local acceptor gets the request first, so its row always holds the last proposal of this
     /// proposer or a later one.
-    private void ask(KeyQueue queue, PaxosMessage.Ask ask, Proposal known) {
+    private void ask(KeyQueue queue, PaxosMessage.Ask ask, Proposal knownProposal) {
         Invariant.check(queue.ask == null, "a key must have only one round at a time");
         queue.ask = ask;
-        queue.round = Round.begin(known);
-        queue.isLarge = known.state().length() > SMALL_BYTES_MAX;
+        queue.round = Round.begin(knownProposal);
+        queue.isLarge = knownProposal.state().length() > SMALL_BYTES_MAX;
         if (queue.isLarge) {
-            node.beginLargeRound(ask.requestId(), known.state().length(), context.step.now());
+            node.beginLargeRound(ask.requestId(), knownProposal.state().length(), context.step.now());
         }
         queue.resends = ask instanceof PaxosMessage.Accept && queue.isLarge ? RESENDS_SKIPPED : 0;
         queue.roundStartNanos = context.step.runningNanos();
         byRequestId.put(ask.requestId(), queue);
         if (acceptor.isVoter() && localAcceptor.ask(ask) instanceof PaxosMessage.Refused refused) {
-            answered(context.self, refused);
+            onReply(context.self, refused);
         } else {
             sendToOthers(queue, ask);
         }
     }
 
     private void sendToOthers(KeyQueue queue, PaxosMessage.Ask ask) {
-        queue.retryNanos = context.resendNanos(queue.resends++);
-        List<NodeId> all = context.all();
-        for (int place = 0; place < all.size(); place++) {
-            if (!all.get(place).equals(context.self) && !queue.round.hasAgreed(place)) {
-                context.step.send(all.get(place), ask);
+        queue.retryNanos = context.nextResendNanos(queue.resends++);
+        List<NodeId> replicas = context.allNodes();
+        for (int index = 0; index < replicas.size(); index++) {
+            if (!replicas.get(index).equals(context.self) && !queue.round.hasAgreed(index)) {
+                context.step.send(replicas.get(index), ask);
             }
         }
     }
 
-    void answered(NodeId from, PaxosMessage.Answer answer) {
+    void onReply(NodeId from, PaxosMessage.Answer answer) {
         if (answer instanceof PaxosMessage.Refused refused) {
             observe(refused.promised());
         } else if (answer instanceof PaxosMessage.Promised promised) {
-            purgeHistory = purgeHistory.with(promised.purgeHistory());
+            purgeHistory = purgeHistory.merge(promised.purgeHistory());
         }
         KeyQueue queue = byRequestId.get(answer.requestId());
         if (queue == null) {
@@ -308,11 +308,11 @@ final class Proposer {
         Invariant.check(
                 queue.ask != null && queue.ask.requestId() == answer.requestId(),
                 "a reply must count only for the round that requested it");
-        queue.round = queue.round.on(from, answer, context.replicas(), context.safeguards);
+        queue.round = queue.round.afterReply(from, answer, context.replicas(), context.safeguards);
         switch (queue.round.state()) {
             case OPEN -> {}
-            case FAILED -> fail(queue);
-            case SUCCEEDED -> succeed(queue, queue.round.latest(), endRound(queue));
+            case FAILED -> onRoundFailed(queue);
+            case SUCCEEDED -> onRoundSucceeded(queue, queue.round.latest(), endRound(queue));
         }
     }
 
@@ -325,49 +325,49 @@ final class Proposer {
             node.endLargeRound(ask.requestId());
         }
         long nanos = Math.max(0, context.step.arrivedNanos() - queue.roundStartNanos);
-        queue.batch.forEach(command -> command.waited(ask, nanos));
+        queue.batch.forEach(command -> command.addRoundTime(ask, nanos));
         return ask;
     }
 
-    private void fail(KeyQueue queue) {
+    private void onRoundFailed(KeyQueue queue) {
         endRound(queue);
         queue.isPaused = ++queue.failures > QUICK_RETRIES;
         if (queue.isPaused) {
             queue.retryNanos = context.step.now().nanosAfterMillis(random.nextInt(BACKOFF_MILLIS));
         } else {
-            ready.add(queue);
+            readyQueues.add(queue);
         }
     }
 
-    private void succeed(KeyQueue queue, Proposal latest, PaxosMessage.Ask ask) {
+    private void onRoundSucceeded(KeyQueue queue, Proposal latest, PaxosMessage.Ask ask) {
         if (ask instanceof PaxosMessage.Prepare prepare) {
             Register register = execute(queue, latest);
             // The value that the prepare found may not be chosen yet, so it must be accepted again even if nothing
             // changes.
-            boolean isFound = latest.exists() && context.safeguards.has(Safeguard.REACCEPT_FOUND_VALUE);
-            if (register.isChanged() || isFound || queue.rewrites()) {
-                accept(queue, register, prepare.ballot(), latest);
+            boolean mustReaccept = latest.exists() && context.safeguards.has(Safeguard.REACCEPT_FOUND_VALUE);
+            if (register.isChanged() || mustReaccept || queue.rewrites()) {
+                startAccept(queue, register, prepare.ballot(), latest);
                 return;
             }
         }
-        commands.answer(queue.batch, queue.key, queue.effects, ask.requestId());
-        end(queue, latest);
+        commands.sendReplies(queue.batch, queue.key, queue.effects, ask.requestId());
+        finishBatch(queue, latest);
     }
 
-    private void end(KeyQueue queue, @Nullable Proposal chosen) {
+    private void finishBatch(KeyQueue queue, @Nullable Proposal chosen) {
         Invariant.check(queue.ask == null, "a batch must not end during a round");
         List<Reader> readers = List.copyOf(queue.readers);
         queue.readers.clear();
         queue.batch.clear();
         queue.failures = 0;
         queue.isPaused = false;
-        queue.proposed = null;
+        queue.lastProposedBallot = null;
         if (queue.waiting.isEmpty() && queue.waitingReaders.isEmpty()) {
             queues.remove(queue.key);
         } else {
-            ready.add(queue);
+            readyQueues.add(queue);
         }
-        readers.forEach(reader -> reader.then().accept(chosen));
+        readers.forEach(reader -> reader.callback().accept(chosen));
     }
 
     void tick() {
@@ -381,10 +381,10 @@ final class Proposer {
                 if (ask != null) {
                     endRound(queue);
                 }
-                end(queue, null);
+                finishBatch(queue, null);
             } else if (ask == null) {
                 queue.isPaused = false;
-                ready.add(queue);
+                readyQueues.add(queue);
             } else {
                 sendToOthers(queue, ask);
             }

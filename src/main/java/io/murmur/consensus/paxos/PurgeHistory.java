@@ -40,16 +40,16 @@ record PurgeHistory(List<Mark> marks, long token) {
     }
 
     /// Returns the union of two histories, which has the higher mark for each node and the higher token.
-    PurgeHistory with(PurgeHistory other) {
+    PurgeHistory merge(PurgeHistory other) {
         if (equals(other)) {
             return this;
         }
-        Map<NodeId, Mark> all = new TreeMap<>();
-        for (List<Mark> some : List.of(marks, other.marks)) {
-            some.forEach(mark -> all.merge(
-                    mark.caller().node(), mark, (one, two) -> one.covers(two.caller(), two.below()) ? one : two));
+        Map<NodeId, Mark> marksByNode = new TreeMap<>();
+        for (List<Mark> markList : List.of(marks, other.marks)) {
+            markList.forEach(mark -> marksByNode.merge(
+                    mark.caller().node(), mark, (existing, candidate) -> existing.covers(candidate.caller(), candidate.below()) ? existing : candidate));
         }
-        return new PurgeHistory(List.copyOf(all.values()), Math.max(token, other.token));
+        return new PurgeHistory(List.copyOf(marksByNode.values()), Math.max(token, other.token));
     }
 
     BytesWriter writeTo(BytesWriter out) {
@@ -62,7 +62,7 @@ record PurgeHistory(List<Mark> marks, long token) {
 
     static PurgeHistory readFrom(BytesReader in) {
         List<Mark> marks = new ArrayList<>();
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
             marks.add(new Mark(new Caller(new NodeId(in.i64()), in.varint()), in.varint()));
         }
         return new PurgeHistory(marks, in.varint());

@@ -65,16 +65,16 @@ final class Register {
         }
 
         /// Returns a command number such that no command with this or a higher number has taken effect.
-        private long end() {
+        private long nextUnusedNumber() {
             return replies.isEmpty() ? floor : replies.lastKey() + 1;
         }
 
         private long replyBytes() {
-            long sum = 0;
+            long totalBytes = 0;
             for (Reply reply : replies.values()) {
-                sum += Replies.weightOf(reply);
+                totalBytes += Replies.estimateBytes(reply);
             }
-            return sum;
+            return totalBytes;
         }
     }
 
@@ -83,16 +83,16 @@ final class Register {
         this.key = key;
         if (base.exists()) {
             BytesReader in = new BytesReader(base.state().bytes());
-            for (int left = in.count(in.remaining()); left > 0; left--) {
+            for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
                 // A zero byte stands for the register's own key, which is not repeated.
                 put(in.u8() == 0 ? key : Key.ofOwned(in.bytes()), Item.readFrom(in));
             }
             while (!in.isAtEnd()) {
-                CallerReplies stored = new CallerReplies(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
-                for (int left = in.count(in.remaining()); left > 0; left--) {
-                    stored.replies.put(stored.floor + in.varint(), ReplyFormat.read(in));
+                CallerReplies callerReplies = new CallerReplies(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
+                for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
+                    callerReplies.replies.put(callerReplies.floor + in.varint(), ReplyFormat.read(in));
                 }
-                callers.put(stored.caller.node(), stored);
+                callers.put(callerReplies.caller.node(), callerReplies);
             }
         }
         // Loading the rows with `put` has set the flag.
@@ -133,12 +133,12 @@ final class Register {
 
     /// Returns whether these changes keep the register within its size limit, or at least do not enlarge it.
     boolean fits(Map<Key, @Nullable Item> changes) {
-        long more = 0;
+        long addedBytes = 0;
         for (var change : changes.entrySet()) {
-            more += weightOf(change.getKey(), change.getValue())
+            addedBytes += weightOf(change.getKey(), change.getValue())
                     - weightOf(change.getKey(), items.get(change.getKey()));
         }
-        return more <= 0 || bytes + more <= BYTES_MAX;
+        return addedBytes <= 0 || bytes + addedBytes <= BYTES_MAX;
     }
 
     private static long weightOf(Key row, @Nullable Item item) {
@@ -164,38 +164,38 @@ final class Register {
 
     /// Returns the stored reply of a command that has taken effect, or null if there is none.
     @Nullable
-    Reply replyTo(GroupMessage.AttemptId name) {
-        CallerReplies stored = callers.get(name.caller().node());
-        return stored != null && stored.caller.equals(name.caller()) ? stored.replies.get(name.number()) : null;
+    Reply replyTo(GroupMessage.AttemptId attemptId) {
+        CallerReplies callerReplies = callers.get(attemptId.caller().node());
+        return callerReplies != null && callerReplies.caller.equals(attemptId.caller()) ? callerReplies.replies.get(attemptId.number()) : null;
     }
 
     /// Returns the mark that says which commands of a node must no longer run, or null if the node has not written.
     PurgeHistory.@Nullable Mark markOf(NodeId node) {
-        CallerReplies stored = callers.get(node);
-        return stored == null ? null : new PurgeHistory.Mark(stored.caller, stored.floor);
+        CallerReplies callerReplies = callers.get(node);
+        return callerReplies == null ? null : new PurgeHistory.Mark(callerReplies.caller, callerReplies.floor);
     }
 
     /// Prevents all commands that the caller of `submit` no longer waits for from running, and drops their replies.
     void raiseFloor(GroupMessage.Submit submit) {
         Caller caller = submit.attemptId().caller();
-        CallerReplies stored = callers.get(caller.node());
+        CallerReplies callerReplies = callers.get(caller.node());
         Invariant.check(
-                stored == null || stored.caller.start() <= caller.start(),
+                callerReplies == null || callerReplies.caller.start() <= caller.start(),
                 "a command of an earlier process must not run after one of a later process");
-        if (stored == null || !stored.caller.equals(caller)) {
-            stored = new CallerReplies(caller, 0);
-            callers.put(caller.node(), stored);
+        if (callerReplies == null || !callerReplies.caller.equals(caller)) {
+            callerReplies = new CallerReplies(caller, 0);
+            callers.put(caller.node(), callerReplies);
         }
-        stored.forgetBelow(submit.floor());
+        callerReplies.forgetBelow(submit.floor());
         isChanged = true;
     }
 
     /// Stores the reply of a command. The mark of [#markOf] must not cover the command.
-    void remember(GroupMessage.Submit submit, Reply reply) {
+    void storeReply(GroupMessage.Submit submit, Reply reply) {
         raiseFloor(submit);
-        CallerReplies stored =
+        CallerReplies callerReplies =
                 Objects.requireNonNull(callers.get(submit.attemptId().caller().node()));
-        Reply previous = stored.replies.put(submit.attemptId().number(), reply);
+        Reply previous = callerReplies.replies.put(submit.attemptId().number(), reply);
         Invariant.check(previous == null, "a command must take effect only once");
     }
 
@@ -205,7 +205,7 @@ final class Register {
         while (callers.values().stream().mapToLong(CallerReplies::replyBytes).sum() > REPLY_BYTES_MAX) {
             CallerReplies largest =
                     Collections.max(callers.values(), Comparator.comparingLong(CallerReplies::replyBytes));
-            largest.forgetBelow(largest.end());
+            largest.forgetBelow(largest.nextUnusedNumber());
         }
     }
 
@@ -213,31 +213,31 @@ final class Register {
     PurgeHistory purgeHistory() {
         return new PurgeHistory(
                 callers.values().stream()
-                        .map(stored -> new PurgeHistory.Mark(stored.caller, stored.end()))
+                        .map(callerReplies -> new PurgeHistory.Mark(callerReplies.caller, callerReplies.nextUnusedNumber()))
                         .toList(),
-                Pages.numberIn(items.get(HiddenKeys.LAST_TOKEN)));
+                Pages.decodeCounter(items.get(HiddenKeys.LAST_TOKEN)));
     }
 
     /// Encodes this register as a proposal.
     ///
     /// @param purgeMillis the time at which the register may be purged if it is empty
-    Proposal propose(Ballot ballot, long version, long purgeMillis) {
+    Proposal toProposal(Ballot ballot, long version, long purgeMillis) {
         limitReplies();
         BytesWriter out = new BytesWriter(128).varint(items.size());
         items.forEach((row, item) ->
                 item.writeTo(row.equals(key) ? out.u8(0) : out.u8(1).bytes(row.bytes())));
-        for (CallerReplies stored : callers.values()) {
-            out.i64(stored.caller.node().bits())
-                    .varint(stored.caller.start())
-                    .varint(stored.floor)
-                    .varint(stored.replies.size());
-            stored.replies.forEach((number, reply) -> ReplyFormat.write(reply, out.varint(number - stored.floor)));
+        for (CallerReplies callerReplies : callers.values()) {
+            out.i64(callerReplies.caller.node().bits())
+                    .varint(callerReplies.caller.start())
+                    .varint(callerReplies.floor)
+                    .varint(callerReplies.replies.size());
+            callerReplies.replies.forEach((number, reply) -> ReplyFormat.write(reply, out.varint(number - callerReplies.floor)));
         }
-        long due = isEmpty() ? purgeMillis : Item.NEVER;
+        long dueMillis = isEmpty() ? purgeMillis : Item.NEVER;
         for (Item item : items.values()) {
-            due = Math.min(due, item.dueAt());
+            dueMillis = Math.min(dueMillis, item.dueAt());
         }
-        Item own = items.get(key);
-        return new Proposal(ballot, version, own == null ? 0 : own.endsAt(), due, Value.ofOwned(out.toByteArray()));
+        Item keyItem = items.get(key);
+        return new Proposal(ballot, version, keyItem == null ? 0 : keyItem.endsAt(), dueMillis, Value.ofOwned(out.toByteArray()));
     }
 }

@@ -20,7 +20,7 @@ final class Registers {
 
     // The register that was used last, because handling one message reads the same register several times.
     private @Nullable Key lastKey;
-    private Proposal last = Proposal.NONE;
+    private Proposal lastProposal = Proposal.NONE;
 
     Registers(Rows rows, Ledger ledger, PaxosStep step) {
         this.rows = rows;
@@ -34,7 +34,7 @@ final class Registers {
         try {
             return findInMemory(key);
         } catch (RowOnDisk _) {
-            return cacheLast(key, Proposal.of(rows.find(key)));
+            return cacheLast(key, Proposal.fromRow(rows.find(key)));
         }
     }
 
@@ -42,19 +42,19 @@ final class Registers {
     ///
     /// @throws RowOnDisk if the row must first be loaded from disk
     Proposal findInMemory(Key key) {
-        return Objects.equals(key, lastKey) ? last : cacheLast(key, Proposal.of(rows.findInMemory(key)));
+        return Objects.equals(key, lastKey) ? lastProposal : cacheLast(key, Proposal.fromRow(rows.findInMemory(key)));
     }
 
     private Proposal cacheLast(Key key, Proposal proposal) {
         lastKey = key;
-        last = proposal;
+        lastProposal = proposal;
         return proposal;
     }
 
     /// Releases the register that was used last, which may be large.
     void endBatch() {
         lastKey = null;
-        last = Proposal.NONE;
+        lastProposal = Proposal.NONE;
     }
 
     /// Returns a page of registers without waiting for the disk.
@@ -62,19 +62,19 @@ final class Registers {
     /// @throws RowOnDisk if the page must first be loaded from disk
     List<PaxosMessage.Listed> page(WantedRows wanted, boolean withValues) {
         List<PaxosMessage.Listed> page = new ArrayList<>();
-        for (KeyedRow one : wanted.isPage() ? rows.afterInMemory(wanted) : List.<KeyedRow>of()) {
-            Proposal proposal = Proposal.of(one.row());
-            page.add(new PaxosMessage.Listed(one.key(), withValues ? proposal : proposal.withoutState()));
+        for (KeyedRow keyedRow : wanted.isPage() ? rows.readPageInMemory(wanted) : List.<KeyedRow>of()) {
+            Proposal proposal = Proposal.fromRow(keyedRow.row());
+            page.add(new PaxosMessage.Listed(keyedRow.key(), withValues ? proposal : proposal.withoutState()));
         }
         return page;
     }
 
     /// Replaces a register, and logs the change.
     ///
-    /// @param before the current ballot of the register
-    void store(Key key, Ballot before, Proposal proposal) {
+    /// @param previousBallot the current ballot of the register
+    void store(Key key, Ballot previousBallot, Proposal proposal) {
         put(key, proposal);
-        step.write(ledger.store(key, before, proposal, step.now().wallMillis()));
+        step.write(ledger.store(key, previousBallot, proposal, step.now().wallMillis()));
     }
 
     private void put(Key key, Proposal proposal) {
@@ -88,13 +88,13 @@ final class Registers {
     }
 
     /// Returns the keys of the registers whose [Proposal#dueMillis] has passed.
-    List<Key> due(int limit) {
+    List<Key> dueKeys(int limit) {
         return rows.expiredBy(step.now().wallMillis(), limit);
     }
 
-    /// Hides a register from [#due] until the given time. The proposal does not change, so nothing is logged.
+    /// Hides a register from [#dueKeys] until the given time. The proposal does not change, so nothing is logged.
     void postpone(Key key, long untilMillis) {
         Row row = find(key).toRow();
-        rows.put(key, new Row(row.item().until(untilMillis), row.index()));
+        rows.put(key, new Row(row.item().withExpiry(untilMillis), row.index()));
     }
 }

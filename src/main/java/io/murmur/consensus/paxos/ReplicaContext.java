@@ -17,7 +17,7 @@ final class ReplicaContext {
     final Safeguards safeguards;
 
     private Replicas replicas;
-    private List<NodeId> all;
+    private List<NodeId> allNodes;
     private long lastRequestId;
 
     /// Creates the context of a replica.
@@ -33,16 +33,16 @@ final class ReplicaContext {
             long lastRequestId) {
         this.self = self;
         this.replicas = replicas;
-        this.all = replicas.all();
+        this.allNodes = replicas.all();
         this.step = step;
         this.settings = settings;
         this.safeguards = safeguards;
         this.lastRequestId = lastRequestId;
     }
 
-    void follow(Replicas next) {
-        replicas = next;
-        all = next.all();
+    void updateReplicas(Replicas newReplicas) {
+        replicas = newReplicas;
+        allNodes = newReplicas.all();
     }
 
     Replicas replicas() {
@@ -50,8 +50,8 @@ final class ReplicaContext {
     }
 
     /// Returns all nodes that have a replica, including a joining node. See [Replicas#all].
-    List<NodeId> all() {
-        return all;
+    List<NodeId> allNodes() {
+        return allNodes;
     }
 
     long epoch() {
@@ -76,7 +76,7 @@ final class ReplicaContext {
     }
 
     /// Returns the time at which to resend a request that has already been resent `resends` times.
-    long resendNanos(int resends) {
+    long nextResendNanos(int resends) {
         return step.now().nanosAfterMillis((long) settings.resendMillis() << Math.min(resends, DOUBLINGS_MAX));
     }
 }

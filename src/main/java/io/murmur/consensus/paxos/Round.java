@@ -25,9 +25,9 @@ record Round(Proposal latest, int agreed, State state) {
 
     /// Returns the initial state of a round.
     ///
-    /// @param known for an accept, the proposal to accept. Otherwise the proposal that the local acceptor holds
-    static Round begin(Proposal known) {
-        return new Round(known, 0, State.OPEN);
+    /// @param knownProposal for an accept, the proposal to accept. Otherwise the proposal that the local acceptor holds
+    static Round begin(Proposal knownProposal) {
+        return new Round(knownProposal, 0, State.OPEN);
     }
 
     boolean hasAgreed(int index) {
@@ -35,14 +35,14 @@ record Round(Proposal latest, int agreed, State state) {
     }
 
     /// Returns the state of this round after a reply to its request.
-    Round on(NodeId from, PaxosMessage.Answer answer, Replicas replicas, Safeguards safeguards) {
-        List<NodeId> all = replicas.all();
-        int index = all.indexOf(from);
+    Round afterReply(NodeId from, PaxosMessage.Answer answer, Replicas replicas, Safeguards safeguards) {
+        List<NodeId> nodes = replicas.all();
+        int index = nodes.indexOf(from);
         if (state != State.OPEN || index < 0) {
             return this;
         }
         // Null means that this reply fails the round.
-        Proposal next = switch (answer) {
+        Proposal newLatest = switch (answer) {
             case PaxosMessage.Refused _ -> null;
             case PaxosMessage.Accepted _ -> latest;
             case PaxosMessage.Holds(_, var accepted) -> accepted.equals(latest.ballot()) ? latest : null;
@@ -51,12 +51,12 @@ record Round(Proposal latest, int agreed, State state) {
                         ? newer
                         : latest;
         };
-        if (next == null) {
+        if (newLatest == null) {
             return new Round(latest, agreed, State.FAILED);
         }
-        int nowAgreed = agreed | 1 << index;
-        boolean hasMajority = replicas.isMajority(node -> (nowAgreed >> all.indexOf(node) & 1) != 0)
+        int newAgreed = agreed | 1 << index;
+        boolean hasMajority = replicas.isMajority(node -> (newAgreed >> nodes.indexOf(node) & 1) != 0)
                 || (answer instanceof PaxosMessage.Holds && !safeguards.has(Safeguard.READ_FROM_MAJORITY));
-        return new Round(next, nowAgreed, hasMajority ? State.SUCCEEDED : State.OPEN);
+        return new Round(newLatest, newAgreed, hasMajority ? State.SUCCEEDED : State.OPEN);
     }
 }

@@ -17,28 +17,28 @@ final class Survey {
 
     private final ReplicaContext context;
     private final PaxosMessage.AskPage request;
-    private final Collection<NodeId> withValues;
+    private final Collection<NodeId> valueSources;
     private final Map<NodeId, PaxosMessage.Page> pages = new TreeMap<>();
-    private int sends;
+    private int sendCount;
     private long resendNanos;
 
     /// Sends the request to all reachable replicas, including this one.
     ///
-    /// @param withValues the replicas that should send the values too, and not only the ballots
-    Survey(ReplicaContext context, PaxosMessage.Terms terms, WantedRows rows, Collection<NodeId> withValues) {
+    /// @param valueSources the replicas that should send the values too, and not only the ballots
+    Survey(ReplicaContext context, PaxosMessage.Terms terms, WantedRows rows, Collection<NodeId> valueSources) {
         this.context = context;
         // This is a template. `send` decides for each replica whether to request values.
         this.request = new PaxosMessage.AskPage(context.nextRequestId(), context.epoch(), terms, rows, false);
-        this.withValues = withValues;
+        this.valueSources = valueSources;
         send();
     }
 
     /// Sends the request to the replicas that have not replied as voters. Another replica that has replied as a
     /// non-voter is asked again, because it may have been filled in the meantime.
     private void send() {
-        resendNanos = context.resendNanos(sends++);
-        for (NodeId node : context.all()) {
-            if (context.isReachable(node) && !(isVoter(node) || (node.equals(context.self) && has(node)))) {
+        resendNanos = context.nextResendNanos(sendCount++);
+        for (NodeId node : context.allNodes()) {
+            if (context.isReachable(node) && !(isVoter(node) || (node.equals(context.self) && hasReplied(node)))) {
                 context.step.send(
                         node,
                         new PaxosMessage.AskPage(
@@ -46,7 +46,7 @@ final class Survey {
                                 request.epoch(),
                                 request.terms(),
                                 request.rows(),
-                                withValues.contains(node)));
+                                valueSources.contains(node)));
             }
         }
     }
@@ -57,18 +57,18 @@ final class Survey {
         }
     }
 
-    void take(NodeId from, PaxosMessage.Page page) {
-        if (page.requestId() == request.requestId() && context.all().contains(from) && !isVoter(from)) {
+    void receive(NodeId from, PaxosMessage.Page page) {
+        if (page.requestId() == request.requestId() && context.allNodes().contains(from) && !isVoter(from)) {
             pages.put(from, page);
         }
     }
 
     /// Returns whether the request had to be sent again.
-    boolean isLate() {
-        return sends > 1;
+    boolean wasResent() {
+        return sendCount > 1;
     }
 
-    boolean has(NodeId node) {
+    boolean hasReplied(NodeId node) {
         return pages.containsKey(node);
     }
 
@@ -88,7 +88,7 @@ final class Survey {
 
     /// Returns the last key that all received pages cover, or null if no replica has further keys.
     @Nullable
-    Key upTo() {
+    Key lastCoveredKey() {
         return pages.values().stream()
                 .filter(page -> !page.registers().isEmpty())
                 .map(page -> page.registers().getLast().key())
@@ -96,31 +96,31 @@ final class Survey {
                 .orElse(null);
     }
 
-    /// Returns every register up to [#upTo] that at least one replica has.
+    /// Returns every register up to [#lastCoveredKey] that at least one replica has.
     NavigableMap<Key, Copies> registers() {
-        NavigableMap<Key, Copies> all = new TreeMap<>();
+        NavigableMap<Key, Copies> copiesByKey = new TreeMap<>();
         pages.forEach((node, page) -> page.registers()
-                .forEach(one ->
-                        all.computeIfAbsent(one.key(), _ -> new Copies()).held.put(node, one.proposal())));
-        Key last = upTo();
-        return last == null ? all : all.headMap(last, true);
+                .forEach(item ->
+                        copiesByKey.computeIfAbsent(item.key(), _ -> new Copies()).proposalsByNode.put(node, item.proposal())));
+        Key lastKey = lastCoveredKey();
+        return lastKey == null ? copiesByKey : copiesByKey.headMap(lastKey, true);
     }
 
     /// The copies of one register at the replicas that have replied.
     final class Copies {
 
-        private final Map<NodeId, Proposal> held = new TreeMap<>();
+        private final Map<NodeId, Proposal> proposalsByNode = new TreeMap<>();
 
-        Proposal at(NodeId node) {
-            return held.getOrDefault(node, Proposal.NONE);
+        Proposal proposalAt(NodeId node) {
+            return proposalsByNode.getOrDefault(node, Proposal.NONE);
         }
 
         /// Returns the latest proposal among the given replicas. It includes the value if any replica has sent that
         /// value.
         Proposal latestAt(Predicate<NodeId> nodes) {
             Ballot latest = Ballot.NONE;
-            for (NodeId node : held.keySet()) {
-                latest = nodes.test(node) ? latest.max(at(node).ballot()) : latest;
+            for (NodeId node : proposalsByNode.keySet()) {
+                latest = nodes.test(node) ? latest.max(proposalAt(node).ballot()) : latest;
             }
             return withBallot(latest);
         }
@@ -129,9 +129,9 @@ final class Survey {
         @Nullable
         Proposal agreedBy(Replicas voters) {
             for (NodeId node : pages.keySet()) {
-                Ballot ballot = at(node).ballot();
+                Ballot ballot = proposalAt(node).ballot();
                 if (voters.isMajority(
-                        other -> isVoter(other) && at(other).ballot().equals(ballot))) {
+                        other -> isVoter(other) && proposalAt(other).ballot().equals(ballot))) {
                     return withBallot(ballot);
                 }
             }
@@ -141,8 +141,8 @@ final class Survey {
         /// Returns the proposal with this ballot, preferably a copy that includes its value.
         private Proposal withBallot(Ballot ballot) {
             Proposal found = Proposal.NONE;
-            for (Proposal one : held.values()) {
-                found = one.ballot().equals(ballot) && (one.isComplete() || !found.exists()) ? one : found;
+            for (Proposal item : proposalsByNode.values()) {
+                found = item.ballot().equals(ballot) && (item.isComplete() || !found.exists()) ? item : found;
             }
             return found;
         }

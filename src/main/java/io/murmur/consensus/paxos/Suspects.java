@@ -27,21 +27,21 @@ public final class Suspects {
     /// A new reply time enters the moving average with a weight of 1 divided by this number.
     private static final int SMOOTHING = 16;
 
-    private final ToLongFunction<NodeId> heardNanos;
-    private final Map<NodeId, Long> sinceNanos = new TreeMap<>();
-    private final Map<NodeId, Long> probeNanos = new TreeMap<>();
-    private final Map<NodeId, Long> probationNanos = new TreeMap<>();
+    private final ToLongFunction<NodeId> lastFrameNanos;
+    private final Map<NodeId, Long> suspectedAtNanos = new TreeMap<>();
+    private final Map<NodeId, Long> nextProbeNanos = new TreeMap<>();
+    private final Map<NodeId, Long> probationEndNanos = new TreeMap<>();
     private long averageReplyNanos;
 
     /// Creates an empty set of suspects.
     ///
-    /// @param heardNanos returns the time at which the last frame from a node arrived
-    public Suspects(ToLongFunction<NodeId> heardNanos) {
-        this.heardNanos = heardNanos;
+    /// @param lastFrameNanos returns the time at which the last frame from a node arrived
+    public Suspects(ToLongFunction<NodeId> lastFrameNanos) {
+        this.lastFrameNanos = lastFrameNanos;
     }
 
     /// Adds the reply time of a command to the average.
-    void answered(long nanos) {
+    void recordReplyTime(long nanos) {
         averageReplyNanos += (Math.min(nanos, REPLY_NANOS_MAX) - averageReplyNanos) / SMOOTHING;
     }
 
@@ -51,40 +51,40 @@ public final class Suspects {
     boolean isSilent(NodeId node, long sentNanos, int doublings, Now now) {
         long timeoutNanos = Math.max(TIMEOUT_NANOS_MIN, TIMEOUT_FACTOR * averageReplyNanos) << doublings;
         return now.hasReached(sentNanos + timeoutNanos)
-                && (now.hasReached(heardNanos.applyAsLong(node) + timeoutNanos) || isOnProbation(node, now));
+                && (now.hasReached(lastFrameNanos.applyAsLong(node) + timeoutNanos) || isOnProbation(node, now));
     }
 
-    void noteUnreachable(NodeId node, Now now) {
-        probationNanos.put(node, now.nanosAfterMillis(PROBATION_MILLIS));
+    void startProbation(NodeId node, Now now) {
+        probationEndNanos.put(node, now.nanosAfterMillis(PROBATION_MILLIS));
     }
 
     private boolean isOnProbation(NodeId node, Now now) {
-        Long until = probationNanos.get(node);
-        return until != null && !now.hasReached(until);
+        Long endNanos = probationEndNanos.get(node);
+        return endNanos != null && !now.hasReached(endNanos);
     }
 
     void add(NodeId node, Now now) {
-        sinceNanos.put(node, now.nanos());
+        suspectedAtNanos.put(node, now.nanos());
     }
 
     /// Returns whether a node is a suspect. It stays one until a frame arrives from it.
-    boolean has(NodeId node) {
-        Long since = sinceNanos.isEmpty() ? null : sinceNanos.get(node);
+    boolean isSuspect(NodeId node) {
+        Long suspectedNanos = suspectedAtNanos.isEmpty() ? null : suspectedAtNanos.get(node);
         // A frame has arrived since the suspicion began. Subtracting keeps the comparison valid if the clock
         // overflows.
-        if (since != null && heardNanos.applyAsLong(node) - since > 0) {
-            sinceNanos.remove(node);
+        if (suspectedNanos != null && lastFrameNanos.applyAsLong(node) - suspectedNanos > 0) {
+            suspectedAtNanos.remove(node);
             return false;
         }
-        return since != null;
+        return suspectedNanos != null;
     }
 
     /// Returns whether the next probe should be sent to a suspect, and if so, restarts the probe interval.
     boolean isProbeDue(NodeId node, Now now) {
-        Long due = probeNanos.get(node);
-        boolean isDue = due == null || now.hasReached(due);
+        Long dueNanos = nextProbeNanos.get(node);
+        boolean isDue = dueNanos == null || now.hasReached(dueNanos);
         if (isDue) {
-            probeNanos.put(node, now.nanosAfterMillis(PROBE_MILLIS));
+            nextProbeNanos.put(node, now.nanosAfterMillis(PROBE_MILLIS));
         }
         return isDue;
     }

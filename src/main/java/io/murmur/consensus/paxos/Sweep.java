@@ -29,7 +29,7 @@ final class Sweep {
     /// values. Copying them then costs less than deciding each register again.
     private static final int COPY_THRESHOLD = 8;
 
-    private static final int ALL_RANGES = (1 << Ledger.RANGES) - 1;
+    private static final int ALL_RANGES = (1 << Ledger.RANGE_COUNT) - 1;
     private static final WantedRows NO_ROWS = new WantedRows(null, 0);
 
     enum Purpose {
@@ -51,7 +51,7 @@ final class Sweep {
     }
 
     /// The parts of a replica that a sweep uses.
-    record Parts(ReplicaContext context, Acceptor acceptor, Proposer proposer, PaxosNode node) {}
+    record Dependencies(ReplicaContext context, Acceptor acceptor, Proposer proposer, PaxosNode node) {}
 
     final Purpose purpose;
 
@@ -65,52 +65,52 @@ final class Sweep {
     private Phase phase;
     private long era;
     private PurgeHistory purgeHistory = PurgeHistory.NONE;
-    private Key after;
+    private Key pageStart;
     private @Nullable Survey survey;
-    private @Nullable NodeId source;
+    private @Nullable NodeId valueSource;
     private boolean withValues;
-    private long purgesBefore;
+    private long purgeCountAtPageStart;
     private int pendingDecisions;
     private boolean hasChanged;
 
     /// The key after which to continue when the registers of this page are decided, or null after the last page.
-    private @Nullable Key next;
+    private @Nullable Key nextPageStart;
 
     /// Creates a sweep.
     ///
     /// @param survivors the replicas that a recovery reads from
     /// @param ranges a bit set of the key ranges to visit, which must not be empty
-    private Sweep(Parts parts, Purpose purpose, List<NodeId> survivors, int ranges) {
-        this.context = parts.context();
-        this.acceptor = parts.acceptor();
-        this.proposer = parts.proposer();
-        this.node = parts.node();
+    private Sweep(Dependencies dependencies, Purpose purpose, List<NodeId> survivors, int ranges) {
+        this.context = dependencies.context();
+        this.acceptor = dependencies.acceptor();
+        this.proposer = dependencies.proposer();
+        this.node = dependencies.node();
         this.purpose = purpose;
         this.survivors = survivors;
         this.ranges = ranges;
         this.phase = purpose == Purpose.REPAIR ? Phase.PAGES : Phase.READ_ERA;
-        this.after = Ledger.startOf(Integer.numberOfTrailingZeros(ranges));
-        this.next = after;
+        this.pageStart = Ledger.startOf(Integer.numberOfTrailingZeros(ranges));
+        this.nextPageStart = pageStart;
         this.withValues = purpose == Purpose.FILL;
     }
 
-    static Sweep fill(Parts parts) {
-        return new Sweep(parts, Purpose.FILL, List.of(), ALL_RANGES);
+    static Sweep fill(Dependencies dependencies) {
+        return new Sweep(dependencies, Purpose.FILL, List.of(), ALL_RANGES);
     }
 
-    static Sweep recover(Parts parts, List<NodeId> survivors) {
-        return new Sweep(parts, Purpose.RECOVER, survivors, ALL_RANGES);
+    static Sweep recover(Dependencies dependencies, List<NodeId> survivors) {
+        return new Sweep(dependencies, Purpose.RECOVER, survivors, ALL_RANGES);
     }
 
-    static Sweep move(Parts parts) {
-        return new Sweep(parts, Purpose.MOVE, List.of(), ALL_RANGES);
+    static Sweep move(Dependencies dependencies) {
+        return new Sweep(dependencies, Purpose.MOVE, List.of(), ALL_RANGES);
     }
 
     /// Returns a sweep that repairs some key ranges.
     ///
     /// @param ranges a bit set of the ranges, see [Ledger#digests]
-    static Sweep repair(Parts parts, int ranges) {
-        return new Sweep(parts, Purpose.REPAIR, List.of(), ranges);
+    static Sweep repair(Dependencies dependencies, int ranges) {
+        return new Sweep(dependencies, Purpose.REPAIR, List.of(), ranges);
     }
 
     boolean isDone() {
@@ -124,7 +124,7 @@ final class Sweep {
 
     /// Returns whether the sweep is waiting for replicas that do not reply or do not vote.
     boolean isStuck() {
-        return survey != null && survey.isLate();
+        return survey != null && survey.wasResent();
     }
 
     /// Returns the combined purge history of the replicas that have replied.
@@ -139,9 +139,9 @@ final class Sweep {
         node.releasePermit(this);
     }
 
-    void take(NodeId from, PaxosMessage.Page page) {
+    void receive(NodeId from, PaxosMessage.Page page) {
         if (survey != null) {
-            survey.take(from, page);
+            survey.receive(from, page);
         }
     }
 
@@ -153,10 +153,10 @@ final class Sweep {
 
     /// Processes the pages that have arrived, and requests the next pages.
     void proceed() {
-        Survey current = survey;
-        if (current != null && isComplete(current) && context.step.hasRoom()) {
+        Survey currentSurvey = survey;
+        if (currentSurvey != null && isComplete(currentSurvey) && context.step.hasBatchCapacity()) {
             survey = null;
-            use(current);
+            processSurvey(currentSurvey);
         }
         if (survey != null || pendingDecisions > 0 || isDone()) {
             return;
@@ -164,15 +164,15 @@ final class Sweep {
         node.releasePermit(this);
         if (phase != Phase.PAGES) {
             survey = new Survey(context, new PaxosMessage.Terms(era, 0, purgeHistory), NO_ROWS, List.of());
-        } else if (next == null) {
+        } else if (nextPageStart == null) {
             end();
         } else if ((!context.isBeingCopied() || context.step.mayCopy())
                 && node.tryAcquirePermit(this, context.step.now())) {
-            after = next;
-            purgesBefore = acceptor.purges();
-            var rows = new WantedRows(after, context.settings.pageRows());
-            long active = context.safeguards.has(Safeguard.NEW_ERA_BEFORE_FILL) ? era : 0;
-            survey = new Survey(context, new PaxosMessage.Terms(era, active, purgeHistory), rows, sourcesOfValues());
+            pageStart = nextPageStart;
+            purgeCountAtPageStart = acceptor.purgeCount();
+            var rows = new WantedRows(pageStart, context.settings.pageRows());
+            long activeEra = context.safeguards.has(Safeguard.NEW_ERA_BEFORE_FILL) ? era : 0;
+            survey = new Survey(context, new PaxosMessage.Terms(era, activeEra, purgeHistory), rows, sourcesOfValues());
         }
     }
 
@@ -180,33 +180,33 @@ final class Sweep {
         if (purpose == Purpose.RECOVER) {
             return survivors;
         }
-        return withValues && source != null ? List.of(source) : List.of();
+        return withValues && valueSource != null ? List.of(valueSource) : List.of();
     }
 
     /// Returns whether enough replicas have replied. A majority is sufficient, but the sweep briefly waits for the
     /// other reachable replicas, because their pages can prove that more values are chosen.
-    private boolean isComplete(Survey current) {
-        if (!current.has(context.self)) {
+    private boolean isComplete(Survey currentSurvey) {
+        if (!currentSurvey.hasReplied(context.self)) {
             return false;
         } else if (purpose == Purpose.RECOVER) {
-            return survivors.stream().allMatch(current::has);
+            return survivors.stream().allMatch(currentSurvey::hasReplied);
         }
-        return current.hasMajority()
+        return currentSurvey.hasMajority()
                 && (phase != Phase.PAGES
-                        || current.isLate()
-                        || context.all().stream().allMatch(one -> current.has(one) || !context.isReachable(one)));
+                        || currentSurvey.wasResent()
+                        || context.allNodes().stream().allMatch(item -> currentSurvey.hasReplied(item) || !context.isReachable(item)));
     }
 
-    private void use(Survey current) {
-        source = context.replicas().voters().stream()
-                .filter(one -> !one.equals(context.self) && current.isVoter(one))
+    private void processSurvey(Survey currentSurvey) {
+        valueSource = context.replicas().voters().stream()
+                .filter(item -> !item.equals(context.self) && currentSurvey.isVoter(item))
                 .findFirst()
                 .orElse(null);
-        current.pages().forEach(page -> purgeHistory = purgeHistory.with(page.purgeHistory()));
+        currentSurvey.pages().forEach(page -> purgeHistory = purgeHistory.merge(page.purgeHistory()));
         switch (phase) {
             case READ_ERA -> {
                 era = 1
-                        + current.pages().stream()
+                        + currentSurvey.pages().stream()
                                 .mapToLong(PaxosMessage.Page::era)
                                 .max()
                                 .orElse(0);
@@ -218,70 +218,70 @@ final class Sweep {
                 phase = Phase.RESERVE_ERA;
             }
             case RESERVE_ERA -> phase = Phase.PAGES;
-            case PAGES -> usePage(current);
+            case PAGES -> processPage(currentSurvey);
             case DONE -> {}
         }
     }
 
-    private void usePage(Survey current) {
+    private void processPage(Survey currentSurvey) {
         if (context.isBeingCopied()) {
-            current.pages()
+            currentSurvey.pages()
                     .forEach(page -> page.registers()
-                            .forEach(one -> context.step.copied((long) one.key().length()
-                                    + one.proposal().state().length())));
+                            .forEach(item -> context.step.recordCopiedBytes((long) item.key().length()
+                                    + item.proposal().state().length())));
         }
         Invariant.check(purpose == Purpose.REPAIR || era > 0, "only a repair may read pages without a new era");
-        NavigableMap<Key, Survey.Copies> registers = current.registers();
+        NavigableMap<Key, Survey.Copies> registers = currentSurvey.registers();
         long behind = registers.values().stream()
-                .filter(copies -> copies.latestAt(current::isVoter)
+                .filter(copies -> copies.latestAt(currentSurvey::isVoter)
                         .ballot()
-                        .isAfter(copies.at(context.self).ballot()))
+                        .isAfter(copies.proposalAt(context.self).ballot()))
                 .count();
         boolean hadValues = withValues || purpose == Purpose.RECOVER;
         withValues = behind > COPY_THRESHOLD || 2 * behind > registers.size();
         // If values are needed but were not requested, `nextPageStart` stays, and the same page is read again with
         // values.
         if (hadValues || !withValues) {
-            next = behind(current.upTo());
-            registers.forEach((key, copies) -> update(key, copies, current));
+            nextPageStart = behind(currentSurvey.lastCoveredKey());
+            registers.forEach((key, copies) -> updateRegister(key, copies, currentSurvey));
         }
     }
 
     /// Returns the key after which the next page begins, skipping ranges that are not swept, or null if the sweep is
     /// complete.
-    private @Nullable Key behind(@Nullable Key last) {
+    private @Nullable Key behind(@Nullable Key lastKey) {
         // Shift the bit set so that bit 0 is the range of the last key.
-        int rest = last == null ? 0 : ranges >> Ledger.rangeOf(last);
-        if (last == null || rest == 0) {
+        int remainingRanges = lastKey == null ? 0 : ranges >> Ledger.rangeOf(lastKey);
+        if (lastKey == null || remainingRanges == 0) {
             return null;
         }
-        return (rest & 1) != 0 ? last : Ledger.startOf(Ledger.rangeOf(last) + Integer.numberOfTrailingZeros(rest));
+        return (remainingRanges & 1) != 0 ? lastKey : Ledger.startOf(Ledger.rangeOf(lastKey) + Integer.numberOfTrailingZeros(remainingRanges));
     }
 
-    private void update(Key key, Survey.Copies copies, Survey current) {
-        Proposal latest = copies.latestAt(current::isVoter);
+    private void updateRegister(Key key, Survey.Copies copies, Survey currentSurvey) {
+        Proposal latest = copies.latestAt(currentSurvey::isVoter);
         Proposal chosen = context.safeguards.has(Safeguard.COPY_ONLY_CHOSEN)
                 ? copies.agreedBy(Replicas.first(context.replicas().voters()))
                 : latest;
-        Ballot own = copies.at(context.self).ballot();
+        Ballot ownBallot = copies.proposalAt(context.self).ballot();
         boolean isSettled = switch (purpose) {
-            case RECOVER -> replace(key, own, copies.latestAt(survivors::contains));
-            case FILL -> chosen != null && replace(key, own, chosen);
+            case RECOVER -> replace(key, ownBallot, copies.latestAt(survivors::contains));
+            case FILL -> chosen != null && replace(key, ownBallot, chosen);
             // Nothing to do if this replica is current, or if copying the chosen value makes it current.
-            case REPAIR -> !latest.ballot().isAfter(own) || !latest.ballot().isAfter(learn(key, chosen));
-            case MOVE -> chosen != null && isAtBothMajorities(key, chosen, copies, current);
+            case REPAIR -> !latest.ballot().isAfter(ownBallot) || !latest.ballot().isAfter(learn(key, chosen));
+            case MOVE -> chosen != null && isAtBothMajorities(key, chosen, copies, currentSurvey);
         };
         if (!isSettled) {
-            decide(key, latest.ballot());
+            decideAgain(key, latest.ballot());
         }
     }
 
     /// Replaces a register on a replica that does not vote. Returns false if no replica has sent the value.
-    private boolean replace(Key key, Ballot own, Proposal wanted) {
-        if (!own.equals(wanted.ballot()) && wanted.isComplete()) {
+    private boolean replace(Key key, Ballot ownBallot, Proposal wanted) {
+        if (!ownBallot.equals(wanted.ballot()) && wanted.isComplete()) {
             copy(key, wanted);
         }
-        return own.equals(wanted.ballot()) || wanted.isComplete();
+        return ownBallot.equals(wanted.ballot()) || wanted.isComplete();
     }
 
     /// Copies a later chosen value to a voter, unless the key may have been deleted and purged since the page was
@@ -289,26 +289,26 @@ final class Sweep {
     ///
     /// @return the ballot that this replica holds afterwards
     private Ballot learn(Key key, @Nullable Proposal chosen) {
-        Ballot own = acceptor.held(key).ballot();
-        boolean mayBePurged = acceptor.purges() != purgesBefore && context.safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
-        if (chosen == null || !chosen.ballot().isAfter(own) || !chosen.isComplete() || mayBePurged) {
-            return own;
+        Ballot ownBallot = acceptor.held(key).ballot();
+        boolean mayBePurged = acceptor.purgeCount() != purgeCountAtPageStart && context.safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
+        if (chosen == null || !chosen.ballot().isAfter(ownBallot) || !chosen.isComplete() || mayBePurged) {
+            return ownBallot;
         }
         copy(key, chosen);
         return chosen.ballot();
     }
 
     /// Returns whether majorities of both the old and the new replicas hold the chosen value or a later one.
-    private boolean isAtBothMajorities(Key key, Proposal chosen, Survey.Copies copies, Survey current) {
-        Ballot shown = copies.at(context.self).ballot();
-        Ballot own = chosen.ballot().isAfter(shown) ? learn(key, chosen) : shown;
+    private boolean isAtBothMajorities(Key key, Proposal chosen, Survey.Copies copies, Survey currentSurvey) {
+        Ballot reportedBallot = copies.proposalAt(context.self).ballot();
+        Ballot ownBallot = chosen.ballot().isAfter(reportedBallot) ? learn(key, chosen) : reportedBallot;
         return context.replicas()
-                .isMajority(one -> current.isVoter(one)
+                .isMajority(item -> currentSurvey.isVoter(item)
                         && !chosen.ballot()
                                 .isAfter(
-                                        one.equals(context.self)
-                                                ? own
-                                                : copies.at(one).ballot()));
+                                        item.equals(context.self)
+                                                ? ownBallot
+                                                : copies.proposalAt(item).ballot()));
     }
 
     private void copy(Key key, Proposal proposal) {
@@ -317,15 +317,15 @@ final class Sweep {
         acceptor.copy(key, proposal);
     }
 
-    private void decide(Key key, Ballot seen) {
+    private void decideAgain(Key key, Ballot seenBallot) {
         hasChanged = true;
         context.step.count(PaxosMeter.Event.REPAIR);
         pendingDecisions++;
-        proposer.rewrite(key, seen, chosen -> {
+        proposer.rewrite(key, seenBallot, chosen -> {
             pendingDecisions--;
             if (chosen == null) {
                 // The round has timed out, so read this page again.
-                next = after;
+                nextPageStart = pageStart;
             } else if (!isDone() && !acceptor.isVoter()) {
                 acceptor.copy(key, chosen);
             }

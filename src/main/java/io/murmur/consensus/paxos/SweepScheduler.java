@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// purpose. A replica runs only one sweep at a time. Not thread-safe.
 final class SweepScheduler {
 
-    private final Sweep.Parts parts;
+    private final Sweep.Dependencies dependencies;
     private final ReplicaContext context;
     private final Acceptor acceptor;
     private final Ledger ledger;
@@ -22,7 +22,7 @@ final class SweepScheduler {
 
     /// The surviving nodes of the current recovery. It is null if there is no recovery, or once it has filled this
     /// replica.
-    private @Nullable Set<NodeId> recovery;
+    private @Nullable Set<NodeId> recoverySurvivors;
 
     private boolean isUpToDate;
     private boolean isMoveWanted;
@@ -30,12 +30,12 @@ final class SweepScheduler {
 
     /// The number of ledger entries at the end of the last fill or move. Its result is durable when these entries are
     /// on disk.
-    private long finishedEntries;
+    private long entryCountAtFinish;
 
-    SweepScheduler(Sweep.Parts parts, Ledger ledger) {
-        this.parts = parts;
-        this.context = parts.context();
-        this.acceptor = parts.acceptor();
+    SweepScheduler(Sweep.Dependencies dependencies, Ledger ledger) {
+        this.dependencies = dependencies;
+        this.context = dependencies.context();
+        this.acceptor = dependencies.acceptor();
         this.ledger = ledger;
         this.digestExchange = new DigestExchange(context, ledger);
     }
@@ -59,16 +59,16 @@ final class SweepScheduler {
     ///
     /// @param survivors the nodes whose data has survived, or null when the recovery is over
     void recover(@Nullable Set<NodeId> survivors) {
-        Set<NodeId> next = acceptor.isVoter() ? null : survivors;
-        if (!Objects.equals(next, recovery)) {
-            recovery = next;
+        Set<NodeId> newSurvivors = acceptor.isVoter() ? null : survivors;
+        if (!Objects.equals(newSurvivors, recoverySurvivors)) {
+            recoverySurvivors = newSurvivors;
             cancel();
         }
     }
 
     /// Returns whether the first `entries` entries of the ledger include the result of the last fill or move.
     boolean isDurable(long entries) {
-        return entries >= finishedEntries;
+        return entries >= entryCountAtFinish;
     }
 
     /// Returns whether a move may advance to its next stage, once the result is durable. If not, it schedules the
@@ -86,20 +86,20 @@ final class SweepScheduler {
 
     /// Requests the writes that this replica has missed while the node was down.
     ///
-    /// @param mayAsk whether it is time to send the digests again
+    /// @param maySendDigests whether it is time to send the digests again
     /// @return whether the replica is making progress
-    boolean catchUp(boolean mayAsk) {
+    boolean catchUp(boolean maySendDigests) {
         if (sweep == null && acceptor.isVoter()) {
             if (!digestExchange.hasMajority()) {
-                if (mayAsk) {
+                if (maySendDigests) {
                     // `true` tells the receivers that this replica is repairing itself, so that they do not start a
                     // repair too.
-                    digestExchange.ask(true);
+                    digestExchange.sendDigests(true);
                 }
-            } else if (digestExchange.differences() == 0) {
+            } else if (digestExchange.differingRanges() == 0) {
                 isUpToDate = true;
             } else {
-                sweep = Sweep.repair(parts, digestExchange.differences());
+                sweep = Sweep.repair(dependencies, digestExchange.differingRanges());
             }
         }
         return sweep != null && !sweep.isStuck();
@@ -108,24 +108,24 @@ final class SweepScheduler {
     /// Compares the digests, and starts a repair if they keep differing. Must be called about once a second.
     void runPeriodic() {
         if (sweep == null && acceptor.isVoter() && context.safeguards.has(Safeguard.EXCHANGE)) {
-            int ranges = digestExchange.check();
+            int ranges = digestExchange.checkForDueRanges();
             if (ranges == 0) {
-                digestExchange.ask(false);
+                digestExchange.sendDigests(false);
             } else {
-                sweep = Sweep.repair(parts, ranges);
+                sweep = Sweep.repair(dependencies, ranges);
             }
         }
     }
 
-    void take(NodeId from, PaxosMessage.Summary summary) {
-        if (acceptor.isVoter() && context.all().contains(from)) {
-            digestExchange.take(from, summary, sweep != null);
+    void receive(NodeId from, PaxosMessage.Summary summary) {
+        if (acceptor.isVoter() && context.allNodes().contains(from)) {
+            digestExchange.receive(from, summary, sweep != null);
         }
     }
 
-    void take(NodeId from, PaxosMessage.Page page) {
+    void receive(NodeId from, PaxosMessage.Page page) {
         if (sweep != null) {
-            sweep.take(from, page);
+            sweep.receive(from, page);
         }
     }
 
@@ -144,47 +144,47 @@ final class SweepScheduler {
         // A replica that does not vote must be filled first. A move takes precedence over a repair.
         if (sweep == null && !acceptor.isVoter()) {
             acceptor.beginFill();
-            sweep = recovery == null || context.self.equals(context.replicas().joining())
-                    ? Sweep.fill(parts)
-                    : Sweep.recover(parts, survivorsAmong(recovery));
+            sweep = recoverySurvivors == null || context.self.equals(context.replicas().joining())
+                    ? Sweep.fill(dependencies)
+                    : Sweep.recover(dependencies, survivorsAmong(recoverySurvivors));
         } else if (isMoveWanted && !hasMoved && (sweep == null || sweep.purpose == Sweep.Purpose.REPAIR)) {
             cancel();
-            sweep = Sweep.move(parts);
+            sweep = Sweep.move(dependencies);
         }
-        Sweep current = sweep;
-        if (current != null) {
-            current.proceed();
-            if (current.isDone()) {
+        Sweep runningSweep = sweep;
+        if (runningSweep != null) {
+            runningSweep.proceed();
+            if (runningSweep.isDone()) {
                 sweep = null;
-                finish(current);
+                finish(runningSweep);
             }
         }
     }
 
     /// Returns the replicas that a recovery reads from. If no replica of this group has survived, it returns all
     /// voters, and the group restarts with the data that they have now.
-    private List<NodeId> survivorsAmong(Set<NodeId> named) {
+    private List<NodeId> survivorsAmong(Set<NodeId> survivingNodes) {
         List<NodeId> voters = context.replicas().voters();
-        List<NodeId> survivors = voters.stream().filter(named::contains).toList();
+        List<NodeId> survivors = voters.stream().filter(survivingNodes::contains).toList();
         if (survivors.isEmpty()) {
             return voters;
         }
         return context.safeguards.has(Safeguard.RECOVER_FROM_ALL) ? survivors : List.of(survivors.getFirst());
     }
 
-    private void finish(Sweep done) {
+    private void finish(Sweep finishedSweep) {
         isUpToDate = true;
-        switch (done.purpose) {
-            case REPAIR -> digestExchange.swept(done.hasChanged());
+        switch (finishedSweep.purpose) {
+            case REPAIR -> digestExchange.onRepairEnded(finishedSweep.hasChanged());
             case MOVE -> {
                 hasMoved = true;
-                finishedEntries = ledger.entries();
+                entryCountAtFinish = ledger.entryCount();
             }
             case FILL, RECOVER -> {
-                recovery = null;
+                recoverySurvivors = null;
                 Invariant.check(!acceptor.isVoter(), "a replica must not vote while it is being filled");
-                acceptor.endFill(done.purgeHistory());
-                finishedEntries = ledger.entries();
+                acceptor.endFill(finishedSweep.purgeHistory());
+                entryCountAtFinish = ledger.entryCount();
             }
         }
     }

@@ -15,7 +15,7 @@ import java.util.List;
 /// The register that a request works on, and the way in which the request may use it.
 record Target(Key key, Use use) {
 
-    private static final int WRAPPED_AT = 2;
+    private static final int INNER_COMMAND_INDEX = 2;
 
     enum Use {
         /// The request only reads. It is safe to retry, so its reply is never stored.
@@ -28,27 +28,27 @@ record Target(Key key, Use use) {
 
     /// Finds the register and the kind of use from the operation's first command. An operation without a key uses
     /// the register [HiddenKeys#KEYLESS].
-    static Target of(GroupOperation operation, int database, CommandTable table) {
+    static Target of(GroupOperation operation, int database, CommandTable commandTable) {
         if (isGroupTask(operation)) {
             return new Target(HiddenKeys.KEYLESS, Use.READ);
         }
-        Request command = innerOf(operation);
+        Request command = unwrappedCommandOf(operation);
         if ((command.is(0, KeyCommands.FLUSH_KEY) || command.is(0, Sequenced.SETTLE)) && command.size() > 1) {
-            return new Target(Key.in(database, command.at(1)), Use.WRITE);
+            return new Target(Key.inDatabase(database, command.bytesAt(1)), Use.WRITE);
         }
-        CommandFacts facts = table.find(command.at(0));
-        facts = facts != null && table.isContainer(facts) ? table.findSubcommand(command) : facts;
+        CommandFacts facts = commandTable.find(command.bytesAt(0));
+        facts = facts != null && commandTable.isContainer(facts) ? commandTable.findSubcommand(command) : facts;
         List<Integer> keyIndexes = facts == null ? List.of() : keyIndexesIn(command, facts);
         if (facts == null || keyIndexes.isEmpty()) {
             return new Target(HiddenKeys.KEYLESS, Use.EITHER);
         }
         // Only a single command without a wrapper counts as a pure read. A wrapper such as `KV.ONCE` may write.
-        boolean isPlain = operation instanceof GroupOperation.Command(var sent) && sent.size() == command.size();
+        boolean isUnwrapped = operation instanceof GroupOperation.Command(var outerCommand) && outerCommand.size() == command.size();
         return new Target(
-                Key.in(database, command.at(keyIndexes.getFirst())),
+                Key.inDatabase(database, command.bytesAt(keyIndexes.getFirst())),
                 facts.flags().contains("write")
                         ? Use.WRITE
-                        : isPlain && facts.flags().contains("readonly") ? Use.READ : Use.EITHER);
+                        : isUnwrapped && facts.flags().contains("readonly") ? Use.READ : Use.EITHER);
     }
 
     /// Returns whether an operation concerns the whole group, and therefore runs as a [GroupTask].
@@ -59,18 +59,18 @@ record Target(Key key, Use use) {
     }
 
     /// Returns the first command of an operation, without the wrappers `KV.ONCE` and `KV.FENCE`.
-    static Request innerOf(GroupOperation operation) {
+    static Request unwrappedCommandOf(GroupOperation operation) {
         List<Request> commands = operation.commands();
         Request command = commands.isEmpty() ? Request.of("PING") : Sequenced.unwrap(commands.getFirst());
-        while ((command.is(0, "KV.ONCE") || command.is(0, LockCommands.FENCE)) && command.size() > WRAPPED_AT) {
-            command = command.from(WRAPPED_AT);
+        while ((command.is(0, "KV.ONCE") || command.is(0, LockCommands.FENCE)) && command.size() > INNER_COMMAND_INDEX) {
+            command = command.subRequest(INNER_COMMAND_INDEX);
         }
         return command;
     }
 
     private static List<Integer> keyIndexesIn(Request command, CommandFacts facts) {
         try {
-            return facts.accepts(command.size()) ? facts.keys().in(command) : List.of();
+            return facts.acceptsArgumentCount(command.size()) ? facts.keys().positionsIn(command) : List.of();
         } catch (CommandError _) {
             // The engine reports the error when it executes the command.
             return List.of();

@@ -30,12 +30,12 @@ final class TokenRaise implements GroupTask.Work {
 
     @Override
     public void proceed() {
-        List<NodeId> missing = context.safeguards.has(Safeguard.RAISE_AT_ALL_REPLICAS)
-                ? context.all().stream().filter(node -> !survey.has(node)).toList()
+        List<NodeId> unconfirmedReplicas = context.safeguards.has(Safeguard.RAISE_AT_ALL_REPLICAS)
+                ? context.allNodes().stream().filter(node -> !survey.hasReplied(node)).toList()
                 : List.of();
         // Wait for every reachable replica. Unreachable ones are not awaited.
-        if (survey.hasMajority() && missing.stream().noneMatch(context::isReachable)) {
-            task.answer(missing.isEmpty() ? Replies.OK : Replies.NULL);
+        if (survey.hasMajority() && unconfirmedReplicas.stream().noneMatch(context::isReachable)) {
+            task.complete(unconfirmedReplicas.isEmpty() ? Replies.OK : Replies.NULL);
         }
     }
 }

@@ -22,8 +22,8 @@ final class Leader implements Role {
 
         final NodeId node;
         /// The highest index that the follower has synced and that matches the leader's log.
-        long matched;
-        /// The highest index that the follower has acknowledged in the current epoch. Unlike `matched`, it
+        long matchIndex;
+        /// The highest index that the follower has acknowledged in the current epoch. Unlike `matchIndex`, it
         /// starts at 0 in each epoch. Only this index counts towards a majority.
         long held;
 
@@ -34,15 +34,15 @@ final class Leader implements Role {
         /// The last confirmation round that the follower has acknowledged.
         long round;
         /// The highest commit index that the follower has reported back.
-        long knownCommit;
+        long reportedCommitIndex;
         /// The time at which unacknowledged messages are resent.
         long resendNanos;
         /// The lowest index from which entries were sent to the follower in this term.
-        private long sentFrom;
+        private long firstSentIndex;
         /// The index of the entry that the follower last reported as missing.
-        private long missed;
+        private long missingIndex;
         /// The time from which that entry counts as lost, and is resent.
-        private long missedNanos;
+        private long missingLostAtNanos;
         /// The number of consecutive resends without a reply.
         private int resendCount;
         /// Whether sending to the follower is paused until `pauseEndNanos`.
@@ -52,22 +52,22 @@ final class Leader implements Role {
         private Progress(NodeId node, long next) {
             this.node = node;
             this.next = next;
-            this.sentFrom = next;
+            this.firstSentIndex = next;
         }
 
         /// Returns whether an entry that the follower reports as missing may still be in flight, overtaken by a later
         /// message. The leader need not resend such an entry yet.
         boolean mayBeInFlight(long index, RaftSettings settings, RaftStep step) {
             // The entry has never been sent in this term, so it cannot be in flight.
-            if (index < sentFrom) {
-                sentFrom = index;
+            if (index < firstSentIndex) {
+                firstSentIndex = index;
                 return false;
             }
-            if (index != missed) {
-                missed = index;
-                missedNanos = step.now().nanosAfterMillis(settings.resendMillis());
+            if (index != missingIndex) {
+                missingIndex = index;
+                missingLostAtNanos = step.now().nanosAfterMillis(settings.resendMillis());
             }
-            return !step.now().hasReached(missedNanos);
+            return !step.now().hasReached(missingLostAtNanos);
         }
 
         /// Restarts the resend timer. The interval doubles with each unanswered resend, because the follower may be
@@ -81,7 +81,7 @@ final class Leader implements Role {
             resendCount = Math.min(resendCount + 1, BACKOFF_STEPS_MAX);
         }
 
-        void noteReply(RaftSettings settings, RaftStep step) {
+        void onReply(RaftSettings settings, RaftStep step) {
             resendCount = 0;
             restartResendTimer(settings, step);
         }
@@ -104,12 +104,12 @@ final class Leader implements Role {
     Progress[] followers = {};
 
     /// The index of the first entry that this leader has appended in the current epoch.
-    long epochIndex;
+    long firstIndexOfEpoch;
 
     private final NodeId self;
     private Replicas replicas;
     /// The followers whose probes the leader answers after its next sync.
-    final TreeSet<NodeId> probes = new TreeSet<>();
+    final TreeSet<NodeId> pendingProbes = new TreeSet<>();
     /// The last confirmation round that has been started, see [RaftReplica#confirm].
     long round;
     /// The earliest time at which the preferred leader may be asked to take over.
@@ -131,21 +131,21 @@ final class Leader implements Role {
     ///
     /// @param index the index of the next entry that the leader appends
     void beginEpoch(Replicas next, long index) {
-        List<Progress> all = new ArrayList<>();
+        List<Progress> newFollowers = new ArrayList<>();
         for (NodeId node : next.all()) {
             if (!node.equals(self)) {
                 Progress progress = Objects.requireNonNullElseGet(follower(node), () -> new Progress(node, index));
                 // Resend unacknowledged entries. A follower that entered this epoch first has dropped those in
                 // flight.
-                progress.next = progress.matched == 0 ? progress.next : progress.matched + 1;
+                progress.next = progress.matchIndex == 0 ? progress.next : progress.matchIndex + 1;
                 progress.held = 0;
                 progress.round = 0;
-                all.add(progress);
+                newFollowers.add(progress);
             }
         }
-        followers = all.toArray(Progress[]::new);
+        followers = newFollowers.toArray(Progress[]::new);
         replicas = next;
-        epochIndex = index;
+        firstIndexOfEpoch = index;
     }
 
     @Nullable
@@ -160,17 +160,17 @@ final class Leader implements Role {
 
     /// Returns the highest index that a majority has on disk.
     ///
-    /// @param own the highest index that the leader itself has on disk
-    /// @param without a follower that does not count, or null if all count
-    long heldByMajority(long own, @Nullable NodeId without) {
-        return reachedByMajority(own, follower -> follower.node.equals(without) ? 0 : follower.held);
+    /// @param leaderValue the highest index that the leader itself has on disk
+    /// @param excluded a follower that does not count, or null if all count
+    long heldByMajority(long leaderValue, @Nullable NodeId excluded) {
+        return reachedByMajority(leaderValue, follower -> follower.node.equals(excluded) ? 0 : follower.held);
     }
 
     /// Returns the highest index that all followers have on disk.
     long heldByAll() {
         long held = Long.MAX_VALUE;
         for (Progress follower : followers) {
-            held = Math.min(held, follower.matched);
+            held = Math.min(held, follower.matchIndex);
         }
         return held;
     }
@@ -186,29 +186,29 @@ final class Leader implements Role {
 
     /// Returns the highest number that a majority of the replicas has reached. With so few replicas, counting is
     /// cheaper than sorting.
-    private long reachedByMajority(long own, ToLongFunction<Progress> reached) {
-        long greatest = 0;
+    private long reachedByMajority(long leaderValue, ToLongFunction<Progress> followerValue) {
+        long highest = 0;
         // The extra iteration stands for the leader itself.
         for (int i = 0; i <= followers.length; i++) {
-            long number = i == followers.length ? own : reached.applyAsLong(followers[i]);
-            if (number > greatest && isReachedByMajority(number, own, reached)) {
-                greatest = number;
+            long candidate = i == followers.length ? leaderValue : followerValue.applyAsLong(followers[i]);
+            if (candidate > highest && isReachedByMajority(candidate, leaderValue, followerValue)) {
+                highest = candidate;
             }
         }
-        return greatest;
+        return highest;
     }
 
-    private boolean isReachedByMajority(long number, long own, ToLongFunction<Progress> reached) {
+    private boolean isReachedByMajority(long candidate, long leaderValue, ToLongFunction<Progress> followerValue) {
         // While the group is moving, a plain count would include the wrong replicas.
         if (replicas.joining() != null || replicas.isJoint()) {
             return replicas.isMajority(node -> {
                 Progress follower = follower(node);
-                return (follower == null ? own : reached.applyAsLong(follower)) >= number;
+                return (follower == null ? leaderValue : followerValue.applyAsLong(follower)) >= candidate;
             });
         }
-        int count = own >= number ? 1 : 0;
+        int count = leaderValue >= candidate ? 1 : 0;
         for (Progress follower : followers) {
-            count += reached.applyAsLong(follower) >= number ? 1 : 0;
+            count += followerValue.applyAsLong(follower) >= candidate ? 1 : 0;
         }
         return count >= Quorums.majorityOf(followers.length + 1);
     }
@@ -216,6 +216,6 @@ final class Leader implements Role {
     /// Returns whether a follower has yet to acknowledge the last entry, the last confirmation round or the commit
     /// index.
     boolean isBehind(Progress follower, long lastIndex, long commitIndex) {
-        return follower.held < lastIndex || follower.round < round || follower.knownCommit < commitIndex;
+        return follower.held < lastIndex || follower.round < round || follower.reportedCommitIndex < commitIndex;
     }
 }

@@ -36,7 +36,7 @@ public final class LogState {
             RaftRecord.Ballot ballot, long index, long indexTerm, Membership membership, Safeguards safeguards) {
         LogState state = new LogState(membership, safeguards);
         state.apply(ballot);
-        state.entries.restart(index, indexTerm);
+        state.entries.resetTo(index, indexTerm);
         return state;
     }
 
@@ -49,7 +49,7 @@ public final class LogState {
                     vote = newVote;
                 }
             }
-            case RaftRecord.Entries(var added) -> added.forEach(this::put);
+            case RaftRecord.Entries(var newEntries) -> newEntries.forEach(this::putEntry);
             case RaftRecord.SnapshotInstalled(var index, var indexTerm, var suspensions) -> {
                 hasGap = false;
                 // This snapshot is older than the latest suspension, so it must not end that suspension.
@@ -58,9 +58,9 @@ public final class LogState {
                 }
                 // A suspended replica may have had more entries than the leader knew to be committed.
                 if (!membership.isMember() || index >= entries.baseIndex()) {
-                    entries.restart(index, indexTerm);
+                    entries.resetTo(index, indexTerm);
                 }
-                membership = membership.regained();
+                membership = membership.asMember();
             }
             case RaftRecord.Suspended(var count) -> {
                 if (count > membership.suspensions()) {
@@ -72,7 +72,7 @@ public final class LogState {
                         membership.isMember(), membership.suspensions(), Math.max(earlyTerm, membership.earlyTerm()));
             case RaftRecord.Reinstated(var suspensions) -> {
                 if (suspensions >= membership.suspensions()) {
-                    membership = membership.regained();
+                    membership = membership.asMember();
                 }
             }
         }
@@ -83,15 +83,15 @@ public final class LogState {
     /// A replay can contain entries of a deposed leader that the checkpoint has replaced. None of them may remain
     /// after the checkpoint. The log would then end with an older term, and this replica could vote for a candidate
     /// that lacks committed entries.
-    private void put(LogEntry entry) {
-        long from = Math.max(entry.index(), entries.baseIndex() + 1);
-        if (from <= entries.lastIndex()) {
-            entries.truncateFrom(from);
+    private void putEntry(LogEntry entry) {
+        long firstIndex = Math.max(entry.index(), entries.baseIndex() + 1);
+        if (firstIndex <= entries.lastIndex()) {
+            entries.truncateFrom(firstIndex);
         }
         // Terms never decrease along a log, so an entry with an older term comes from a deposed leader.
         isReplaced = entry.term() < entries.lastTerm() || (isReplaced && entry.index() > entries.lastIndex() + 1);
-        boolean isNew = entry.index() == from && !(isReplaced && safeguards.has(Safeguard.REPLAY_NO_OLDER_TERM));
-        hasGap = isNew && from > entries.lastIndex() + 1;
+        boolean isNew = entry.index() == firstIndex && !(isReplaced && safeguards.has(Safeguard.REPLAY_NO_OLDER_TERM));
+        hasGap = isNew && firstIndex > entries.lastIndex() + 1;
         if (isNew && !hasGap) {
             entries.append(entry);
         }

@@ -11,12 +11,12 @@ package io.murmur.consensus.raft;
 public record Membership(boolean isMember, long suspensions, long earlyTerm) {
 
     /// Returns the membership of a replica that has never been suspended.
-    public static Membership first(boolean isMember) {
+    public static Membership initial(boolean isMember) {
         return new Membership(isMember, 0, 0);
     }
 
     /// Returns a copy in which the replica is a member.
-    public Membership regained() {
+    public Membership asMember() {
         return new Membership(true, suspensions, earlyTerm);
     }
 }

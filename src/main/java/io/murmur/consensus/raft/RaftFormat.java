@@ -144,12 +144,12 @@ public final class RaftFormat {
         }
     }
 
-    private static List<LogEntry> readEntries(long first, BytesReader in) {
+    private static List<LogEntry> readEntries(long firstIndex, BytesReader in) {
         // Each entry takes at least one byte, so the remaining bytes limit a valid count.
         int count = in.count(in.remaining());
         LogEntry[] entries = new LogEntry[count];
         for (int i = 0; i < count; i++) {
-            entries[i] = new LogEntry(first + i, in.varint(), Value.ofOwned(in.bytes()));
+            entries[i] = new LogEntry(firstIndex + i, in.varint(), Value.ofOwned(in.bytes()));
         }
         return List.of(entries);
     }

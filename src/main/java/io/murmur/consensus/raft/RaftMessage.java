@@ -11,7 +11,7 @@ public sealed interface RaftMessage extends Message {
 
     /// Returns true if the receiver must keep its own term even if this message has a higher one. The term of a
     /// pre-vote, for example, has not started yet.
-    default boolean keepsTerms() {
+    default boolean leavesReceiverTermUnchanged() {
         return false;
     }
 
@@ -25,7 +25,7 @@ public sealed interface RaftMessage extends Message {
     record AskVote(long term, long lastIndex, long lastTerm, boolean isPreVote) implements RaftMessage {
 
         @Override
-        public boolean keepsTerms() {
+        public boolean leavesReceiverTermUnchanged() {
             return isPreVote;
         }
     }
@@ -42,7 +42,7 @@ public sealed interface RaftMessage extends Message {
         }
 
         @Override
-        public boolean keepsTerms() {
+        public boolean leavesReceiverTermUnchanged() {
             return isPreVote && isGranted;
         }
     }
@@ -109,7 +109,7 @@ public sealed interface RaftMessage extends Message {
     record AskCaughtUp(long term) implements RaftMessage {
 
         @Override
-        public boolean keepsTerms() {
+        public boolean leavesReceiverTermUnchanged() {
             return true;
         }
     }

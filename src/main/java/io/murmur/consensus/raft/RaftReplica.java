@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 ///   needs a leader.
 /// - The leader sends entries while its own disk syncs. Its own copy counts towards a majority only after [#synced],
 ///   as a follower's copy counts only after its acknowledgement.
-/// - The partition map defines the replicas ([#follow]), not the log. A replica handles only messages of its own
-///   epoch, that is, of the same version of the group's replica list.
+/// - The partition map defines the replicas ([#updateReplicas]), not the log. A replica handles only messages of its
+///   own epoch, that is, of the same version of the group's replica list.
 /// - A replica whose disk may have lost data is not a [member][#isMember] but a learner. It neither votes nor
 ///   acknowledges entries until it has installed a snapshot.
 ///
@@ -59,7 +59,7 @@ public final class RaftReplica {
     private final RandomGenerator random;
     private final LogState state;
     private final RecentEntries entries;
-    private final SyncMarks disk;
+    private final SyncMarks syncMarks;
     /// Buffered messages from epochs that this replica has not reached yet. Nodes adopt an epoch within milliseconds
     /// of each other, and a message that was dropped in that time would be resent much later.
     private final List<FutureMessage> futureMessages = new ArrayList<>();
@@ -93,7 +93,7 @@ public final class RaftReplica {
         this.entries = state.entries();
         this.settings = settings;
         this.random = random;
-        this.disk = new SyncMarks(entries.lastIndex());
+        this.syncMarks = new SyncMarks(entries.lastIndex());
         this.commitIndex = entries.baseIndex();
         if (self.equals(state.vote()) && !settings.safeguards().has(Safeguard.FOLLOW_AFTER_RESTART)) {
             // Deliberately unsafe. Only tests that switch the safeguard off resume as the leader.
@@ -118,7 +118,7 @@ public final class RaftReplica {
     /// Returns whether this replica is the leader and has committed an entry of its term. Only then does its commit
     /// index cover everything that earlier leaders have committed.
     public boolean isReady() {
-        return role instanceof Leader leading && commitIndex >= leading.firstIndex;
+        return role instanceof Leader leaderState && commitIndex >= leaderState.firstIndex;
     }
 
     public long term() {
@@ -134,7 +134,7 @@ public final class RaftReplica {
     public @Nullable NodeId leader() {
         return switch (role) {
             case Leader _ -> self;
-            case Role.Follower following -> following.leader;
+            case Role.Follower followerState -> followerState.leader;
             case Role.Candidate _ -> null;
         };
     }
@@ -152,7 +152,7 @@ public final class RaftReplica {
     /// Returns whether this replica has fully recovered from any loss of data, so that an ordinary majority can elect
     /// it.
     public boolean isVoter() {
-        long synced = Math.max(entries.baseIndex(), Math.min(disk.index(), entries.lastIndex()));
+        long synced = Math.max(entries.baseIndex(), Math.min(syncMarks.durableIndex(), entries.lastIndex()));
         return state.isMember() && entries.termAt(synced) >= membership().earlyTerm();
     }
 
@@ -161,9 +161,9 @@ public final class RaftReplica {
     public boolean isUpToDate() {
         return switch (role) {
             case Leader _ -> isReady();
-            case Role.Follower following ->
+            case Role.Follower followerState ->
                 !needsSnapshot()
-                        && commitIndex >= following.firstCommitIndex
+                        && commitIndex >= followerState.firstCommitIndex
                         && entries.termAt(commitIndex) == state.term();
             case Role.Candidate _ -> false;
         };
@@ -178,9 +178,9 @@ public final class RaftReplica {
     /// Returns whether this replica has to fetch a snapshot from its leader, because it is a learner or lacks entries
     /// that the leader has discarded.
     public boolean needsSnapshot() {
-        return role instanceof Role.Follower following
-                && following.leader != null
-                && (following.isLeftBehind || !state.isMember());
+        return role instanceof Role.Follower followerState
+                && followerState.leader != null
+                && (followerState.isLeftBehind || !state.isMember());
     }
 
     /// Returns whether this replica is a member, and how often it has been suspended.
@@ -209,18 +209,18 @@ public final class RaftReplica {
 
     /// Returns the entry at `index`, which must be higher than [#baseIndex].
     public LogEntry entry(long index) {
-        return entries.at(index);
+        return entries.entryAt(index);
     }
 
     /// Returns the last round of [#confirm] that a majority has acknowledged, or 0 if this replica is not the leader.
     public long confirmedRound() {
-        return role instanceof Leader leading ? leading.confirmedRound() : 0;
+        return role instanceof Leader leaderState ? leaderState.confirmedRound() : 0;
     }
 
     /// Returns the highest index that a majority has on disk without counting `node`, or 0 if this replica is not the
     /// leader.
-    public long heldWithout(NodeId node) {
-        return role instanceof Leader leading ? leading.heldByMajority(disk.index(), node) : 0;
+    public long majorityIndexWithout(NodeId node) {
+        return role instanceof Leader leaderState ? leaderState.heldByMajority(syncMarks.durableIndex(), node) : 0;
     }
 
     /// Returns whether this replica is asking for votes or pre-votes.
@@ -230,17 +230,17 @@ public final class RaftReplica {
 
     /// Returns, for metrics, the highest index that a follower has acknowledged to this leader. Before the follower's
     /// first acknowledgement, returns the last index of earlier terms. Returns 0 if this replica is not the leader.
-    public long heldAtMostBy(NodeId node) {
-        if (!(role instanceof Leader leading)) {
+    public long acknowledgedIndexOf(NodeId node) {
+        if (!(role instanceof Leader leaderState)) {
             return 0;
         }
-        Leader.Progress follower = leading.follower(node);
-        return follower == null || follower.matched == 0 ? leading.firstIndex - 1 : follower.matched;
+        Leader.Progress follower = leaderState.follower(node);
+        return follower == null || follower.matchIndex == 0 ? leaderState.firstIndex - 1 : follower.matchIndex;
     }
 
     /// Returns the number of records that this replica has written, for [#synced].
-    public long written() {
-        return disk.written();
+    public long writtenRecordCount() {
+        return syncMarks.writtenCount();
     }
 
     // Inputs from the owner.
@@ -266,10 +266,10 @@ public final class RaftReplica {
     /// Sends the followers all new entries and any new confirmation round. The owner calls it once at the end of each
     /// batch.
     public void flush(RaftStep step) {
-        if (role instanceof Leader leading) {
-            for (Leader.Progress follower : leading.followers) {
-                if ((maySendEntries(follower) || follower.sentRound < leading.round) && follower.maySend(step)) {
-                    sendAppend(leading, follower, step);
+        if (role instanceof Leader leaderState) {
+            for (Leader.Progress follower : leaderState.followers) {
+                if ((maySendEntries(follower) || follower.sentRound < leaderState.round) && follower.maySend(step)) {
+                    sendAppend(leaderState, follower, step);
                 }
             }
         }
@@ -279,27 +279,27 @@ public final class RaftReplica {
     /// Without these limits, the messages to a slow follower would fill the memory.
     private boolean maySendEntries(Leader.Progress follower) {
         return follower.next <= entries.lastIndex()
-                && follower.next - follower.matched <= settings.inFlightEntriesMax()
-                && entries.bytesBetween(follower.matched, follower.next)
+                && follower.next - follower.matchIndex <= settings.inFlightEntriesMax()
+                && entries.bytesBetween(follower.matchIndex, follower.next)
                         <= IN_FLIGHT_MESSAGES_MAX * settings.appendBytesMax();
     }
 
     /// Starts a recovery from the loss of a majority. Too few replicas have intact disks to elect a leader, so an
-    /// operator has declared all disks lost except those of `remaining`. If this replica is suspended, it may now
+    /// operator has declared all disks lost except those of `survivingNodes`. If this replica is suspended, it may now
     /// help to elect the remaining replica that has the newest log.
     ///
     /// The new leader needs the votes of all remaining replicas, so none of them has a newer log. Votes that were
     /// stored on a lost disk no longer matter: a candidate that relied on them is gone, and does not return with
     /// its old disk.
-    public void recover(Set<NodeId> remaining) {
-        survivors = new TreeSet<>(remaining);
+    public void recover(Set<NodeId> survivingNodes) {
+        survivors = new TreeSet<>(survivingNodes);
         isRecovering = !state.isMember();
     }
 
     /// Records a recovery that has already filled this node. Other replicas may still be filling, and their votes
-    /// count only together with the votes of all of `remaining`.
-    public void recovered(Set<NodeId> remaining) {
-        survivors = new TreeSet<>(remaining);
+    /// count only together with the votes of all of `survivingNodes`.
+    public void recovered(Set<NodeId> survivingNodes) {
+        survivors = new TreeSet<>(survivingNodes);
         isRecovering = false;
     }
 
@@ -312,33 +312,33 @@ public final class RaftReplica {
     }
 
     /// Adopts the replicas from a new partition map. This replica must still be one of them.
-    public void follow(Replicas next, RaftStep step) {
+    public void updateReplicas(Replicas next, RaftStep step) {
         boolean isNewEpoch = next.epoch() != replicas.epoch();
         replicas = effectiveReplicas(next, settings);
-        if (role instanceof Leader leading && next.voters().contains(self)) {
+        if (role instanceof Leader leaderState && next.voters().contains(self)) {
             if (isNewEpoch) {
-                leading.beginEpoch(replicas, entries.lastIndex() + 1);
+                leaderState.beginEpoch(replicas, entries.lastIndex() + 1);
                 append(Value.EMPTY, step);
             }
-            leading.handOverNanos = step.now().nanos();
-        } else if (role instanceof Role.Follower following) {
-            if (following.leader != null && !next.voters().contains(following.leader)) {
+            leaderState.handOverNanos = step.now().nanos();
+        } else if (role instanceof Role.Follower followerState) {
+            if (followerState.leader != null && !next.voters().contains(followerState.leader)) {
                 becomeFollower(null, step);
             }
-            following.confirmedRound = 0;
+            followerState.confirmedRound = 0;
         } else if (isNewEpoch) {
             becomeFollower(null, step);
         }
         // Handle the messages that arrived before this epoch did. Those of still later epochs are buffered again.
-        List<FutureMessage> kept = List.copyOf(futureMessages);
+        List<FutureMessage> bufferedMessages = List.copyOf(futureMessages);
         futureMessages.clear();
-        kept.forEach(one -> receive(one.from(), one.message(), step));
+        bufferedMessages.forEach(one -> receive(one.from(), one.message(), step));
     }
 
     /// Returns whether this replica has caught up in the current epoch, so that a move of the group may proceed to
     /// its next stage. If that is not known yet, asks the leader.
     public boolean hasCaughtUp(RaftStep step) {
-        if (role instanceof Leader leading && commitIndex >= leading.epochIndex) {
+        if (role instanceof Leader leaderState && commitIndex >= leaderState.firstIndexOfEpoch) {
             caughtUpEpoch = replicas.epoch();
         } else if (caughtUpEpoch != replicas.epoch()) {
             requireLeader(false, step);
@@ -348,17 +348,17 @@ public final class RaftReplica {
     }
 
     private void handleAskCaughtUp(NodeId from, RaftStep step) {
-        if (!(role instanceof Leader leading)) {
+        if (!(role instanceof Leader leaderState)) {
             requireLeader(false, step);
             return;
         }
-        Leader.Progress follower = leading.follower(from);
-        boolean isCommitted = commitIndex >= leading.epochIndex;
+        Leader.Progress follower = leaderState.follower(from);
+        boolean isCommitted = commitIndex >= leaderState.firstIndexOfEpoch;
         if (!settings.safeguards().has(Safeguard.COMMIT_WHILE_MOVING)
-                || (follower != null && follower.held >= leading.epochIndex && isCommitted)) {
+                || (follower != null && follower.held >= leaderState.firstIndexOfEpoch && isCommitted)) {
             sendTo(step, from, new RaftMessage.CaughtUp(state.term()));
         } else if (follower != null && follower.maySend(step)) {
-            sendAppend(leading, follower, step);
+            sendAppend(leaderState, follower, step);
         }
     }
 
@@ -387,11 +387,11 @@ public final class RaftReplica {
     ///     leader
     public void requireLeader(boolean isUnanswered, RaftStep step) {
         // Do not campaign while a vote waits for its sync. A candidate would never send that vote.
-        if (role instanceof Role.Follower following && mayLead() && following.candidate == null) {
-            if (!isLeaderResponsive(following, step)) {
+        if (role instanceof Role.Follower followerState && mayLead() && followerState.pendingVoteFor == null) {
+            if (!isLeaderResponsive(followerState, step)) {
                 becomeCandidate(true, step);
             } else if (isUnanswered) {
-                probe(following, step);
+                probe(followerState, step);
             }
         }
     }
@@ -401,8 +401,8 @@ public final class RaftReplica {
     ///
     /// @param mayCampaign whether this replica may campaign if there is no leader
     public void seekLeader(boolean mayCampaign, RaftStep step) {
-        if (role instanceof Role.Follower following && following.candidate == null && !needsSnapshot()) {
-            if (mayCampaign && mayLead() && !isLeaderResponsive(following, step)) {
+        if (role instanceof Role.Follower followerState && followerState.pendingVoteFor == null && !needsSnapshot()) {
+            if (mayCampaign && mayLead() && !isLeaderResponsive(followerState, step)) {
                 becomeCandidate(true, step);
             } else {
                 askForVotes(true, step);
@@ -416,21 +416,21 @@ public final class RaftReplica {
         sendToAll(new RaftMessage.AskCaughtUp(state.term()), step);
     }
 
-    /// Continues after the first `mark` records have reached the disk, see [#written]. Sends the votes and
+    /// Continues after the first `mark` records have reached the disk, see [#writtenRecordCount]. Sends the votes and
     /// acknowledgements that waited for the sync, and advances a leader's commit index.
     public void synced(long mark, RaftStep step) {
-        disk.synced(mark);
+        syncMarks.synced(mark);
         switch (role) {
-            case Role.Follower following -> {
-                sendVote(following, step);
-                acknowledge(following, step);
+            case Role.Follower followerState -> {
+                sendVote(followerState, step);
+                acknowledge(followerState, step);
             }
             case Role.Candidate campaign -> countVotes(campaign, step);
-            case Leader leading -> {
-                commit(leading);
-                if (!leading.probes.isEmpty() && disk.isBallotSynced()) {
-                    leading.probes.forEach(node -> announceLeadership(leading, node, step));
-                    leading.probes.clear();
+            case Leader leaderState -> {
+                advanceCommitIndex(leaderState);
+                if (!leaderState.pendingProbes.isEmpty() && syncMarks.isBallotSynced()) {
+                    leaderState.pendingProbes.forEach(node -> announceLeadership(leaderState, node, step));
+                    leaderState.pendingProbes.clear();
                 }
             }
         }
@@ -440,11 +440,11 @@ public final class RaftReplica {
     /// replicas may still need it.
     public void compact(long index) {
         Invariant.check(index <= commitIndex, "only committed entries may be compacted");
-        if (role instanceof Leader leading) {
-            entries.compact(index, leading.heldByAll(), settings.lagBytesMax());
+        if (role instanceof Leader leaderState) {
+            entries.compact(index, leaderState.heldByAll(), settings.lagBytesMax());
         } else {
-            long held = role instanceof Role.Follower following ? following.heldByAll : 0;
-            entries.compact(index, held, settings.lagBytesMax() / FOLLOWER_LAG_DIVISOR);
+            long durableIndex = role instanceof Role.Follower followerState ? followerState.heldByAll : 0;
+            entries.compact(index, durableIndex, settings.lagBytesMax() / FOLLOWER_LAG_DIVISOR);
         }
     }
 
@@ -465,8 +465,8 @@ public final class RaftReplica {
     ///
     /// @param index the index of the last entry that the snapshot includes. That entry is committed
     public void installSnapshot(long index, long indexTerm, RaftStep step) {
-        boolean hasMore = state.isMember() && entries.has(index) && entries.termAt(index) == indexTerm;
-        boolean replacesLog = !hasMore && (index > entries.baseIndex() || !state.isMember());
+        boolean containsSnapshotEnd = state.isMember() && entries.has(index) && entries.termAt(index) == indexTerm;
+        boolean replacesLog = !containsSnapshotEnd && (index > entries.baseIndex() || !state.isMember());
         if (replacesLog) {
             write(
                     new RaftRecord.SnapshotInstalled(
@@ -475,18 +475,18 @@ public final class RaftReplica {
             commitIndex = index;
         }
         commitIndex = Math.max(commitIndex, index);
-        if (role instanceof Role.Follower following) {
-            following.isLeftBehind = false;
+        if (role instanceof Role.Follower followerState) {
+            followerState.isLeftBehind = false;
             // During a recovery, a snapshot can end before this replica's previous checkpoint.
-            following.matched = replacesLog ? index : Math.max(following.matched, index);
-            following.owesAcknowledgement = true;
+            followerState.matchIndex = replacesLog ? index : Math.max(followerState.matchIndex, index);
+            followerState.owesAcknowledgement = true;
         }
     }
 
     /// Pauses sending entries to a follower, which needs none while it fetches a snapshot.
     public void pauseReplication(NodeId follower, RaftStep step) {
-        if (role instanceof Leader leading) {
-            Leader.Progress one = leading.follower(follower);
+        if (role instanceof Leader leaderState) {
+            Leader.Progress one = leaderState.follower(follower);
             if (one != null) {
                 one.pauseUntil(step.now().nanosAfterMillis(settings.electionTimeoutMillis()));
             }
@@ -496,15 +496,15 @@ public final class RaftReplica {
     /// Returns whether [#tick] has to be called. An idle replica needs no ticks.
     public boolean needsTicks(RaftStep step) {
         return switch (role) {
-            case Role.Follower following -> !state.isMember() && following.leader == null;
+            case Role.Follower followerState -> !state.isMember() && followerState.leader == null;
             case Role.Candidate _ -> true;
-            case Leader leading -> awaitsFollower(leading, step);
+            case Leader leaderState -> awaitsFollower(leaderState, step);
         };
     }
 
-    private boolean awaitsFollower(Leader leading, RaftStep step) {
-        for (Leader.Progress follower : leading.followers) {
-            if (leading.isBehind(follower, entries.lastIndex(), commitIndex) && step.isReachable(follower.node)) {
+    private boolean awaitsFollower(Leader leaderState, RaftStep step) {
+        for (Leader.Progress follower : leaderState.followers) {
+            if (leaderState.isBehind(follower, entries.lastIndex(), commitIndex) && step.isReachable(follower.node)) {
                 return true;
             }
         }
@@ -515,34 +515,34 @@ public final class RaftReplica {
     /// and a learner looks for a leader.
     public void tick(RaftStep step) {
         switch (role) {
-            case Leader leading -> {
-                resendUnacknowledged(leading, step);
-                handOver(leading, step);
+            case Leader leaderState -> {
+                resendUnacknowledged(leaderState, step);
+                handOver(leaderState, step);
             }
-            case Role.Follower following -> searchLeaderAsLearner(following, step);
+            case Role.Follower followerState -> searchLeaderAsLearner(followerState, step);
             case Role.Candidate campaign -> endElectionIfTimedOut(campaign, step);
         }
     }
 
-    private void resendUnacknowledged(Leader leading, RaftStep step) {
-        for (Leader.Progress follower : leading.followers) {
+    private void resendUnacknowledged(Leader leaderState, RaftStep step) {
+        for (Leader.Progress follower : leaderState.followers) {
             if (follower.maySend(step)
-                    && leading.isBehind(follower, entries.lastIndex(), commitIndex)
+                    && leaderState.isBehind(follower, entries.lastIndex(), commitIndex)
                     && step.now().hasReached(follower.resendNanos)) {
-                follower.next = Math.min(follower.next, follower.matched + 1);
+                follower.next = Math.min(follower.next, follower.matchIndex + 1);
                 follower.backOff();
-                sendAppend(leading, follower, step);
+                sendAppend(leaderState, follower, step);
             }
         }
     }
 
     /// Sends a pre-vote once in each election timeout while this replica is a learner that knows no leader. A learner
     /// needs a leader from which to fetch its snapshot.
-    private void searchLeaderAsLearner(Role.Follower following, RaftStep step) {
-        boolean hasAsked = following.leaderSearchNanos != Role.Follower.NEVER
-                && step.now().nanos() - following.leaderSearchNanos < settings.electionTimeoutNanos();
-        if (!state.isMember() && following.leader == null && !hasAsked) {
-            following.leaderSearchNanos = step.now().nanos();
+    private void searchLeaderAsLearner(Role.Follower followerState, RaftStep step) {
+        boolean hasAsked = followerState.leaderSearchNanos != Role.Follower.NEVER
+                && step.now().nanos() - followerState.leaderSearchNanos < settings.electionTimeoutNanos();
+        if (!state.isMember() && followerState.leader == null && !hasAsked) {
+            followerState.leaderSearchNanos = step.now().nanos();
             if (mayLead()) {
                 becomeCandidate(true, step);
             } else {
@@ -552,7 +552,7 @@ public final class RaftReplica {
     }
 
     private void endElectionIfTimedOut(Role.Candidate campaign, RaftStep step) {
-        if (step.now().hasReached(campaign.untilNanos)) {
+        if (step.now().hasReached(campaign.deadlineNanos)) {
             becomeFollower(null, step);
             if (!campaign.isPreVote) {
                 // This candidate's term has deposed the leader. An idle group would now stay without one.
@@ -563,16 +563,16 @@ public final class RaftReplica {
 
     /// Asks the preferred leader to take over, once it has all entries. The preferred leader never forces an election
     /// itself: two nodes that cannot reach each other would depose one another forever.
-    private void handOver(Leader leading, RaftStep step) {
-        Leader.Progress first = leading.follower(replicas.voters().getFirst());
-        if (first != null
-                && step.isReachable(first.node)
-                && commitIndex >= leading.firstIndex
-                && first.matched == entries.lastIndex()
-                && step.now().hasReached(leading.handOverNanos)) {
-            leading.handOverNanos = step.now().nanosAfterMillis(settings.electionTimeoutMillis());
-            leading.pausedUntilNanos = step.now().nanosAfterMillis(settings.resendMillis() / 2);
-            sendTo(step, first.node, new RaftMessage.TakeOver(state.term()));
+    private void handOver(Leader leaderState, RaftStep step) {
+        Leader.Progress preferredLeader = leaderState.follower(replicas.voters().getFirst());
+        if (preferredLeader != null
+                && step.isReachable(preferredLeader.node)
+                && commitIndex >= leaderState.firstIndex
+                && preferredLeader.matchIndex == entries.lastIndex()
+                && step.now().hasReached(leaderState.handOverNanos)) {
+            leaderState.handOverNanos = step.now().nanosAfterMillis(settings.electionTimeoutMillis());
+            leaderState.pausedUntilNanos = step.now().nanosAfterMillis(settings.resendMillis() / 2);
+            sendTo(step, preferredLeader.node, new RaftMessage.TakeOver(state.term()));
         }
     }
 
@@ -580,18 +580,18 @@ public final class RaftReplica {
     /// during that time, because the other replica would lose its election if it lacked an entry (section 3.10 of
     /// Ongaro's dissertation).
     public boolean isHandingOver(RaftStep step) {
-        return role instanceof Leader leading
-                && leading.pausedUntilNanos != null
-                && !step.now().hasReached(leading.pausedUntilNanos);
+        return role instanceof Leader leaderState
+                && leaderState.pausedUntilNanos != null
+                && !step.now().hasReached(leaderState.pausedUntilNanos);
     }
 
     /// Handles a message from another replica.
     public void receive(NodeId from, RaftMessage sent, RaftStep step) {
-        long epoch = sent instanceof RaftMessage.InEpoch later ? later.epoch() : 1;
-        RaftMessage message = sent instanceof RaftMessage.InEpoch later ? later.message() : sent;
+        long epoch = sent instanceof RaftMessage.InEpoch inEpoch ? inEpoch.epoch() : 1;
+        RaftMessage message = sent instanceof RaftMessage.InEpoch inEpoch ? inEpoch.message() : sent;
         boolean isOtherEpoch =
                 epoch != replicas.epoch() && settings.safeguards().has(Safeguard.REFUSE_OTHER_EPOCH);
-        if (!isOtherEpoch && replicas.has(from)) {
+        if (!isOtherEpoch && replicas.includes(from)) {
             adoptHigherTerm(message, step);
             dispatch(from, message, epoch, step);
         } else if (isOtherEpoch && epoch > replicas.epoch() && futureMessages.size() < IN_FLIGHT_MESSAGES_MAX) {
@@ -601,7 +601,7 @@ public final class RaftReplica {
 
     /// Becomes a follower in the sender's term if that term is higher.
     private void adoptHigherTerm(RaftMessage message, RaftStep step) {
-        if (message.term() > state.term() && !message.keepsTerms()) {
+        if (message.term() > state.term() && !message.leavesReceiverTermUnchanged()) {
             write(new RaftRecord.Ballot(message.term(), null), step);
             becomeFollower(null, step);
         }
@@ -611,7 +611,7 @@ public final class RaftReplica {
         switch (message) {
             case RaftMessage.Append append -> handleAppend(from, append, step);
             case RaftMessage.Appended reply -> handleAppended(from, reply, step);
-            case RaftMessage.AskVote ask -> handleAskVote(from, ask, step);
+            case RaftMessage.AskVote request -> handleAskVote(from, request, step);
             case RaftMessage.Vote vote -> handleVote(from, vote, step);
             case RaftMessage.Compacted compacted -> handleCompacted(from, compacted, step);
             case RaftMessage.Acknowledged acknowledged -> handleAcknowledged(acknowledged);
@@ -625,8 +625,8 @@ public final class RaftReplica {
 
     /// Writes the leader's ballot again, only to cause a sync. [#synced] then replies to the probe.
     private void handleProbe(NodeId from, long term, RaftStep step) {
-        if (role instanceof Leader leading && term == state.term()) {
-            leading.probes.add(from);
+        if (role instanceof Leader leaderState && term == state.term()) {
+            leaderState.pendingProbes.add(from);
             write(new RaftRecord.Ballot(state.term(), self), step);
         }
     }
@@ -644,11 +644,11 @@ public final class RaftReplica {
         state.apply(record);
         isRecovering &= !state.isMember();
         switch (record) {
-            case RaftRecord.Ballot _ -> disk.wroteBallot();
+            case RaftRecord.Ballot _ -> syncMarks.onBallotWritten();
             case RaftRecord.Entries(var added) ->
-                disk.wroteEntries(added.getFirst().index(), added.getLast().index());
-            case RaftRecord.SnapshotInstalled(var index, _, _) -> disk.wroteSnapshot(index);
-            case RaftRecord.Reinstated _, RaftRecord.EarlySnapshot _ -> disk.wroteBallot();
+                syncMarks.onEntriesWritten(added.getFirst().index(), added.getLast().index());
+            case RaftRecord.SnapshotInstalled(var index, _, _) -> syncMarks.onSnapshotWritten(index);
+            case RaftRecord.Reinstated _, RaftRecord.EarlySnapshot _ -> syncMarks.onBallotWritten();
             case RaftRecord.Suspended _ -> throw new InvariantViolation("a replica is suspended only at startup");
         }
         step.write(record);
@@ -663,7 +663,7 @@ public final class RaftReplica {
         Role.Follower next = new Role.Follower();
         if (leader != null) {
             next.leader = leader;
-            next.matched = commitIndex;
+            next.matchIndex = commitIndex;
         }
         role = next;
         step.roleChanged(RaftRole.FOLLOWER, state.term());
@@ -700,18 +700,18 @@ public final class RaftReplica {
 
     /// Returns whether a follower's leader is responsive: it is reachable, and it has not let a probe time out,
     /// unless it is known to be busy.
-    private boolean isLeaderResponsive(Role.Follower following, RaftStep step) {
-        return following.leader != null
-                && step.isReachable(following.leader)
-                && (following.probedNanos == Role.Follower.NEVER
-                        || step.isBusy(following.leader)
-                        || !step.now().hasReached(following.probedNanos + settings.electionTimeoutNanos()));
+    private boolean isLeaderResponsive(Role.Follower followerState, RaftStep step) {
+        return followerState.leader != null
+                && step.isReachable(followerState.leader)
+                && (followerState.probeSentNanos == Role.Follower.NEVER
+                        || step.isBusy(followerState.leader)
+                        || !step.now().hasReached(followerState.probeSentNanos + settings.electionTimeoutNanos()));
     }
 
-    private void probe(Role.Follower following, RaftStep step) {
-        if (following.leader != null && following.probedNanos == Role.Follower.NEVER) {
-            following.probedNanos = step.now().nanos();
-            sendTo(step, following.leader, new RaftMessage.Probe(state.term()));
+    private void probe(Role.Follower followerState, RaftStep step) {
+        if (followerState.leader != null && followerState.probeSentNanos == Role.Follower.NEVER) {
+            followerState.probeSentNanos = step.now().nanos();
+            sendTo(step, followerState.leader, new RaftMessage.Probe(state.term()));
         }
     }
 
@@ -722,20 +722,20 @@ public final class RaftReplica {
         sendToAll(new RaftMessage.AskVote(term, entries.lastIndex(), entries.lastTerm(), isPreVote), step);
     }
 
-    private void handleAskVote(NodeId from, RaftMessage.AskVote ask, RaftStep step) {
-        boolean isLogUpToDate = ask.lastTerm() > entries.lastTerm()
-                || (ask.lastTerm() == entries.lastTerm() && ask.lastIndex() >= entries.lastIndex());
+    private void handleAskVote(NodeId from, RaftMessage.AskVote request, RaftStep step) {
+        boolean isLogUpToDate = request.lastTerm() > entries.lastTerm()
+                || (request.lastTerm() == entries.lastTerm() && request.lastIndex() >= entries.lastIndex());
         boolean hasVotingRight = state.isMember()
                 || (isRecovering && survivingVoters().contains(from))
                 || !settings.safeguards().has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
         boolean mayVote = hasVotingRight && isLogUpToDate;
-        if (ask.isPreVote()) {
-            replyToPreVote(from, ask, mayVote, isLogUpToDate, step);
-        } else if (ask.term() < state.term()) {
+        if (request.isPreVote()) {
+            replyToPreVote(from, request, mayVote, isLogUpToDate, step);
+        } else if (request.term() < state.term()) {
             sendTo(step, from, new RaftMessage.Vote(state.term(), false, false));
-        } else if (mayVote && role instanceof Role.Follower following) {
-            grantVote(from, following, step);
-        } else if (role instanceof Role.Candidate own && !own.isPreVote && !(isLogUpToDate && goesFirst(from, ask))) {
+        } else if (mayVote && role instanceof Role.Follower followerState) {
+            grantVote(from, followerState, step);
+        } else if (role instanceof Role.Candidate campaign && !campaign.isPreVote && !(isLogUpToDate && rivalHasPriority(from, request))) {
             // Split vote: both have voted for themselves. One restarts immediately, so that they need not wait for a
             // timeout.
             becomeCandidate(true, step);
@@ -744,10 +744,10 @@ public final class RaftReplica {
 
     /// Grants a pre-vote if this replica could vote for the candidate and has no working leader.
     private void replyToPreVote(
-            NodeId from, RaftMessage.AskVote ask, boolean mayVote, boolean isLogUpToDate, RaftStep step) {
+            NodeId from, RaftMessage.AskVote request, boolean mayVote, boolean isLogUpToDate, RaftStep step) {
         boolean hasLeader = hasLeader(from, step);
-        boolean isGranted = !hasLeader && mayVote && ask.term() > state.term();
-        long term = isGranted ? ask.term() : state.term();
+        boolean isGranted = !hasLeader && mayVote && request.term() > state.term();
+        long term = isGranted ? request.term() : state.term();
         sendTo(step, from, new RaftMessage.Vote(term, isGranted, true, isProvisional()));
         if (!hasLeader && !isLogUpToDate) {
             campaignInJointStage(step);
@@ -755,13 +755,13 @@ public final class RaftReplica {
     }
 
     /// Votes for a candidate, unless this replica has already voted for another one in this term.
-    private void grantVote(NodeId candidate, Role.Follower following, RaftStep step) {
+    private void grantVote(NodeId candidate, Role.Follower followerState, RaftStep step) {
         if (state.vote() == null) {
             write(new RaftRecord.Ballot(state.term(), candidate), step);
         }
         if (candidate.equals(state.vote())) {
-            following.candidate = candidate;
-            sendVote(following, step);
+            followerState.pendingVoteFor = candidate;
+            sendVote(followerState, step);
         }
     }
 
@@ -771,17 +771,17 @@ public final class RaftReplica {
         if (replicas.isJoint()
                 && self.equals(replicas.joining())
                 && state.isMember()
-                && role instanceof Role.Follower following
-                && following.candidate == null) {
+                && role instanceof Role.Follower followerState
+                && followerState.pendingVoteFor == null) {
             becomeCandidate(true, step);
         }
     }
 
     /// Returns whether a rival candidate should win against this replica, given that the rival's log is at least as
     /// new. A newer log wins. With equal logs, the replica that comes first in the list of voters wins.
-    private boolean goesFirst(NodeId rival, RaftMessage.AskVote ask) {
-        return ask.lastTerm() != entries.lastTerm()
-                || ask.lastIndex() != entries.lastIndex()
+    private boolean rivalHasPriority(NodeId rival, RaftMessage.AskVote request) {
+        return request.lastTerm() != entries.lastTerm()
+                || request.lastIndex() != entries.lastIndex()
                 || replicas.voters().indexOf(rival) < replicas.voters().indexOf(self);
     }
 
@@ -789,20 +789,20 @@ public final class RaftReplica {
     /// it announces itself to the candidate.
     private boolean hasLeader(NodeId candidate, RaftStep step) {
         return switch (role) {
-            case Leader leading -> {
-                announceLeadership(leading, candidate, step);
+            case Leader leaderState -> {
+                announceLeadership(leaderState, candidate, step);
                 yield true;
             }
-            case Role.Follower following -> {
-                if (candidate.equals(following.leader)) {
+            case Role.Follower followerState -> {
+                if (candidate.equals(followerState.leader)) {
                     // The known leader has stepped down, or it would not ask for a vote.
-                    following.leader = null;
+                    followerState.leader = null;
                 }
-                boolean isLeaderResponsive = isLeaderResponsive(following, step);
+                boolean isLeaderResponsive = isLeaderResponsive(followerState, step);
                 if (isLeaderResponsive) {
                     // The candidate may be right about the leader. If the probe times out, the next pre-vote
                     // succeeds.
-                    probe(following, step);
+                    probe(followerState, step);
                 }
                 yield isLeaderResponsive;
             }
@@ -811,11 +811,11 @@ public final class RaftReplica {
     }
 
     /// Sends a granted vote to its candidate, once the vote is on disk.
-    private void sendVote(Role.Follower following, RaftStep step) {
-        if (following.candidate != null
-                && (disk.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
-            sendTo(step, following.candidate, new RaftMessage.Vote(state.term(), true, false, isProvisional()));
-            following.candidate = null;
+    private void sendVote(Role.Follower followerState, RaftStep step) {
+        if (followerState.pendingVoteFor != null
+                && (syncMarks.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
+            sendTo(step, followerState.pendingVoteFor, new RaftMessage.Vote(state.term(), true, false, isProvisional()));
+            followerState.pendingVoteFor = null;
         }
     }
 
@@ -826,7 +826,7 @@ public final class RaftReplica {
                 && vote.term() == state.term() + (campaign.isPreVote ? 1 : 0)) {
             campaign.votes.add(from);
             if (vote.isProvisional() && settings.safeguards().has(Safeguard.PROVISIONAL_VOTE_NEEDS_ALL)) {
-                campaign.provisional.add(from);
+                campaign.provisionalVotes.add(from);
             }
             countVotes(campaign, step);
         }
@@ -835,7 +835,7 @@ public final class RaftReplica {
     /// Counts a candidate's votes. With enough of them, a pre-vote leads to an election, and an election to
     /// leadership.
     private void countVotes(Role.Candidate campaign, RaftStep step) {
-        boolean hasOwnVote = campaign.isPreVote || disk.isBallotSynced();
+        boolean hasOwnVote = campaign.isPreVote || syncMarks.isBallotSynced();
         if (!replicas.isMajority(node -> node.equals(self) ? hasOwnVote : campaign.votes.contains(node))
                 || lacksVotes(campaign)) {
             return;
@@ -854,7 +854,7 @@ public final class RaftReplica {
         boolean isProven = state.isMember()
                 && !isProvisional()
                 && replicas.isMajority(node ->
-                        node.equals(self) || (campaign.votes.contains(node) && !campaign.provisional.contains(node)));
+                        node.equals(self) || (campaign.votes.contains(node) && !campaign.provisionalVotes.contains(node)));
         return !isProven
                 && (survivors.isEmpty()
                         || survivingVoters().stream()
@@ -872,10 +872,10 @@ public final class RaftReplica {
 
     /// Sends a follower its next entries, the commit index and any pending confirmation round. If those entries have
     /// been discarded, tells the follower to fetch a snapshot.
-    private void sendAppend(Leader leading, Leader.Progress follower, RaftStep step) {
+    private void sendAppend(Leader leaderState, Leader.Progress follower, RaftStep step) {
         follower.restartResendTimer(settings, step);
-        long previous = follower.next - 1;
-        if (previous < entries.baseIndex()) {
+        long previousIndex = follower.next - 1;
+        if (previousIndex < entries.baseIndex()) {
             sendTo(
                     step,
                     follower.node,
@@ -883,104 +883,104 @@ public final class RaftReplica {
             return;
         }
         List<LogEntry> batch =
-                maySendEntries(follower) ? entries.from(follower.next, settings.appendBytesMax()) : List.of();
-        long round = follower.round < leading.round ? leading.round : 0;
+                maySendEntries(follower) ? entries.entriesFrom(follower.next, settings.appendBytesMax()) : List.of();
+        long round = follower.round < leaderState.round ? leaderState.round : 0;
         sendTo(
                 step,
                 follower.node,
                 new RaftMessage.Append(
                         state.term(),
-                        previous,
-                        entries.termAt(previous),
+                        previousIndex,
+                        entries.termAt(previousIndex),
                         batch,
                         commitIndex,
-                        leading.heldByAll(),
+                        leaderState.heldByAll(),
                         round));
         follower.next += batch.size();
-        follower.sentRound = leading.round;
+        follower.sentRound = leaderState.round;
     }
 
     /// Tells a replica that this one is the leader, by sending it its next message.
-    private void announceLeadership(Leader leading, NodeId node, RaftStep step) {
-        Leader.Progress follower = leading.follower(node);
+    private void announceLeadership(Leader leaderState, NodeId node, RaftStep step) {
+        Leader.Progress follower = leaderState.follower(node);
         if (follower != null) {
-            sendAppend(leading, follower, step);
+            sendAppend(leaderState, follower, step);
         }
     }
 
     private void handleAppended(NodeId from, RaftMessage.Appended reply, RaftStep step) {
-        if (!(role instanceof Leader leading) || reply.term() != state.term()) {
+        if (!(role instanceof Leader leaderState) || reply.term() != state.term()) {
             return;
         }
-        Leader.Progress follower = leading.follower(from);
+        Leader.Progress follower = leaderState.follower(from);
         if (follower == null) {
             return;
         }
         follower.round = Math.max(follower.round, reply.round());
-        follower.noteReply(settings, step);
+        follower.onReply(settings, step);
         if (reply.isMatch()) {
-            advanceFollower(leading, follower, reply, step);
-        } else if (reply.index() < follower.matched) {
+            advanceFollower(leaderState, follower, reply, step);
+        } else if (reply.index() < follower.matchIndex) {
             handleShorterLog(follower, step);
         } else if (reply.index() + 1 < follower.next) {
-            resendFrom(reply.index() + 1, leading, follower, step);
+            resendFrom(reply.index() + 1, leaderState, follower, step);
         }
     }
 
     /// Records a follower's acknowledgement, advances the commit index, and sends the follower its next entries.
-    private void advanceFollower(Leader leading, Leader.Progress follower, RaftMessage.Appended reply, RaftStep step) {
+    private void advanceFollower(Leader leaderState, Leader.Progress follower, RaftMessage.Appended reply, RaftStep step) {
         // An acknowledgement of new entries ends a pause.
-        follower.isPaused &= reply.index() <= follower.matched;
-        follower.matched = Math.max(follower.matched, reply.index());
+        follower.isPaused &= reply.index() <= follower.matchIndex;
+        follower.matchIndex = Math.max(follower.matchIndex, reply.index());
         follower.held = Math.max(follower.held, reply.index());
-        follower.next = Math.max(follower.next, follower.matched + 1);
-        follower.knownCommit = Math.max(follower.knownCommit, reply.commitIndex());
-        commit(leading);
+        follower.next = Math.max(follower.next, follower.matchIndex + 1);
+        follower.reportedCommitIndex = Math.max(follower.reportedCommitIndex, reply.commitIndex());
+        advanceCommitIndex(leaderState);
         // If the follower needs discarded entries, let the next tick tell it. Otherwise the two would reply to each
         // other forever.
         if (follower.next > entries.baseIndex() && maySendEntries(follower)) {
-            sendAppend(leading, follower, step);
+            sendAppend(leaderState, follower, step);
         }
     }
 
     /// Handles a follower's report of a shorter log than it has acknowledged. Either the report is old, or the
     /// follower has lost entries. Sending is paused, because an immediate resend could loop forever.
     private void handleShorterLog(Leader.Progress follower, RaftStep step) {
-        follower.next = follower.matched + 1;
+        follower.next = follower.matchIndex + 1;
         follower.pauseUntil(step.now().nanosAfterMillis(settings.resendMillis()));
         if (settings.safeguards().has(Safeguard.NOTICE_SHRUNK_LOG)) {
             // Only the follower can tell which of the two has happened.
-            long term = entries.has(follower.matched) ? entries.termAt(follower.matched) : 0;
-            sendTo(step, follower.node, new RaftMessage.Acknowledged(state.term(), follower.matched, term));
+            long term = entries.has(follower.matchIndex) ? entries.termAt(follower.matchIndex) : 0;
+            sendTo(step, follower.node, new RaftMessage.Acknowledged(state.term(), follower.matchIndex, term));
         }
     }
 
     /// Resends the entries that a follower lacks, unless they may still be in flight.
-    private void resendFrom(long index, Leader leading, Leader.Progress follower, RaftStep step) {
+    private void resendFrom(long index, Leader leaderState, Leader.Progress follower, RaftStep step) {
         if (!follower.mayBeInFlight(index, settings, step)) {
             follower.next = index;
-            sendAppend(leading, follower, step);
+            sendAppend(leaderState, follower, step);
         }
     }
 
     /// Advances the commit index to the highest index that a majority has on disk. Entries of earlier terms are
     /// committed only together with the first entry of this term. A later leader can still replace such an entry
     /// even if a majority has it (section 5.4.2 of the Raft paper).
-    private void commit(Leader leading) {
-        long held = leading.heldByMajority(disk.index(), null);
-        boolean isOwnTerm = held >= leading.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
-        if (isOwnTerm && held > commitIndex) {
-            commitIndex = held;
+    private void advanceCommitIndex(Leader leaderState) {
+        long durableIndex = leaderState.heldByMajority(syncMarks.durableIndex(), null);
+        boolean isOwnTerm = durableIndex >= leaderState.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
+        if (isOwnTerm && durableIndex > commitIndex) {
+            commitIndex = durableIndex;
         }
     }
 
     // The follower's side.
 
     /// Returns this replica's state as a follower of `leader`, and takes that role first if necessary.
-    private Role.Follower following(NodeId leader, RaftStep step) {
+    private Role.Follower followerState(NodeId leader, RaftStep step) {
         Invariant.check(!(role instanceof Leader), () -> leader + " and " + self + " both lead the same term");
-        return role instanceof Role.Follower following && leader.equals(following.leader)
-                ? following
+        return role instanceof Role.Follower followerState && leader.equals(followerState.leader)
+                ? followerState
                 : becomeFollower(leader, step);
     }
 
@@ -990,55 +990,55 @@ public final class RaftReplica {
             rejectOldLeader(from, step);
             return;
         }
-        Role.Follower following = following(from, step);
-        following.probedNanos = Role.Follower.NEVER;
+        Role.Follower followerState = followerState(from, step);
+        followerState.probeSentNanos = Role.Follower.NEVER;
         // A learner accepts no entries. It only records who leads, so that it can request a snapshot.
         if (!state.isMember()) {
             return;
         }
-        following.round = Math.max(following.round, append.round());
-        following.firstCommitIndex = Math.min(following.firstCommitIndex, append.commitIndex());
-        long previous = append.previousIndex();
-        boolean hasPrevious = previous <= entries.lastIndex();
+        followerState.round = Math.max(followerState.round, append.round());
+        followerState.firstCommitIndex = Math.min(followerState.firstCommitIndex, append.commitIndex());
+        long previousIndex = append.previousIndex();
+        boolean hasPrevious = previousIndex <= entries.lastIndex();
         if (hasPrevious && !conflictsWithLog(append)) {
-            acceptAppend(append, following, step);
-            acceptOutOfOrder(following, step);
-            following.owesAcknowledgement = true;
-            acknowledge(following, step);
+            acceptAppend(append, followerState, step);
+            acceptOutOfOrder(followerState, step);
+            followerState.owesAcknowledgement = true;
+            acknowledge(followerState, step);
         } else if (hasPrevious) {
-            sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), beforeTermOf(previous)));
+            sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), lastIndexBeforeTermOf(previousIndex)));
         } else {
             // A small message can overtake a large one. Keep it until the entries before it arrive.
-            if (following.outOfOrder.size() < settings.inFlightEntriesMax()) {
-                following.outOfOrder.put(previous, append);
+            if (followerState.outOfOrder.size() < settings.inFlightEntriesMax()) {
+                followerState.outOfOrder.put(previousIndex, append);
             }
             sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
         }
     }
 
     /// Accepts the buffered messages whose preceding entries have arrived.
-    private void acceptOutOfOrder(Role.Follower following, RaftStep step) {
-        while (!following.outOfOrder.isEmpty() && following.outOfOrder.firstKey() <= entries.lastIndex()) {
-            RaftMessage.Append next = following.outOfOrder.pollFirstEntry().getValue();
+    private void acceptOutOfOrder(Role.Follower followerState, RaftStep step) {
+        while (!followerState.outOfOrder.isEmpty() && followerState.outOfOrder.firstKey() <= entries.lastIndex()) {
+            RaftMessage.Append next = followerState.outOfOrder.pollFirstEntry().getValue();
             if (!conflictsWithLog(next)) {
-                acceptAppend(next, following, step);
+                acceptAppend(next, followerState, step);
             }
         }
     }
 
     /// Returns whether this log has an entry of a different term at the position before the new entries.
     private boolean conflictsWithLog(RaftMessage.Append append) {
-        long previous = append.previousIndex();
-        return previous > entries.baseIndex() && entries.termAt(previous) != append.previousTerm();
+        long previousIndex = append.previousIndex();
+        return previousIndex > entries.baseIndex() && entries.termAt(previousIndex) != append.previousTerm();
     }
 
-    private void acceptAppend(RaftMessage.Append append, Role.Follower following, RaftStep step) {
+    private void acceptAppend(RaftMessage.Append append, Role.Follower followerState, RaftStep step) {
         appendMissing(append.entries(), step);
-        following.isLeftBehind = false;
-        following.heldByAll = append.heldByAll();
-        following.matched = Math.max(
-                following.matched, append.previousIndex() + append.entries().size());
-        commitIndex = Math.max(commitIndex, Math.min(append.commitIndex(), following.matched));
+        followerState.isLeftBehind = false;
+        followerState.heldByAll = append.heldByAll();
+        followerState.matchIndex = Math.max(
+                followerState.matchIndex, append.previousIndex() + append.entries().size());
+        commitIndex = Math.max(commitIndex, Math.min(append.commitIndex(), followerState.matchIndex));
     }
 
     /// Tells a leader of an earlier term about the current term, so that it steps down. Otherwise it could continue
@@ -1054,17 +1054,17 @@ public final class RaftReplica {
             rejectOldLeader(from, step);
             return;
         }
-        Role.Follower following = following(from, step);
+        Role.Follower followerState = followerState(from, step);
         if (!state.isMember()) {
             return;
         }
-        long base = compacted.baseIndex();
-        if (base <= commitIndex || (entries.has(base) && entries.termAt(base) == compacted.baseTerm())) {
-            following.matched = Math.max(following.matched, base);
-            following.owesAcknowledgement = true;
-            acknowledge(following, step);
+        long baseIndex = compacted.baseIndex();
+        if (baseIndex <= commitIndex || (entries.has(baseIndex) && entries.termAt(baseIndex) == compacted.baseTerm())) {
+            followerState.matchIndex = Math.max(followerState.matchIndex, baseIndex);
+            followerState.owesAcknowledgement = true;
+            acknowledge(followerState, step);
         } else {
-            following.isLeftBehind = true;
+            followerState.isLeftBehind = true;
         }
     }
 
@@ -1080,13 +1080,13 @@ public final class RaftReplica {
 
     /// Returns the last index before the entries that have the same term as the conflicting entry at `index`. The
     /// search stops at the commit index, because committed entries never conflict.
-    private long beforeTermOf(long index) {
+    private long lastIndexBeforeTermOf(long index) {
         long conflictingTerm = entries.termAt(index);
-        long last = index - 1;
-        while (last > commitIndex && entries.termAt(last) == conflictingTerm) {
-            last--;
+        long lastIndex = index - 1;
+        while (lastIndex > commitIndex && entries.termAt(lastIndex) == conflictingTerm) {
+            lastIndex--;
         }
-        return last;
+        return lastIndex;
     }
 
     /// Appends the entries that the log lacks, and skips those that it has. The log is truncated only where a term
@@ -1094,9 +1094,9 @@ public final class RaftReplica {
     private void appendMissing(List<LogEntry> sent, RaftStep step) {
         for (int i = 0; i < sent.size(); i++) {
             LogEntry entry = sent.get(i);
-            boolean isHeld = entry.index() <= entries.baseIndex()
+            boolean isPresent = entry.index() <= entries.baseIndex()
                     || (entry.index() <= entries.lastIndex() && entries.termAt(entry.index()) == entry.term());
-            if (!isHeld
+            if (!isPresent
                     || (entry.index() > commitIndex
                             && !settings.safeguards().has(Safeguard.TRUNCATE_ONLY_ON_CONFLICT))) {
                 Invariant.check(entry.index() > commitIndex, () -> entry + " would replace a committed entry");
@@ -1108,20 +1108,20 @@ public final class RaftReplica {
 
     /// Acknowledges the leader's entries once all of them are on disk. A confirmation round is acknowledged without
     /// waiting for them.
-    private void acknowledge(Role.Follower following, RaftStep step) {
-        boolean waits = settings.safeguards().has(Safeguard.APPEND_IS_SYNCED);
-        if (following.leader == null || (waits && !disk.isBallotSynced())) {
+    private void acknowledge(Role.Follower followerState, RaftStep step) {
+        boolean requiresSync = settings.safeguards().has(Safeguard.APPEND_IS_SYNCED);
+        if (followerState.leader == null || (requiresSync && !syncMarks.isBallotSynced())) {
             return;
         }
-        long held = waits ? Math.min(following.matched, disk.index()) : following.matched;
-        boolean isAllSynced = held == following.matched;
-        if ((following.owesAcknowledgement && isAllSynced) || following.round > following.confirmedRound) {
+        long durableIndex = requiresSync ? Math.min(followerState.matchIndex, syncMarks.durableIndex()) : followerState.matchIndex;
+        boolean isAllSynced = durableIndex == followerState.matchIndex;
+        if ((followerState.owesAcknowledgement && isAllSynced) || followerState.round > followerState.confirmedRound) {
             sendTo(
                     step,
-                    following.leader,
-                    new RaftMessage.Appended(state.term(), true, held, following.round, commitIndex));
-            following.confirmedRound = following.round;
-            following.owesAcknowledgement &= !isAllSynced;
+                    followerState.leader,
+                    new RaftMessage.Appended(state.term(), true, durableIndex, followerState.round, commitIndex));
+            followerState.confirmedRound = followerState.round;
+            followerState.owesAcknowledgement &= !isAllSynced;
         }
     }
 

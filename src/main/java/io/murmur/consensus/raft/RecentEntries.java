@@ -17,14 +17,14 @@ final class RecentEntries {
     private long baseTerm;
     private final List<LogEntry> entries = new ArrayList<>();
     /// The number of placeholders at the front of the list.
-    private int discarded;
+    private int discardedCount;
 
     long baseIndex() {
         return baseIndex;
     }
 
     long lastIndex() {
-        return baseIndex + entries.size() - discarded;
+        return baseIndex + entries.size() - discardedCount;
     }
 
     long lastTerm() {
@@ -33,16 +33,16 @@ final class RecentEntries {
 
     /// Returns the term of the base or of an entry after it.
     long termAt(long index) {
-        return index == baseIndex ? baseTerm : at(index).term();
+        return index == baseIndex ? baseTerm : entryAt(index).term();
     }
 
-    LogEntry at(long index) {
+    LogEntry entryAt(long index) {
         Invariant.check(index > baseIndex && index <= lastIndex(), () -> "no entry " + index + " in " + this);
         return entries.get(positionOf(index));
     }
 
     private int positionOf(long index) {
-        return (int) (index - baseIndex - 1) + discarded;
+        return (int) (index - baseIndex - 1) + discardedCount;
     }
 
     /// Returns whether [#termAt] knows this index.
@@ -63,7 +63,7 @@ final class RecentEntries {
 
     /// Returns the entries from `index` on, as many as fit into `bytesMax`. The first entry is returned even if it is
     /// larger.
-    List<LogEntry> from(long index, int bytesMax) {
+    List<LogEntry> entriesFrom(long index, int bytesMax) {
         List<LogEntry> batch = new ArrayList<>();
         long bytes = 0;
         for (int i = positionOf(index); i < entries.size(); i++) {
@@ -82,7 +82,7 @@ final class RecentEntries {
     long bytesBetween(long afterIndex, long beforeIndex) {
         long bytes = 0;
         for (long index = Math.max(afterIndex, baseIndex) + 1; index < beforeIndex; index++) {
-            bytes += at(index).payload().length();
+            bytes += entryAt(index).payload().length();
         }
         return bytes;
     }
@@ -91,35 +91,35 @@ final class RecentEntries {
     /// entries after `heldByAll`, and at most `bytesMax` bytes.
     void compact(long index, long heldByAll, long bytesMax) {
         // Walk back from `index` for as long as the entries are worth keeping.
-        long last = index;
+        long newBaseIndex = index;
         long bytes = 0;
-        while (last > Math.max(heldByAll, baseIndex)) {
-            bytes += at(last).payload().length();
+        while (newBaseIndex > Math.max(heldByAll, baseIndex)) {
+            bytes += entryAt(newBaseIndex).payload().length();
             if (bytes > bytesMax) {
                 break;
             }
-            last--;
+            newBaseIndex--;
         }
-        discardUpTo(last);
+        discardUpTo(newBaseIndex);
     }
 
     private void discardUpTo(long index) {
         baseTerm = termAt(index);
         int discardedEnd = positionOf(index) + 1;
-        Collections.fill(entries.subList(discarded, discardedEnd), DISCARDED);
-        discarded = discardedEnd;
+        Collections.fill(entries.subList(discardedCount, discardedEnd), DISCARDED);
+        discardedCount = discardedEnd;
         baseIndex = index;
         // Removing from the front copies the rest of the list, so wait until the rest is the smaller part.
-        if (discarded > entries.size() / 2) {
-            entries.subList(0, discarded).clear();
-            discarded = 0;
+        if (discardedCount > entries.size() / 2) {
+            entries.subList(0, discardedCount).clear();
+            discardedCount = 0;
         }
     }
 
     /// Removes all entries, and makes the last entry of a checkpoint or snapshot the new base.
-    void restart(long index, long term) {
+    void resetTo(long index, long term) {
         entries.clear();
-        discarded = 0;
+        discardedCount = 0;
         baseIndex = index;
         baseTerm = term;
     }

@@ -22,11 +22,11 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         NodeId leader;
 
         /// The time of the probe that the leader has not answered yet, or [#NEVER].
-        long probedNanos = NEVER;
+        long probeSentNanos = NEVER;
         /// The time at which this replica, as a learner, last looked for a leader, or [#NEVER].
         long leaderSearchNanos = NEVER;
         /// The highest index up to which this log is known to match the leader's log.
-        long matched;
+        long matchIndex;
         /// The commit index in the first entries that arrived from this leader.
         long firstCommitIndex = Long.MAX_VALUE;
         /// The highest index that all followers have acknowledged, according to the leader.
@@ -41,7 +41,7 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         boolean isLeftBehind;
         /// The candidate for which this replica has voted, while that vote has not been sent yet. Otherwise null.
         @Nullable
-        NodeId candidate;
+        NodeId pendingVoteFor;
     }
 
     /// The state of a replica that asks for pre-votes or for votes.
@@ -49,16 +49,16 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
 
         final boolean isPreVote;
         /// The time at which this election times out.
-        final long untilNanos;
+        final long deadlineNanos;
         final TreeSet<NodeId> votes = new TreeSet<>();
 
         /// The subset of `votes` that is *provisional*: a recovery is still filling the logs of these voters,
         /// so their votes do not prove that the candidate's log is up to date.
-        final TreeSet<NodeId> provisional = new TreeSet<>();
+        final TreeSet<NodeId> provisionalVotes = new TreeSet<>();
 
-        Candidate(boolean isPreVote, long untilNanos) {
+        Candidate(boolean isPreVote, long deadlineNanos) {
             this.isPreVote = isPreVote;
-            this.untilNanos = untilNanos;
+            this.deadlineNanos = deadlineNanos;
         }
     }
 }

@@ -12,60 +12,60 @@ final class SyncMarks {
     ///
     /// @param mark the number of the record
     /// @param lastIndex the index up to which the log is durable once the record has been synced
-    private record Written(long mark, long lastIndex) {}
+    private record UnsyncedRecord(long mark, long lastIndex) {}
 
-    private final List<Written> unsynced = new ArrayList<>();
-    private long written;
+    private final List<UnsyncedRecord> unsynced = new ArrayList<>();
+    private long writtenCount;
     private long synced;
     /// The mark of the last record that has to be synced before the replica votes or acknowledges, such as a new
     /// term.
     private long ballotMark;
-    private long index;
+    private long durableIndex;
 
     /// Creates an instance without unsynced records.
     ///
-    /// @param index the index of the last entry on disk
-    SyncMarks(long index) {
-        this.index = index;
+    /// @param durableIndex the index of the last entry on disk
+    SyncMarks(long durableIndex) {
+        this.durableIndex = durableIndex;
     }
 
-    void wroteBallot() {
-        ballotMark = ++written;
+    void onBallotWritten() {
+        ballotMark = ++writtenCount;
     }
 
-    /// Records a write of the entries from `first` to `last`. They replace all entries from `first` on, so older
-    /// copies of those no longer count as durable.
-    void wroteEntries(long first, long last) {
-        index = Math.min(index, first - 1);
+    /// Records a write of the entries from `firstIndex` to `lastIndex`. They replace all entries from `firstIndex` on,
+    /// so older copies of those no longer count as durable.
+    void onEntriesWritten(long firstIndex, long lastIndex) {
+        durableIndex = Math.min(durableIndex, firstIndex - 1);
         // When an earlier record is synced, it must not make the replaced entries count as durable.
-        unsynced.replaceAll(record -> record.lastIndex() < first ? record : new Written(record.mark(), first - 1));
-        unsynced.add(new Written(++written, last));
+        unsynced.replaceAll(record -> record.lastIndex() < firstIndex ? record : new UnsyncedRecord(record.mark(), firstIndex - 1));
+        unsynced.add(new UnsyncedRecord(++writtenCount, lastIndex));
     }
 
-    /// Records the installation of a snapshot, after which the log restarts at `base`.
-    void wroteSnapshot(long base) {
+    /// Records the installation of a snapshot, after which the log restarts at `baseIndex`.
+    void onSnapshotWritten(long baseIndex) {
         // The snapshot replaces the whole log, so nothing is durable until its record has been synced.
-        index = 0;
+        durableIndex = 0;
         unsynced.clear();
-        unsynced.add(new Written(++written, base));
+        unsynced.add(new UnsyncedRecord(++writtenCount, baseIndex));
     }
 
     /// Returns the number of records written so far.
-    long written() {
-        return written;
+    long writtenCount() {
+        return writtenCount;
     }
 
     /// Records that the first `mark` records are on disk.
     void synced(long mark) {
         synced = Math.max(synced, mark);
         while (!unsynced.isEmpty() && unsynced.getFirst().mark() <= mark) {
-            index = Math.max(index, unsynced.removeFirst().lastIndex());
+            durableIndex = Math.max(durableIndex, unsynced.removeFirst().lastIndex());
         }
     }
 
     /// Returns the highest index up to which the log is on disk.
-    long index() {
-        return index;
+    long durableIndex() {
+        return durableIndex;
     }
 
     /// Returns whether the current term and vote are on disk.

@@ -19,19 +19,19 @@ public record Acceptor(Ballot promised, Accept accepted) {
 
     /// The result of handling a request.
     ///
-    /// @param stored the new state of the acceptor
-    /// @param answer the reply, which may be sent only when `stored` is on disk
-    public record Step(Acceptor stored, RegisterMessage.Answer answer) {}
+    /// @param newState the new state of the acceptor
+    /// @param answer the reply, which may be sent only when `newState` is on disk
+    public record Transition(Acceptor newState, RegisterMessage.Answer answer) {}
 
     /// Returns the new state and the reply for a request. A ballot before the promised one is refused.
-    public Step on(RegisterMessage.Request request, Safeguards safeguards) {
+    public Transition handle(RegisterMessage.Request request, Safeguards safeguards) {
         Ballot ballot = request.ballot();
         if (promised.isAfter(ballot) && safeguards.has(Safeguard.KEEP_PROMISE)) {
-            return new Step(this, new Refused(ballot, promised));
+            return new Transition(this, new Refused(ballot, promised));
         }
         return switch (request) {
-            case Prepare _ -> new Step(new Acceptor(ballot, accepted), new Promised(ballot, accepted));
-            case Accept accept -> new Step(new Acceptor(ballot, accept), new Accepted(ballot));
+            case Prepare _ -> new Transition(new Acceptor(ballot, accepted), new Promised(ballot, accepted));
+            case Accept accept -> new Transition(new Acceptor(ballot, accept), new Accepted(ballot));
         };
     }
 }

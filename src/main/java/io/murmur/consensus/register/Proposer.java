@@ -20,10 +20,10 @@ public sealed interface Proposer {
 
     /// The first phase, in which `request` is sent to all acceptors.
     ///
-    /// @param wanted the value to propose if no acceptor reports an accepted value
+    /// @param ownValue the value to propose if no acceptor reports an accepted value
     /// @param latest the latest proposal that the acceptors have reported so far
     /// @param answered the acceptors that have promised, as a bit set of their indexes
-    record Preparing(Prepare request, Value wanted, Accept latest, int answered) implements Proposer {}
+    record Preparing(Prepare request, Value ownValue, Accept latest, int answered) implements Proposer {}
 
     /// The second phase, in which `request` is sent to all acceptors.
     record Accepting(Accept request, int answered) implements Proposer {}
@@ -35,15 +35,15 @@ public sealed interface Proposer {
     /// be chosen.
     record Preempted(long round) implements Proposer {}
 
-    static Proposer begin(Ballot ballot, Value wanted) {
-        return new Preparing(new Prepare(ballot), wanted, Accept.NOTHING, 0);
+    static Proposer begin(Ballot ballot, Value ownValue) {
+        return new Preparing(new Prepare(ballot), ownValue, Accept.NOTHING, 0);
     }
 
     /// Returns the state after a reply from an acceptor.
     ///
     /// @param index the index of the sender among the acceptors. There are at most 32 acceptors
     /// @param majority the number of acceptors that must agree
-    default Proposer on(int index, RegisterMessage.Answer answer, int majority, Safeguards safeguards) {
+    default Proposer afterReply(int index, RegisterMessage.Answer answer, int majority, Safeguards safeguards) {
         if (this instanceof Preparing phase && answer.ballot().equals(phase.request.ballot())) {
             if (answer instanceof Promised(var ballot, var accepted)) {
                 boolean isLater = accepted.ballot().isAfter(phase.latest.ballot())
@@ -51,12 +51,12 @@ public sealed interface Proposer {
                 Accept latest = isLater ? accepted : phase.latest;
                 // Setting the acceptor's bit makes a duplicate reply count only once.
                 int answered = phase.answered | 1 << index;
-                Value value = latest.equals(Accept.NOTHING) ? phase.wanted : latest.value();
+                Value value = latest.equals(Accept.NOTHING) ? phase.ownValue : latest.value();
                 return Integer.bitCount(answered) < majority
-                        ? new Preparing(phase.request, phase.wanted, latest, answered)
+                        ? new Preparing(phase.request, phase.ownValue, latest, answered)
                         : new Accepting(new Accept(ballot, value), 0);
             }
-            return afterOther(answer);
+            return preemptIfRefused(answer);
         }
         if (this instanceof Accepting phase && answer.ballot().equals(phase.request.ballot())) {
             if (answer instanceof Accepted) {
@@ -65,13 +65,13 @@ public sealed interface Proposer {
                         ? new Accepting(phase.request, answered)
                         : new Chosen(phase.request.value());
             }
-            return afterOther(answer);
+            return preemptIfRefused(answer);
         }
         // The reply belongs to another ballot, or the attempt has already ended.
         return this;
     }
 
-    private Proposer afterOther(RegisterMessage.Answer answer) {
+    private Proposer preemptIfRefused(RegisterMessage.Answer answer) {
         return answer instanceof Refused refused
                 ? new Preempted(refused.promised().round())
                 : this;

@@ -38,19 +38,19 @@ public final class EpochAgreement {
     private static final long RESEND_MILLIS = 200;
     private static final int BACK_OFF_MILLIS_MAX = 80;
     /// How long a steward that has accepted an epoch waits for the decision before it makes a proposal itself.
-    private static final long DECISION_MILLIS = 2_000;
+    private static final long DECISION_TIMEOUT_MILLIS = 2_000;
 
     /// A proposal in progress.
     private static final class Attempt {
-        private final Value wanted;
+        private final Value proposedValue;
         private final List<NodeId> acceptors;
         private final boolean isRecovery;
         // Starting as preempted makes the first request choose a ballot.
         private Proposer proposer = new Proposer.Preempted(0);
         private long resendNanos;
 
-        private Attempt(Value wanted, List<NodeId> acceptors, boolean isRecovery) {
-            this.wanted = wanted;
+        private Attempt(Value proposedValue, List<NodeId> acceptors, boolean isRecovery) {
+            this.proposedValue = proposedValue;
             this.acceptors = acceptors;
             this.isRecovery = isRecovery;
         }
@@ -63,7 +63,7 @@ public final class EpochAgreement {
     private Promise promise;
     private @Nullable Attempt attempt;
     /// The random number in this node's last proposal, by which the node recognizes that proposal when it is chosen.
-    private long mark;
+    private long proposalMark;
     private long round;
     /// The time of the first tick that found an accepted but undecided epoch, or null if there is no such epoch.
     private @Nullable Now acceptedSince;
@@ -121,8 +121,8 @@ public final class EpochAgreement {
     /// Returns whether this node may reply as an acceptor. A silent steward replies to the proposal of a recovery
     /// only after it has learned of that recovery. If the epoch were decided earlier, the steward would not
     /// recognize it as the epoch that ends its silence.
-    private boolean mayAnswer(boolean isForRecovery, Recovery known) {
-        return !isSilent() || (isForRecovery && isRecovering(known));
+    private boolean mayAnswer(boolean isForRecovery, Recovery knownRecovery) {
+        return !isSilent() || (isForRecovery && isRecovering(knownRecovery));
     }
 
     private boolean isRecovering(Recovery recovery) {
@@ -134,7 +134,7 @@ public final class EpochAgreement {
     private List<NodeId> acceptorsAfter(Recovery recovery) {
         List<NodeId> stewards = formed.stewards().nodes();
         return formed.nodes().stream()
-                .filter(node -> recovery.named().containsKey(node))
+                .filter(node -> recovery.survivors().containsKey(node))
                 .sorted(Comparator.comparing(node -> !stewards.contains(node)))
                 .limit(stewards.size())
                 .toList();
@@ -146,17 +146,17 @@ public final class EpochAgreement {
         Recovery recovery = step.recovery();
         boolean isRecovery = isRecovering(recovery);
         // Setting the lowest bit keeps the number different from 0, the value before any proposal.
-        mark = random.nextLong() | 1;
-        FormedCluster marked = next.with(new FormedCluster.Stewards(
+        proposalMark = random.nextLong() | 1;
+        FormedCluster marked = next.withStewards(new FormedCluster.Stewards(
                 next.stewards().nodes(),
-                mark,
+                proposalMark,
                 Math.max(recovery.number(), formed.stewards().recovery())));
-        Attempt begun = new Attempt(
+        Attempt newAttempt = new Attempt(
                 Value.ofOwned(marked.encode()),
                 isRecovery ? acceptorsAfter(recovery) : formed.stewards().nodes(),
                 isRecovery);
-        attempt = begun;
-        ask(begun, step);
+        attempt = newAttempt;
+        ask(newAttempt, step);
     }
 
     /// Stops retrying the current proposal. The proposed epoch may still be chosen.
@@ -168,7 +168,7 @@ public final class EpochAgreement {
     public void tick(EpochStep step) {
         if (promise.epoch() > formed.epoch() && !promise.acceptor().accepted().equals(RegisterMessage.Accept.NOTHING)) {
             acceptedSince = acceptedSince == null ? step.now() : acceptedSince;
-            isDecisionOverdue = step.now().hasReached(acceptedSince.nanosAfterMillis(DECISION_MILLIS));
+            isDecisionOverdue = step.now().hasReached(acceptedSince.nanosAfterMillis(DECISION_TIMEOUT_MILLIS));
         }
         if (attempt != null && attempt.isRecovery != isRecovering(step.recovery())) {
             withdraw();
@@ -179,17 +179,17 @@ public final class EpochAgreement {
 
     /// Sends the request of the current phase to all acceptors. After a preemption, it first starts again with a
     /// higher ballot.
-    private void ask(Attempt current, EpochStep step) {
-        if (current.proposer instanceof Proposer.Preempted(var preemptedRound)) {
+    private void ask(Attempt currentAttempt, EpochStep step) {
+        if (currentAttempt.proposer instanceof Proposer.Preempted(var preemptedRound)) {
             round = Math.max(round, preemptedRound) + 1;
-            current.proposer = Proposer.begin(new Ballot(round, self.node(), self.boot()), current.wanted);
+            currentAttempt.proposer = Proposer.begin(new Ballot(round, self.node(), self.boot()), currentAttempt.proposedValue);
         }
-        RegisterMessage.Request request = current.proposer instanceof Proposer.Accepting(var accept, _)
+        RegisterMessage.Request request = currentAttempt.proposer instanceof Proposer.Accepting(var accept, _)
                 ? accept
-                : ((Proposer.Preparing) current.proposer).request();
-        current.resendNanos = step.now().nanosAfterMillis(RESEND_MILLIS);
-        var message = new EpochMessage.Ask(formed.epoch() + 1, current.isRecovery, request);
-        current.acceptors.forEach(node -> send(node, message, step));
+                : ((Proposer.Preparing) currentAttempt.proposer).request();
+        currentAttempt.resendNanos = step.now().nanosAfterMillis(RESEND_MILLIS);
+        var message = new EpochMessage.Ask(formed.epoch() + 1, currentAttempt.isRecovery, request);
+        currentAttempt.acceptors.forEach(node -> send(node, message, step));
     }
 
     private void send(NodeId to, EpochMessage message, EpochStep step) {
@@ -200,14 +200,14 @@ public final class EpochAgreement {
     }
 
     /// Handles a proposer's request, as an acceptor.
-    public void answer(NodeId from, EpochMessage.Ask ask, EpochStep step) {
+    public void onRequest(NodeId from, EpochMessage.Ask ask, EpochStep step) {
         if (ask.epoch() <= formed.epoch()) {
             send(from, new EpochMessage.Decided(formed), step);
         } else if (ask.epoch() == formed.epoch() + 1 && mayAnswer(ask.isRecovery(), step.recovery())) {
-            Acceptor before = promise.epoch() == ask.epoch() ? promise.acceptor() : Acceptor.NEW;
-            Acceptor.Step after = before.on(ask.request(), safeguards);
-            persist(new Promise(promise.incarnation(), ask.epoch(), after.stored()), step);
-            send(from, new EpochMessage.Said(ask.epoch(), after.answer()), step);
+            Acceptor previousState = promise.epoch() == ask.epoch() ? promise.acceptor() : Acceptor.NEW;
+            Acceptor.Transition transition = previousState.handle(ask.request(), safeguards);
+            persist(new Promise(promise.incarnation(), ask.epoch(), transition.newState()), step);
+            send(from, new EpochMessage.Said(ask.epoch(), transition.answer()), step);
         }
     }
 
@@ -220,24 +220,24 @@ public final class EpochAgreement {
 
     /// Handles an acceptor's reply, as a proposer.
     public void onReply(NodeId from, EpochMessage.Said reply, EpochStep step) {
-        Attempt current = attempt;
-        if (current == null || reply.epoch() != formed.epoch() + 1 || !current.acceptors.contains(from)) {
+        Attempt currentAttempt = attempt;
+        if (currentAttempt == null || reply.epoch() != formed.epoch() + 1 || !currentAttempt.acceptors.contains(from)) {
             return;
         }
-        int count = current.acceptors.size();
-        Proposer before = current.proposer;
-        current.proposer = before.on(
-                current.acceptors.indexOf(from),
+        int acceptorCount = currentAttempt.acceptors.size();
+        Proposer previousState = currentAttempt.proposer;
+        currentAttempt.proposer = previousState.afterReply(
+                currentAttempt.acceptors.indexOf(from),
                 reply.answer(),
-                current.isRecovery ? count : Quorums.majorityOf(count),
+                currentAttempt.isRecovery ? acceptorCount : Quorums.majorityOf(acceptorCount),
                 safeguards);
-        if (current.proposer instanceof Proposer.Chosen(var value)) {
+        if (currentAttempt.proposer instanceof Proposer.Chosen(var value)) {
             announce(FormedCluster.decode(value.bytes()), step);
-        } else if (current.proposer instanceof Proposer.Accepting && before instanceof Proposer.Preparing) {
-            ask(current, step);
-        } else if (current.proposer instanceof Proposer.Preempted && !(before instanceof Proposer.Preempted)) {
+        } else if (currentAttempt.proposer instanceof Proposer.Accepting && previousState instanceof Proposer.Preparing) {
+            ask(currentAttempt, step);
+        } else if (currentAttempt.proposer instanceof Proposer.Preempted && !(previousState instanceof Proposer.Preempted)) {
             // Retry after a random pause, so that two proposers do not keep preempting each other.
-            current.resendNanos = step.now().nanosAfterMillis(random.nextInt(BACK_OFF_MILLIS_MAX));
+            currentAttempt.resendNanos = step.now().nanosAfterMillis(random.nextInt(BACK_OFF_MILLIS_MAX));
         }
     }
 
@@ -257,13 +257,13 @@ public final class EpochAgreement {
             return;
         }
         Recovery recovery = step.recovery();
-        boolean isOwn = decided.stewards().mark() == mark;
+        boolean isOwn = decided.stewards().mark() == proposalMark;
         // A data directory that replaced a lost node after the epoch of a recovery has promised nothing until it is a
         // steward.
         boolean isRecovered =
                 (isRecovering(recovery) || !formed.stewards().nodes().contains(self.node()))
                         && decided.stewards().recovery() == recovery.number()
-                        && recovery.has(self.node(), self.incarnation());
+                        && recovery.includes(self.node(), self.incarnation());
         attempt = null;
         acceptedSince = null;
         isDecisionOverdue = false;

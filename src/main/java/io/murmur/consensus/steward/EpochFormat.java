@@ -30,7 +30,7 @@ public final class EpochFormat {
     private static final int PROMISED = 3;
     private static final int ACCEPTED = 4;
     private static final int REFUSED = 5;
-    private static final int LINE_MAX = 1_000;
+    private static final int TEXT_LENGTH_MAX = 1_000;
 
     private EpochFormat() {}
 
@@ -62,9 +62,9 @@ public final class EpochFormat {
             case ASK -> new EpochMessage.Ask(in.varint(), in.count(1) == 1, read(RegisterMessage.Request.class, in));
             case SAID -> new EpochMessage.Said(in.varint(), read(RegisterMessage.Answer.class, in));
             case DECIDED -> new EpochMessage.Decided(FormedCluster.decode(in.bytes()));
-            case KNOWN -> new EpochMessage.Known(in.varint(), readLine(in), in.varint());
-            case JOIN -> new EpochMessage.Join(readLine(in), readLine(in), readLine(in), in.count(1) == 1);
-            case REJECTED -> new EpochMessage.Rejected(readLine(in));
+            case KNOWN -> new EpochMessage.Known(in.varint(), readSingleLineText(in), in.varint());
+            case JOIN -> new EpochMessage.Join(readSingleLineText(in), readSingleLineText(in), readSingleLineText(in), in.count(1) == 1);
+            case REJECTED -> new EpochMessage.Rejected(readSingleLineText(in));
             case NAMES_ONLY_ITSELF -> new EpochMessage.NamesOnlyItself();
             default -> throw new MalformedBytes("a message about epochs has the unknown type " + kind);
         };
@@ -144,9 +144,9 @@ public final class EpochFormat {
 
     /// Reads a text and rejects control characters. The text is written to the log, where a line break could forge a
     /// line.
-    private static String readLine(BytesReader in) {
+    private static String readSingleLineText(BytesReader in) {
         String text = Texts.read(in);
-        if (text.length() > LINE_MAX || text.chars().anyMatch(Character::isISOControl)) {
+        if (text.length() > TEXT_LENGTH_MAX || text.chars().anyMatch(Character::isISOControl)) {
             throw new MalformedBytes("a message about epochs has a text that is too long, or has control characters");
         }
         return text;

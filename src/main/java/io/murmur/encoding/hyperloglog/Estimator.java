@@ -7,7 +7,7 @@ final class Estimator {
     /// The constant 1 / (2 ln 2).
     private static final double ALPHA = 0.7213475204444817;
 
-    private static final int LAST = HyperLogLog.VALUE_MAX - 1;
+    private static final int HASH_BITS_AFTER_INDEX = HyperLogLog.VALUE_MAX - 1;
 
     private Estimator() {}
 
@@ -18,8 +18,8 @@ final class Estimator {
         }
         // The names m, z, sigma and tau are those of the paper.
         double m = HyperLogLog.REGISTERS;
-        double z = m * tau((m - histogram[LAST + 1]) / m);
-        for (int value = LAST; value >= 1; value--) {
+        double z = m * tau((m - histogram[HASH_BITS_AFTER_INDEX + 1]) / m);
+        for (int value = HASH_BITS_AFTER_INDEX; value >= 1; value--) {
             z = (z + histogram[value]) * 0.5;
         }
         z += m * sigma(histogram[0] / m);
@@ -27,39 +27,39 @@ final class Estimator {
     }
 
     /// Computes the correction for registers that are still zero. The series is summed until it stops changing.
-    private static double sigma(double share) {
-        if (share == 1) {
+    private static double sigma(double fraction) {
+        if (fraction == 1) {
             return Double.POSITIVE_INFINITY;
         }
-        double x = share;
+        double x = fraction;
         double y = 1;
         double z = x;
-        double before;
+        double previousZ;
         do {
             x *= x;
-            before = z;
+            previousZ = z;
             z += x * y;
             y += y;
-        } while (before != z);
+        } while (previousZ != z);
         return z;
     }
 
     /// Computes the correction for registers that have the greatest value. The series is summed until it stops
     /// changing.
-    private static double tau(double share) {
-        if (share == 0 || share == 1) {
+    private static double tau(double fraction) {
+        if (fraction == 0 || fraction == 1) {
             return 0;
         }
-        double x = share;
+        double x = fraction;
         double y = 1;
         double z = 1 - x;
-        double before;
+        double previousZ;
         do {
             x = Math.sqrt(x);
-            before = z;
+            previousZ = z;
             y *= 0.5;
             z -= (1 - x) * (1 - x) * y;
-        } while (before != z);
+        } while (previousZ != z);
         return z / 3;
     }
 }

@@ -53,8 +53,8 @@ public final class HyperLogLog {
         static Register of(byte[] element) {
             long hash = MurmurHash64.hash(element, SEED);
             // The extra 1 bit caps the value at VALUE_MAX.
-            long rest = (hash >>> 14) | (1L << 50);
-            return new Register((int) hash & (REGISTERS - 1), Long.numberOfTrailingZeros(rest) + 1);
+            long remainingBits = (hash >>> 14) | (1L << 50);
+            return new Register((int) hash & (REGISTERS - 1), Long.numberOfTrailingZeros(remainingBits) + 1);
         }
 
         /// Raises the register to this value, and returns whether it changed.
@@ -68,35 +68,35 @@ public final class HyperLogLog {
     }
 
     /// Returns the union of these sketches.
-    public static HyperLogLog union(Collection<HyperLogLog> all) {
-        if (all.size() == 1) {
-            return all.iterator().next();
+    public static HyperLogLog union(Collection<HyperLogLog> sketches) {
+        if (sketches.size() == 1) {
+            return sketches.iterator().next();
         }
         byte[] registers = new byte[REGISTERS];
-        for (HyperLogLog each : all) {
-            each.raise(registers);
+        for (HyperLogLog sketch : sketches) {
+            sketch.raise(registers);
         }
         return of(registers);
     }
 
     /// Creates a sketch from its registers. No register may exceed [#VALUE_MAX].
     static HyperLogLog of(byte[] registers) {
-        int pairs = 0;
+        int nonzeroCount = 0;
         for (byte register : registers) {
-            pairs += register == 0 ? 0 : 1;
+            nonzeroCount += register == 0 ? 0 : 1;
         }
-        BytesWriter out = new BytesWriter(pairs > PAIRS_MAX ? PACKED_BYTES + 1 : 4 * pairs + 4);
-        if (pairs > PAIRS_MAX) {
+        BytesWriter out = new BytesWriter(nonzeroCount > PAIRS_MAX ? PACKED_BYTES + 1 : 4 * nonzeroCount + 4);
+        if (nonzeroCount > PAIRS_MAX) {
             return new HyperLogLog(
                     out.u8(DENSE).raw(DenseRegisters.pack(registers)).toByteArray());
         }
-        out.u8(SPARSE).varint(pairs);
-        int before = -1;
+        out.u8(SPARSE).varint(nonzeroCount);
+        int previousIndex = -1;
         for (int i = 0; i < REGISTERS; i++) {
             if (registers[i] != 0) {
                 // A pair stores the distance from the previous index, which usually fits into one byte.
-                out.varint(i - before).u8(registers[i]);
-                before = i;
+                out.varint(i - previousIndex).u8(registers[i]);
+                previousIndex = i;
             }
         }
         return new HyperLogLog(out.toByteArray());
@@ -112,9 +112,9 @@ public final class HyperLogLog {
     private void raise(byte[] registers) {
         BytesReader in = new BytesReader(encoded);
         if (in.u8() == DENSE) {
-            byte[] own = DenseRegisters.unpack(encoded, 1);
+            byte[] ownRegisters = DenseRegisters.unpack(encoded, 1);
             for (int i = 0; i < REGISTERS; i++) {
-                registers[i] = (byte) Math.max(registers[i], own[i]);
+                registers[i] = (byte) Math.max(registers[i], ownRegisters[i]);
             }
             return;
         }
@@ -140,23 +140,23 @@ public final class HyperLogLog {
     ///
     /// @throws MalformedBytes if the bytes are not a valid sketch
     public static HyperLogLog readFrom(BytesReader in) {
-        int form = in.u8();
-        return switch (form) {
-            case SPARSE -> sparseFrom(in);
-            case DENSE -> denseFrom(in);
-            default -> throw new MalformedBytes("registers of form " + form + " are not known to this version");
+        int encoding = in.u8();
+        return switch (encoding) {
+            case SPARSE -> readSparse(in);
+            case DENSE -> readDense(in);
+            default -> throw new MalformedBytes("registers of form " + encoding + " are not known to this version");
         };
     }
 
-    private static HyperLogLog denseFrom(BytesReader in) {
-        HyperLogLog read = of(DenseRegisters.unpack(in.raw(PACKED_BYTES), 0));
-        if (read.encoded[0] != DENSE) {
+    private static HyperLogLog readDense(BytesReader in) {
+        HyperLogLog sketch = of(DenseRegisters.unpack(in.raw(PACKED_BYTES), 0));
+        if (sketch.encoded[0] != DENSE) {
             throw new MalformedBytes("registers are not in their shortest form");
         }
-        return read;
+        return sketch;
     }
 
-    private static HyperLogLog sparseFrom(BytesReader in) {
+    private static HyperLogLog readSparse(BytesReader in) {
         int count = in.count(PAIRS_MAX);
         BytesWriter out = new BytesWriter(4 * count + 4);
         out.u8(SPARSE).varint(count);
@@ -177,9 +177,9 @@ public final class HyperLogLog {
     /// Returns whether adding the elements of `other` would leave this sketch unchanged.
     public boolean includes(HyperLogLog other) {
         byte[] raised = registers();
-        byte[] own = raised.clone();
+        byte[] ownRegisters = raised.clone();
         other.raise(raised);
-        return Arrays.equals(own, raised);
+        return Arrays.equals(ownRegisters, raised);
     }
 
     /// Estimates the number of distinct elements. The standard error is 0.81 %.

@@ -18,16 +18,16 @@ final class MurmurHash64 {
         long hash = seed ^ (bytes.length * M);
         int position = 0;
         for (; position + 8 <= bytes.length; position += 8) {
-            long next = (long) LONGS.get(bytes, position) * M;
-            next = (next ^ (next >>> R)) * M;
-            hash = (hash ^ next) * M;
+            long block = (long) LONGS.get(bytes, position) * M;
+            block = (block ^ (block >>> R)) * M;
+            hash = (hash ^ block) * M;
         }
         if (position < bytes.length) {
-            long rest = 0;
+            long tail = 0;
             for (int i = bytes.length - 1; i >= position; i--) {
-                rest = (rest << 8) | (bytes[i] & 0xFF);
+                tail = (tail << 8) | (bytes[i] & 0xFF);
             }
-            hash = (hash ^ rest) * M;
+            hash = (hash ^ tail) * M;
         }
         hash = (hash ^ (hash >>> R)) * M;
         return hash ^ (hash >>> R);

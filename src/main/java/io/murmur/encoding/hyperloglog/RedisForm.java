@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class RedisForm {
 
     private static final byte[] MAGIC = "HYLL".getBytes(StandardCharsets.ISO_8859_1);
-    private static final int FORM_AT = 4;
-    private static final int STALE_FLAG_AT = 15;
+    private static final int ENCODING_OFFSET = 4;
+    private static final int STALE_FLAG_OFFSET = 15;
     private static final int HEADER_BYTES = 16;
     private static final int DENSE = 0;
     private static final int SPARSE = 1;
@@ -28,28 +28,28 @@ public final class RedisForm {
         return withHeader(DENSE, DenseRegisters.pack(registers.registers()));
     }
 
-    private static byte[] withHeader(int form, byte[] registers) {
+    private static byte[] withHeader(int encoding, byte[] registers) {
         byte[] bytes = Arrays.copyOf(MAGIC, HEADER_BYTES + registers.length);
-        bytes[FORM_AT] = (byte) form;
-        bytes[STALE_FLAG_AT] = (byte) 0x80;
+        bytes[ENCODING_OFFSET] = (byte) encoding;
+        bytes[STALE_FLAG_OFFSET] = (byte) 0x80;
         System.arraycopy(registers, 0, bytes, HEADER_BYTES, registers.length);
         return bytes;
     }
 
     /// Encodes a sketch in the sparse encoding if that is short enough, and otherwise in the dense encoding.
-    public static byte[] writeShort(HyperLogLog registers) {
-        return writeShort(registers.registers());
+    public static byte[] writeCompact(HyperLogLog registers) {
+        return writeCompact(registers.registers());
     }
 
-    private static byte[] writeShort(byte[] registers) {
+    private static byte[] writeCompact(byte[] registers) {
         BytesWriter runs = new BytesWriter(HEADER_BYTES);
-        for (int at = 0; at < registers.length; ) {
-            int value = registers[at];
+        for (int position = 0; position < registers.length; ) {
+            int value = registers[position];
             // One run covers any number of zeros, but at most four other registers.
-            int limit = value == 0 ? registers.length : Math.min(registers.length, at + 4);
+            int limit = value == 0 ? registers.length : Math.min(registers.length, position + 4);
             // Comparing the registers with themselves, shifted by one, finds the end of the run.
-            int differing = Arrays.mismatch(registers, at, limit - 1, registers, at + 1, limit);
-            int repeats = differing < 0 ? limit - 1 - at : differing;
+            int differing = Arrays.mismatch(registers, position, limit - 1, registers, position + 1, limit);
+            int repeats = differing < 0 ? limit - 1 - position : differing;
             if (value > SPARSE_VALUE_MAX || HEADER_BYTES + runs.size() >= SPARSE_BYTES_MAX) {
                 return withHeader(DENSE, DenseRegisters.pack(registers));
             } else if (value > 0) {
@@ -59,7 +59,7 @@ public final class RedisForm {
             } else {
                 runs.u16(0x4000 | repeats);
             }
-            at += repeats + 1;
+            position += repeats + 1;
         }
         return withHeader(SPARSE, runs.toByteArray());
     }
@@ -69,28 +69,28 @@ public final class RedisForm {
     ///
     /// @return the new bytes; `bytes` itself if no register changed; or null if `bytes` is corrupt
     public static byte @Nullable [] add(byte[] bytes, List<byte[]> elements) {
-        boolean isDense = bytes[FORM_AT] == DENSE;
-        byte[] raised = isDense ? bytes.clone() : sparse(bytes);
-        if (raised == null) {
+        boolean isDense = bytes[ENCODING_OFFSET] == DENSE;
+        byte[] updated = isDense ? bytes.clone() : decodeSparse(bytes);
+        if (updated == null) {
             return null;
         }
         boolean isChanged = false;
         for (byte[] element : elements) {
             HyperLogLog.Register register = HyperLogLog.Register.of(element);
-            isChanged |= isDense ? DenseRegisters.raise(raised, HEADER_BYTES, register) : register.raise(raised);
+            isChanged |= isDense ? DenseRegisters.raise(updated, HEADER_BYTES, register) : register.raise(updated);
         }
         if (isDense) {
-            raised[STALE_FLAG_AT] |= (byte) 0x80;
+            updated[STALE_FLAG_OFFSET] |= (byte) 0x80;
         }
-        return !isChanged ? bytes : isDense ? raised : writeShort(raised);
+        return !isChanged ? bytes : isDense ? updated : writeCompact(updated);
     }
 
     /// Returns whether the bytes start with a valid header that matches their length.
     public static boolean hasHeader(byte[] bytes) {
         return bytes.length >= HEADER_BYTES
                 && Arrays.equals(MAGIC, 0, MAGIC.length, bytes, 0, MAGIC.length)
-                && (bytes[FORM_AT] == SPARSE
-                        || (bytes[FORM_AT] == DENSE && bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES));
+                && (bytes[ENCODING_OFFSET] == SPARSE
+                        || (bytes[ENCODING_OFFSET] == DENSE && bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES));
     }
 
     /// Decodes either encoding. Returns null if the bytes are not a HyperLogLog.
@@ -99,7 +99,7 @@ public final class RedisForm {
             return null;
         }
         try {
-            byte[] registers = bytes[FORM_AT] == DENSE ? DenseRegisters.unpack(bytes, HEADER_BYTES) : sparse(bytes);
+            byte[] registers = bytes[ENCODING_OFFSET] == DENSE ? DenseRegisters.unpack(bytes, HEADER_BYTES) : decodeSparse(bytes);
             return registers == null ? null : HyperLogLog.of(registers);
         } catch (MalformedBytes _) {
             return null;
@@ -108,19 +108,19 @@ public final class RedisForm {
 
     /// Decodes the sparse encoding, which is a list of runs. `00zzzzzz` and `01zzzzzz zzzzzzzz` stand for z + 1
     /// zeros. `1vvvvvnn` stands for n + 1 registers with the value v + 1.
-    private static byte @Nullable [] sparse(byte[] bytes) {
+    private static byte @Nullable [] decodeSparse(byte[] bytes) {
         byte[] registers = new byte[HyperLogLog.REGISTERS];
         int index = 0;
-        for (int at = HEADER_BYTES; at < bytes.length; at++) {
-            int code = bytes[at] & 0xFF;
-            boolean isLong = (code & 0xC0) == 0x40;
-            if (isLong && at + 1 == bytes.length) {
+        for (int position = HEADER_BYTES; position < bytes.length; position++) {
+            int code = bytes[position] & 0xFF;
+            boolean isTwoByteRun = (code & 0xC0) == 0x40;
+            if (isTwoByteRun && position + 1 == bytes.length) {
                 return null;
             }
             int run = (code & 0x80) != 0 ? code & 3 : code & 0x3F;
-            if (isLong) {
-                at++;
-                run = (run << 8) | (bytes[at] & 0xFF);
+            if (isTwoByteRun) {
+                position++;
+                run = (run << 8) | (bytes[position] & 0xFF);
             }
             int end = index + run + 1;
             if (end > HyperLogLog.REGISTERS) {

@@ -26,7 +26,7 @@ public final class BackLengths {
         for (long nodes = RdbType.isStream(in.type()) ? in.count() : 0; nodes > 0; nodes--) {
             // Skip the id of the stream node. Its listpack follows.
             in.bytes();
-            if (!paddingsIn(in.bytes()).isEmpty()) {
+            if (!findPaddingOffsets(in.bytes()).isEmpty()) {
                 return true;
             }
         }
@@ -41,25 +41,25 @@ public final class BackLengths {
         DumpWriter.writeLength(nodes, out);
         for (; nodes > 0; nodes--) {
             DumpWriter.writeText(in.text(), out);
-            DumpWriter.writeText(shortened(in.bytes()), out);
+            DumpWriter.writeText(removePadding(in.bytes()), out);
         }
         // Copy the rest of the payload unchanged, and replace the checksum at its end.
         out.raw(payload, in.position(), payload.length - Long.BYTES - in.position());
         return out.i64(Long.reverseBytes(Crc64.of(out.buffer(), out.size()))).toByteArray();
     }
 
-    private static List<Integer> paddingsIn(byte[] listpack) {
+    private static List<Integer> findPaddingOffsets(byte[] listpack) {
         List<Integer> positions = new ArrayList<>();
         for (Listpack entries = new Listpack(listpack); entries.next() != null; ) {
-            if (entries.paddingAt() >= 0) {
-                positions.add(entries.paddingAt());
+            if (entries.paddingOffset() >= 0) {
+                positions.add(entries.paddingOffset());
             }
         }
         return positions;
     }
 
-    private static Value shortened(byte[] listpack) {
-        List<Integer> paddings = paddingsIn(listpack);
+    private static Value removePadding(byte[] listpack) {
+        List<Integer> paddings = findPaddingOffsets(listpack);
         int size = listpack.length - paddings.size();
         BytesWriter out = new BytesWriter(size).i32(Integer.reverseBytes(size));
         int from = Integer.BYTES;

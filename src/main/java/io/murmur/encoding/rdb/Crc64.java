@@ -23,8 +23,8 @@ final class Crc64 {
         }
         for (int table = 1; table < Long.BYTES; table++) {
             for (int value = 0; value < BYTE_VALUES; value++) {
-                long before = tables[table - 1][value];
-                tables[table][value] = (before >>> Byte.SIZE) ^ tables[0][(int) before & 0xFF];
+                long previous = tables[table - 1][value];
+                tables[table][value] = (previous >>> Byte.SIZE) ^ tables[0][(int) previous & 0xFF];
             }
         }
         return tables;
@@ -32,12 +32,12 @@ final class Crc64 {
 
     /// Returns the checksum of the first `length` bytes.
     static long of(byte[] bytes, int length) {
-        return continued(0, bytes, 0, length);
+        return update(0, bytes, 0, length);
     }
 
     /// Computes the checksum of two concatenated parts from their own checksums. The first checksum is multiplied
     /// by x once for each bit of the second part.
-    static long joined(long first, long second, long secondLength) {
+    static long combine(long first, long second, long secondLength) {
         long shifted = first;
         // Bit 63 represents the polynomial 1, so this value is x to the power of 8.
         long power = Long.MIN_VALUE >>> Byte.SIZE;
@@ -60,15 +60,15 @@ final class Crc64 {
         return product;
     }
 
-    /// Extends the checksum `before` of earlier bytes with more bytes.
-    static long continued(long before, byte[] bytes, int offset, int length) {
+    /// Extends the checksum `previous` of earlier bytes with more bytes.
+    static long update(long previous, byte[] bytes, int offset, int length) {
         BytesReader in = new BytesReader(bytes, offset, length);
-        long crc = before;
+        long crc = previous;
         while (in.remaining() >= Long.BYTES) {
             long mixed = crc ^ Long.reverseBytes(in.i64());
             crc = 0;
-            for (int at = 0; at < Long.BYTES; at++) {
-                crc ^= TABLES[Long.BYTES - 1 - at][(int) (mixed >>> (at * Byte.SIZE)) & 0xFF];
+            for (int byteIndex = 0; byteIndex < Long.BYTES; byteIndex++) {
+                crc ^= TABLES[Long.BYTES - 1 - byteIndex][(int) (mixed >>> (byteIndex * Byte.SIZE)) & 0xFF];
             }
         }
         while (!in.isAtEnd()) {

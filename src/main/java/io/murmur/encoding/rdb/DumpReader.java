@@ -49,20 +49,20 @@ public final class DumpReader {
 
     private static Content read(byte[] payload, DumpLimits limits, boolean acceptsAnyType) {
         int length = payload.length - DumpWriter.FOOTER_BYTES;
-        if (length < 1 || checksumIn(payload) != Crc64.of(payload, payload.length - Long.BYTES)) {
+        if (length < 1 || readChecksum(payload) != Crc64.of(payload, payload.length - Long.BYTES)) {
             throw new MalformedBytes("DUMP payload version or checksum are wrong");
         }
         RdbInput in = new RdbInput(payload, length, limits);
         try {
-            return new DumpReader(in, acceptsAnyType).content(versionIn(payload));
+            return new DumpReader(in, acceptsAnyType).content(readVersion(payload));
         } catch (MalformedBytes _) {
-            String excess = in.limitError();
-            throw new MalformedBytes(excess == null ? "Bad data format" : excess);
+            String limitError = in.limitError();
+            throw new MalformedBytes(limitError == null ? "Bad data format" : limitError);
         }
     }
 
     /// Returns whether [#readAnyType] fails because of these limits, and not because the payload is damaged.
-    public static boolean exceeds(byte[] payload, DumpLimits limits) {
+    public static boolean exceedsLimits(byte[] payload, DumpLimits limits) {
         return inputAfterReading(payload, limits).limitError() != null;
     }
 
@@ -76,7 +76,7 @@ public final class DumpReader {
         int length = Math.max(0, payload.length - DumpWriter.FOOTER_BYTES);
         RdbInput in = new RdbInput(payload, length, limits);
         try {
-            new DumpReader(in, true).content(length == 0 ? 0 : versionIn(payload));
+            new DumpReader(in, true).content(length == 0 ? 0 : readVersion(payload));
         } catch (MalformedBytes _) {
             // The caller only needs to know how far the reader got, which the input records.
         }
@@ -95,54 +95,54 @@ public final class DumpReader {
         return stream.losses();
     }
 
-    private static long checksumIn(byte[] payload) {
+    private static long readChecksum(byte[] payload) {
         return Long.reverseBytes(new BytesReader(payload, payload.length - Long.BYTES, Long.BYTES).i64());
     }
 
-    private static int versionIn(byte[] payload) {
+    private static int readVersion(byte[] payload) {
         BytesReader footer = new BytesReader(payload, payload.length - DumpWriter.FOOTER_BYTES, Short.BYTES);
         return footer.u8() | (footer.u8() << Byte.SIZE);
     }
 
     private Content content(int version) {
         int type = in.type();
-        if (ExpiringHashReader.reads(type, version)) {
+        if (ExpiringHashReader.supports(type, version)) {
             Content hash = new ExpiringHashReader(in, decoded).read(type, version);
             in.expectEnd();
             return acceptsAnyType || hash instanceof Content.Elements
                     ? hash
                     : new Content.Unsupported("a hash whose fields expire");
         }
-        String unserved = unserved(type);
-        if (unserved != null) {
-            return new Content.Unsupported(unserved);
+        String unsupportedDescription = unsupportedDescription(type);
+        if (unsupportedDescription != null) {
+            return new Content.Unsupported(unsupportedDescription);
         }
         Content content = switch (type) {
             case RdbType.TEXT -> new Content.Text(in.text());
-            case RdbType.LIST -> items(1, () -> texts(in.count()));
+            case RdbType.LIST -> items(1, () -> plainStrings(in.count()));
             case RdbType.LIST_ZIPLIST -> items(1, () -> new Ziplist(in.bytes()));
             case RdbType.LIST_QUICKLIST -> items(in.count(), () -> new Ziplist(in.bytes()));
-            case RdbType.LIST_QUICKLIST_2 -> items(in.count(), this::listNode);
+            case RdbType.LIST_QUICKLIST_2 -> items(in.count(), this::readListNode);
             case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3, RdbType.STREAM_4, RdbType.STREAM_5 ->
                 new StreamReader(in, type).read();
-            case RdbType.SET -> members(texts(in.count()));
-            case RdbType.SET_INTSET -> members(new Intset(in.bytes()));
-            case RdbType.SET_LISTPACK -> members(new Listpack(in.bytes()));
-            case RdbType.HASH -> fields(texts(2 * in.count()));
+            case RdbType.SET -> readSet(plainStrings(in.count()));
+            case RdbType.SET_INTSET -> readSet(new Intset(in.bytes()));
+            case RdbType.SET_LISTPACK -> readSet(new Listpack(in.bytes()));
+            case RdbType.HASH -> fields(plainStrings(2 * in.count()));
             case RdbType.HASH_ZIPMAP -> fields(new Zipmap(in.bytes()));
             case RdbType.HASH_ZIPLIST -> fields(new Ziplist(in.bytes()));
             case RdbType.HASH_LISTPACK -> fields(new Listpack(in.bytes()));
-            case RdbType.HASH_COMPACT, RdbType.HASH_COMPACT_LISTPACK -> compactFields(type);
-            case RdbType.SORTED_SET, RdbType.SORTED_SET_AS_TEXT -> ranked(type, in.count());
-            case RdbType.SORTED_SET_ZIPLIST -> ranked(new Ziplist(in.bytes()));
+            case RdbType.HASH_COMPACT, RdbType.HASH_COMPACT_LISTPACK -> readCompactHash(type);
+            case RdbType.SORTED_SET, RdbType.SORTED_SET_AS_TEXT -> readSortedSet(type, in.count());
+            case RdbType.SORTED_SET_ZIPLIST -> readSortedSet(new Ziplist(in.bytes()));
             // The only remaining type is SORTED_SET_LISTPACK. Unknown types have been rejected above.
-            default -> ranked(new Listpack(in.bytes()));
+            default -> readSortedSet(new Listpack(in.bytes()));
         };
         in.expectEnd();
         return content;
     }
 
-    private @Nullable String unserved(int type) {
+    private @Nullable String unsupportedDescription(int type) {
         return switch (type) {
             case RdbType.LIST, RdbType.LIST_ZIPLIST, RdbType.LIST_QUICKLIST, RdbType.LIST_QUICKLIST_2 ->
                 acceptsAnyType ? null : "a list";
@@ -159,77 +159,77 @@ public final class DumpReader {
         };
     }
 
-    private PackedEntries texts(long count) {
+    private PackedEntries plainStrings(long count) {
         return new PackedEntries() {
-            private long left = count;
+            private long remaining = count;
 
             @Override
             public @Nullable Value next() {
-                left--;
-                return left < 0 ? null : in.text();
+                remaining--;
+                return remaining < 0 ? null : in.text();
             }
         };
     }
 
-    private Content members(PackedEntries entries) {
+    private Content readSet(PackedEntries entries) {
         for (Value member = entries.next(); member != null; member = entries.next()) {
             put(member, Value.EMPTY);
         }
-        return elements(KeyType.SET);
+        return buildElements(KeyType.SET);
     }
 
     private Content fields(PackedEntries entries) {
         for (Value field = entries.next(); field != null; field = entries.next()) {
-            put(field, entries.required());
+            put(field, entries.requireNext());
         }
-        return elements(KeyType.HASH);
+        return buildElements(KeyType.HASH);
     }
 
     /// Reads a compact hash, which stores all names first and then all values. A listpack of values begins with the
     /// id of its template.
-    private Content compactFields(int type) {
-        long form = in.count();
-        if (form != HashTemplates.NAMES_PACKED && form != HashTemplates.NAMES_PLAIN) {
+    private Content readCompactHash(int type) {
+        long namesEncoding = in.count();
+        if (namesEncoding != HashTemplates.NAMES_PACKED && namesEncoding != HashTemplates.NAMES_PLAIN) {
             throw new MalformedBytes("the field names have an unknown encoding");
         }
-        PackedEntries names = form == HashTemplates.NAMES_PACKED ? new Listpack(in.bytes()) : texts(in.count());
+        PackedEntries names = namesEncoding == HashTemplates.NAMES_PACKED ? new Listpack(in.bytes()) : plainStrings(in.count());
         List<Value> fields = new ArrayList<>();
         for (Value name = names.next(); name != null; name = names.next()) {
             put(name, Value.EMPTY);
             fields.add(name);
         }
-        PackedEntries values = type == RdbType.HASH_COMPACT ? texts(fields.size()) : new Listpack(in.bytes());
+        PackedEntries values = type == RdbType.HASH_COMPACT ? plainStrings(fields.size()) : new Listpack(in.bytes());
         if (type == RdbType.HASH_COMPACT_LISTPACK) {
             // Skip the id of the template.
-            values.required();
+            values.requireNext();
         }
-        fields.forEach(field -> decoded.put(field, values.required()));
+        fields.forEach(field -> decoded.put(field, values.requireNext()));
         if (values.next() != null) {
             throw new MalformedBytes("more values than fields");
         }
-        return elements(KeyType.HASH);
+        return buildElements(KeyType.HASH);
     }
 
-    private Content ranked(PackedEntries entries) {
+    private Content readSortedSet(PackedEntries entries) {
         for (Value member = entries.next(); member != null; member = entries.next()) {
-            put(member, score(Numbers.parseScore(entries.required())));
+            put(member, score(Numbers.parseScore(entries.requireNext())));
         }
-        return elements(KeyType.SORTED_SET);
+        return buildElements(KeyType.SORTED_SET);
     }
 
-    private Content ranked(int type, long count) {
+    private Content readSortedSet(int type, long count) {
         for (long i = 0; i < count; i++) {
-            put(in.text(), score(type == RdbType.SORTED_SET ? in.real() : in.realAsText()));
+            put(in.text(), score(type == RdbType.SORTED_SET ? in.readDouble() : in.readDoubleAsText()));
         }
-        return elements(KeyType.SORTED_SET);
+        return buildElements(KeyType.SORTED_SET);
     }
 
-    private PackedEntries listNode() {
+    private PackedEntries readListNode() {
         long kind = in.count();
         if (kind != PLAIN_NODE && kind != PACKED_NODE) {
             throw new MalformedBytes("a list node has an unknown kind");
         }
-        return kind == PLAIN_NODE ? texts(1) : new Listpack(in.bytes());
+        return kind == PLAIN_NODE ? plainStrings(1) : new Listpack(in.bytes());
     }
 
     private Content items(long nodes, Supplier<PackedEntries> nextNode) {
@@ -264,7 +264,7 @@ public final class DumpReader {
         in.countElement();
     }
 
-    private Content elements(KeyType type) {
+    private Content buildElements(KeyType type) {
         if (decoded.isEmpty()) {
             throw new MalformedBytes("the collection is empty");
         }

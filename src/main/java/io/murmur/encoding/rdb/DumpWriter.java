@@ -20,11 +20,11 @@ public final class DumpWriter {
     private static final int EXPIRING_HASH_VERSION = 12;
 
     // A length takes 6, 14, 32 or 64 bits. Its first byte says which.
-    private static final int SHORT_MAX = 1 << 6;
-    private static final int MIDDLE_MAX = 1 << 14;
-    private static final int MIDDLE = 0x40;
-    private static final int LONG = 0x80;
-    private static final int VERY_LONG = 0x81;
+    private static final int LENGTH_6_BIT_LIMIT = 1 << 6;
+    private static final int LENGTH_14_BIT_LIMIT = 1 << 14;
+    private static final int LENGTH_14_BIT = 0x40;
+    private static final int LENGTH_32_BIT = 0x80;
+    private static final int LENGTH_64_BIT = 0x81;
 
     private DumpWriter() {}
 
@@ -40,7 +40,7 @@ public final class DumpWriter {
     }
 
     private static byte[] write(Content content, boolean withActiveTimes) {
-        BytesWriter out = new BytesWriter(sizeOf(content));
+        BytesWriter out = new BytesWriter(estimateSize(content));
         switch (content) {
             case Content.Text(var value) -> writeText(value, out.u8(RdbType.TEXT));
             case Content.Elements elements -> writeElements(elements, out);
@@ -50,7 +50,7 @@ public final class DumpWriter {
                 items.forEach(item -> writeText(item, out));
             }
             case StreamContent stream -> StreamWriter.write(stream, withActiveTimes, out);
-            case Content.Unsupported(var what) -> throw new InvariantViolation("no key holds " + what);
+            case Content.Unsupported(var description) -> throw new InvariantViolation("no key holds " + description);
         }
         // The footer is the version as two little-endian bytes, and the checksum.
         out.u8(withActiveTimes ? StreamWriter.ACTIVE_TIMES_VERSION : versionOf(content))
@@ -92,7 +92,7 @@ public final class DumpWriter {
     }
 
     private static void writeElements(Content.Elements elements, BytesWriter out) {
-        SequencedMap<Value, Value> held = elements.entries();
+        SequencedMap<Value, Value> entries = elements.entries();
         out.u8(
                 switch (elements.type()) {
                     case SET -> RdbType.SET;
@@ -100,8 +100,8 @@ public final class DumpWriter {
                     case SORTED_SET -> RdbType.SORTED_SET;
                     case STRING -> throw new InvariantViolation("a string has no elements");
                 });
-        writeLength(held.size(), out);
-        held.forEach((name, value) -> {
+        writeLength(entries.size(), out);
+        entries.forEach((name, value) -> {
             writeText(name, out);
             switch (elements.type()) {
                 case HASH -> writeText(value, out);
@@ -120,24 +120,24 @@ public final class DumpWriter {
     static void writeLength(long number, BytesWriter out) {
         int length = (int) number;
         if (length != number || length < 0) {
-            out.u8(VERY_LONG).i64(number);
-        } else if (length < SHORT_MAX) {
+            out.u8(LENGTH_64_BIT).i64(number);
+        } else if (length < LENGTH_6_BIT_LIMIT) {
             out.u8(length);
-        } else if (length < MIDDLE_MAX) {
-            out.u8(MIDDLE | (length >>> Byte.SIZE)).u8(length & 0xFF);
+        } else if (length < LENGTH_14_BIT_LIMIT) {
+            out.u8(LENGTH_14_BIT | (length >>> Byte.SIZE)).u8(length & 0xFF);
         } else {
-            out.u8(LONG).i32(length);
+            out.u8(LENGTH_32_BIT).i32(length);
         }
     }
 
     /// Returns the initial buffer size for the payload. For a long string it is exact, which avoids another copy.
-    private static int sizeOf(Content content) {
+    private static int estimateSize(Content content) {
         int headerBytesMax = 1 + 1 + Integer.BYTES;
         return switch (content) {
             case Content.Text(var value) -> headerBytesMax + value.length() + FOOTER_BYTES;
-            case Content.Elements(_, var held) -> {
+            case Content.Elements(_, var entries) -> {
                 int size = headerBytesMax + FOOTER_BYTES;
-                for (var entry : held.entrySet()) {
+                for (var entry : entries.entrySet()) {
                     size += 2 * headerBytesMax
                             + entry.getKey().length()
                             + entry.getValue().length();

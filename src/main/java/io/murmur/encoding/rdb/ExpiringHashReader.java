@@ -26,7 +26,7 @@ final class ExpiringHashReader {
     }
 
     /// Returns whether `type` denotes a hash with expiring fields in this format version.
-    static boolean reads(int type, int version) {
+    static boolean supports(int type, int version) {
         return version >= RdbType.VALKEY_VERSION
                 ? type == RdbType.VALKEY_HASH_EXPIRING
                 : type >= RdbType.HASH_EXPIRING_EARLY && type <= RdbType.HASH_LISTPACK_EXPIRING;
@@ -61,31 +61,31 @@ final class ExpiringHashReader {
     /// Reads fields that are each preceded by their expiry time, relative to `base`. The value 0 means that a field
     /// does not expire.
     private void readTable(long base) {
-        for (long left = in.count(); left > 0; left--) {
+        for (long remaining = in.count(); remaining > 0; remaining--) {
             long distance = in.count();
-            Value field = add(in.text(), in.text());
+            Value field = addField(in.text(), in.text());
             if (distance != 0) {
-                expire(field, base + distance);
+                setExpiry(field, base + distance);
             }
         }
     }
 
     private void readValkeyTable() {
-        for (long left = in.count(); left > 0; left--) {
-            Value field = add(in.text(), in.text());
+        for (long remaining = in.count(); remaining > 0; remaining--) {
+            Value field = addField(in.text(), in.text());
             long millis = millis();
             if (millis != VALKEY_NEVER) {
-                expire(field, millis);
+                setExpiry(field, millis);
             }
         }
     }
 
     private void readPacked(PackedEntries entries) {
         for (Value field = entries.next(); field != null; field = entries.next()) {
-            add(field, entries.required());
-            long millis = Numbers.parseLong(entries.required());
+            addField(field, entries.requireNext());
+            long millis = Numbers.parseLong(entries.requireNext());
             if (millis != 0) {
-                expire(field, millis);
+                setExpiry(field, millis);
             }
         }
     }
@@ -94,7 +94,7 @@ final class ExpiringHashReader {
         return Long.reverseBytes(in.i64());
     }
 
-    private Value add(Value field, Value value) {
+    private Value addField(Value field, Value value) {
         if (fields.put(field, value) != null) {
             throw new MalformedBytes("an element occurs twice");
         }
@@ -102,7 +102,7 @@ final class ExpiringHashReader {
         return field;
     }
 
-    private void expire(Value field, long millis) {
+    private void setExpiry(Value field, long millis) {
         if (millis < 0) {
             throw new MalformedBytes("an expiry time before 1970");
         }

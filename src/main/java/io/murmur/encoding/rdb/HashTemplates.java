@@ -25,8 +25,8 @@ final class HashTemplates {
 
     private final RdbFileInput in;
     private final int bytesMax;
-    private final Map<Long, Template> byId = new TreeMap<>();
-    private int bytes;
+    private final Map<Long, Template> templatesById = new TreeMap<>();
+    private int templateBytes;
 
     /// @param bytesMax the size limit for one payload, and also for all templates together
     HashTemplates(RdbFileInput in, int bytesMax) {
@@ -44,13 +44,13 @@ final class HashTemplates {
         long id = in.number();
         long fields = in.number();
         BytesWriter names = new BytesWriter(Long.SIZE);
-        if (!copyTexts(fields, names, bytesMax - bytes)) {
+        if (!copyTexts(fields, names, bytesMax - templateBytes)) {
             throw new MalformedBytes(
                     "it has too many hash templates for the heap of this command; raise MURMUR_HEAP_MAX");
-        } else if (fields == 0 || byId.put(id, new Template(fields, Value.ofOwned(names.toByteArray()))) != null) {
+        } else if (fields == 0 || templatesById.put(id, new Template(fields, Value.ofOwned(names.toByteArray()))) != null) {
             throw in.damaged("an empty or repeated hash template");
         }
-        bytes += TEMPLATE_HEAP_BYTES + names.size();
+        templateBytes += TEMPLATE_HEAP_BYTES + names.size();
     }
 
     /// Reads a hash, and writes its type and value to `payload`. Returns false if the hash is too large.
@@ -60,15 +60,15 @@ final class HashTemplates {
         }
         byte[] values = in.text(bytesMax);
         if (values != null) {
-            writeNames(idIn(values), payload.u8(RdbType.HASH_COMPACT_LISTPACK));
+            writeNames(readTemplateId(values), payload.u8(RdbType.HASH_COMPACT_LISTPACK));
             DumpWriter.writeText(Value.ofOwned(values), payload);
         }
         return values != null;
     }
 
-    private long idIn(byte[] values) {
+    private long readTemplateId(byte[] values) {
         try {
-            return Numbers.parseLong(new Listpack(values).required());
+            return Numbers.parseLong(new Listpack(values).requireNext());
         } catch (MalformedBytes _) {
             throw in.damaged("a compact hash that names no template");
         }
@@ -76,7 +76,7 @@ final class HashTemplates {
 
     /// Writes the field names of a template to `payload`, and returns their number.
     private long writeNames(long id, BytesWriter payload) {
-        Template template = byId.get(id);
+        Template template = templatesById.get(id);
         if (template == null) {
             throw in.damaged("a compact hash whose template is missing");
         }
@@ -88,10 +88,10 @@ final class HashTemplates {
     /// Copies `count` strings from the file to `out` without decoding them. Returns false if `out` would exceed
     /// `limit` bytes.
     private boolean copyTexts(long count, BytesWriter out, int limit) {
-        in.startRecord(out, limit);
-        for (long left = count; left != 0; left--) {
+        in.startRecording(out, limit);
+        for (long remaining = count; remaining != 0; remaining--) {
             in.skipText();
         }
-        return in.endRecord();
+        return in.stopRecording();
     }
 }

@@ -17,20 +17,20 @@ final class ListpackWriter {
     }
 
     ListpackWriter number(long number) {
-        int from = out.size();
+        int entryStart = out.size();
         // A number below 128 is its own first byte. 0xF4 announces a 64-bit integer.
         if (number >= 0 && number < 0x80) {
             out.u8((int) number);
         } else {
             out.u8(0xF4).i64(Long.reverseBytes(number));
         }
-        endEntry(from);
+        endEntry(entryStart);
         return this;
     }
 
     ListpackWriter texts(List<Value> texts) {
         for (Value text : texts) {
-            int from = out.size();
+            int entryStart = out.size();
             // A string of up to 63 bytes has its length in the first byte. 0xF0 announces a 32-bit length.
             if (text.length() < 0x40) {
                 out.u8(0x80 | text.length());
@@ -38,15 +38,15 @@ final class ListpackWriter {
                 out.u8(0xF0).i32(Integer.reverseBytes(text.length()));
             }
             out.raw(text.bytes());
-            endEntry(from);
+            endEntry(entryStart);
         }
         return this;
     }
 
     /// Appends the length of the entry. Readers decode it backwards, seven bits per byte, until they reach a byte
     /// whose highest bit is clear.
-    private void endEntry(int from) {
-        int length = out.size() - from;
+    private void endEntry(int entryStart) {
+        int length = out.size() - entryStart;
         int shift = 7 * (Listpack.lengthBytes(length) - 1);
         out.u8(length >>> shift);
         for (shift -= 7; shift >= 0; shift -= 7) {

@@ -10,11 +10,11 @@ final class LittleEndian {
     /// Reads a signed integer of 1 to 8 bytes.
     static long read(BytesReader in, int bytes) {
         long number = 0;
-        for (int at = 0; at < bytes; at++) {
-            number |= (long) in.u8() << (at * Byte.SIZE);
+        for (int byteIndex = 0; byteIndex < bytes; byteIndex++) {
+            number |= (long) in.u8() << (byteIndex * Byte.SIZE);
         }
-        int unused = Long.SIZE - bytes * Byte.SIZE;
+        int unusedBits = Long.SIZE - bytes * Byte.SIZE;
         // The two shifts extend the sign.
-        return number << unused >> unused;
+        return number << unusedBits >> unusedBits;
     }
 }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 final class Numbers {
 
     /// A length that exceeds that of any number that Redis writes.
-    private static final int TEXT_MAX = 400;
+    private static final int TEXT_LENGTH_MAX = 400;
 
     private Numbers() {}
 
@@ -20,7 +20,7 @@ final class Numbers {
     static long parseLong(Value text) {
         try {
             return Long.parseLong(
-                    text.length() > TEXT_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1));
+                    text.length() > TEXT_LENGTH_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1));
         } catch (NumberFormatException _) {
             throw new MalformedBytes("a text where an integer should be");
         }
@@ -28,7 +28,7 @@ final class Numbers {
 
     /// Parses a score in the form that C's `printf` writes.
     static double parseScore(Value text) {
-        String number = text.length() > TEXT_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1);
+        String number = text.length() > TEXT_LENGTH_MAX ? "" : new String(text.bytes(), StandardCharsets.ISO_8859_1);
         return switch (number) {
             case "inf" -> Double.POSITIVE_INFINITY;
             case "-inf" -> Double.NEGATIVE_INFINITY;

@@ -14,7 +14,7 @@ interface PackedEntries {
     Value next();
 
     /// Returns the next entry, and throws [MalformedBytes] if there is none.
-    default Value required() {
+    default Value requireNext() {
         Value next = next();
         if (next == null) {
             throw new MalformedBytes("too few entries");

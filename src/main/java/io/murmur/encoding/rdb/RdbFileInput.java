@@ -12,18 +12,18 @@ final class RdbFileInput {
     // The two high bits of a first byte select a 6-bit length, a 14-bit length, a longer one, or a specially encoded
     // string.
     private static final int KIND_SHIFT = 6;
-    private static final int REST = 0x3F;
-    private static final int LONG = 0x80;
-    private static final int VERY_LONG = 0x81;
+    private static final int LOW_BITS_MASK = 0x3F;
+    private static final int LENGTH_32_BIT = 0x80;
+    private static final int LENGTH_64_BIT = 0x81;
     private static final int ENCODED = 3;
 
     private final RdbFileReader.Source source;
     private final byte[] buffer = new byte[BUFFER_BYTES];
-    private int at;
-    private int end;
+    private int bufferPosition;
+    private int bufferLimit;
     private long bytesBefore;
     private long checksumBefore;
-    private @Nullable BytesWriter record;
+    private @Nullable BytesWriter recording;
     private int recordBytesMax;
 
     RdbFileInput(RdbFileReader.Source source) {
@@ -31,23 +31,23 @@ final class RdbFileInput {
     }
 
     long position() {
-        return bytesBefore + at;
+        return bytesBefore + bufferPosition;
     }
 
     /// Returns the checksum of all bytes read so far.
     long checksum() {
-        return Crc64.continued(checksumBefore, buffer, 0, at);
+        return Crc64.update(checksumBefore, buffer, 0, bufferPosition);
     }
 
     /// Returns whether the file has ended. Refills the buffer if all its bytes have been consumed.
     boolean isAtEnd() {
-        if (at == end) {
+        if (bufferPosition == bufferLimit) {
             checksumBefore = checksum();
-            bytesBefore += at;
-            at = 0;
-            end = Math.max(0, source.read(buffer));
+            bytesBefore += bufferPosition;
+            bufferPosition = 0;
+            bufferLimit = Math.max(0, source.read(buffer));
         }
-        return at == end;
+        return bufferPosition == bufferLimit;
     }
 
     private void requireMore() {
@@ -56,47 +56,47 @@ final class RdbFileInput {
         }
     }
 
-    MalformedBytes damaged(String what) {
-        return new MalformedBytes("it is damaged: before byte " + position() + " it has " + what);
+    MalformedBytes damaged(String description) {
+        return new MalformedBytes("it is damaged: before byte " + position() + " it has " + description);
     }
 
     /// Starts recording: the following bytes are appended to `out`. Recording stops if `out` would exceed
     /// `bytesMax`.
-    void startRecord(BytesWriter out, int bytesMax) {
-        record = out;
+    void startRecording(BytesWriter out, int bytesMax) {
+        recording = out;
         recordBytesMax = bytesMax;
     }
 
     /// Stops recording, and returns whether all bytes were recorded.
-    boolean endRecord() {
-        boolean isComplete = record != null;
-        record = null;
+    boolean stopRecording() {
+        boolean isComplete = recording != null;
+        recording = null;
         return isComplete;
     }
 
     int u8() {
         requireMore();
-        int value = buffer[at] & 0xFF;
+        int value = buffer[bufferPosition] & 0xFF;
         consume(1);
         return value;
     }
 
     private void consume(int count) {
-        if (record != null) {
-            record = count > recordBytesMax - record.size() ? null : record.raw(buffer, at, count);
+        if (recording != null) {
+            recording = count > recordBytesMax - recording.size() ? null : recording.raw(buffer, bufferPosition, count);
         }
-        at += count;
+        bufferPosition += count;
     }
 
     void skip(long count) {
         if (count < 0) {
             throw damaged("an impossible length");
         }
-        for (long left = count; left > 0; ) {
+        for (long remaining = count; remaining > 0; ) {
             requireMore();
-            int step = (int) Math.min(left, end - at);
+            int step = (int) Math.min(remaining, bufferLimit - bufferPosition);
             consume(step);
-            left -= step;
+            remaining -= step;
         }
     }
 
@@ -117,13 +117,13 @@ final class RdbFileInput {
         return number(u8());
     }
 
-    private long number(int first) {
-        if (first < LONG) {
-            return first <= REST ? first : ((first & REST) << Byte.SIZE) | u8();
-        } else if (first > VERY_LONG) {
+    private long number(int firstByte) {
+        if (firstByte < LENGTH_32_BIT) {
+            return firstByte <= LOW_BITS_MASK ? firstByte : ((firstByte & LOW_BITS_MASK) << Byte.SIZE) | u8();
+        } else if (firstByte > LENGTH_64_BIT) {
             throw damaged("no length where one should be");
         }
-        return bigEndian(first == LONG ? Integer.BYTES : Long.BYTES);
+        return bigEndian(firstByte == LENGTH_32_BIT ? Integer.BYTES : Long.BYTES);
     }
 
     void skipNumbers(int count) {
@@ -134,24 +134,24 @@ final class RdbFileInput {
 
     /// Reads a count, and runs `skipOne` that many times. Each run must consume at least one byte.
     void skipEach(Runnable skipOne) {
-        for (long left = number(); left != 0; left--) {
+        for (long remaining = number(); remaining != 0; remaining--) {
             skipOne.run();
         }
     }
 
     /// Skips a string without decompressing it.
     void skipText() {
-        int first = u8();
-        if (first >>> KIND_SHIFT != ENCODED) {
-            skip(number(first));
-        } else if ((first & REST) < ENCODED) {
+        int firstByte = u8();
+        if (firstByte >>> KIND_SHIFT != ENCODED) {
+            skip(number(firstByte));
+        } else if ((firstByte & LOW_BITS_MASK) < ENCODED) {
             // An integer of 1, 2 or 4 bytes.
-            skip(1L << (first & REST));
-        } else if ((first & REST) == ENCODED) {
+            skip(1L << (firstByte & LOW_BITS_MASK));
+        } else if ((firstByte & LOW_BITS_MASK) == ENCODED) {
             // An LZF string: the compressed length, the original length, and the compressed bytes.
-            long packed = number();
+            long compressedLength = number();
             number();
-            skip(packed);
+            skip(compressedLength);
         } else {
             throw damaged("a string of an unknown encoding");
         }
@@ -160,9 +160,9 @@ final class RdbFileInput {
     /// Reads a string. Returns null if it is longer than `bytesMax`.
     byte @Nullable [] text(int bytesMax) {
         BytesWriter encoded = new BytesWriter(Long.SIZE);
-        startRecord(encoded, bytesMax);
+        startRecording(encoded, bytesMax);
         skipText();
-        if (!endRecord()) {
+        if (!stopRecording()) {
             return null;
         }
         RdbInput in = new RdbInput(encoded.buffer(), encoded.size(), new DumpLimits(bytesMax, 1));

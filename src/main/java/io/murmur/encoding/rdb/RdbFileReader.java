@@ -43,7 +43,7 @@ public final class RdbFileReader {
     private final RdbFileInput in;
     private final int payloadBytesMax;
     private final int version;
-    private final ValueSkipper extent;
+    private final ValueSkipper valueSkipper;
     private final HashTemplates templates;
     private final Map<String, String> properties = new TreeMap<>();
     private @Nullable RdbEntry pending;
@@ -59,12 +59,12 @@ public final class RdbFileReader {
     public RdbFileReader(Source source, int payloadBytesMax) {
         this.in = new RdbFileInput(source);
         this.payloadBytesMax = payloadBytesMax;
-        this.version = versionIn(in);
-        this.extent = new ValueSkipper(in, version);
+        this.version = readVersion(in);
+        this.valueSkipper = new ValueSkipper(in, version);
         this.templates = new HashTemplates(in, payloadBytesMax);
     }
 
-    private static int versionIn(RdbFileInput in) {
+    private static int readVersion(RdbFileInput in) {
         StringBuilder start = new StringBuilder();
         while (start.length() < HEADER_BYTES && !in.isAtEnd()) {
             start.append((char) in.u8());
@@ -124,13 +124,13 @@ public final class RdbFileReader {
             case RdbOpcode.PROPERTY -> readProperty();
             case RdbOpcode.HASH_TEMPLATE -> templates.readTemplate();
             case RdbOpcode.FUNCTIONS -> {
-                return functions();
+                return readFunctionLibrary();
             }
             case RdbOpcode.MODULE_DATA -> {
                 return new RdbEntry.ModuleRecord(skipModule());
             }
             case RdbOpcode.KEY_METADATA -> {
-                return version >= RdbType.VALKEY_VERSION ? slotImport() : keyMetadata();
+                return version >= RdbType.VALKEY_VERSION ? readSlotImport() : readKeyMetadata();
             }
             default -> {
                 return key(opcode);
@@ -141,18 +141,18 @@ public final class RdbFileReader {
 
     private void end() {
         hasEnded = true;
-        long computed = in.checksum();
-        long stated = version >= CHECKSUM_VERSION ? in.littleEndian(Long.BYTES) : 0;
-        hasChecksum = stated != 0;
-        if (hasChecksum && stated != computed) {
+        long computedChecksum = in.checksum();
+        long storedChecksum = version >= CHECKSUM_VERSION ? in.littleEndian(Long.BYTES) : 0;
+        hasChecksum = storedChecksum != 0;
+        if (hasChecksum && storedChecksum != computedChecksum) {
             throw new MalformedBytes("it is damaged: its checksum does not match its content");
         }
         long length = in.position();
-        StringBuilder rest = new StringBuilder();
-        while (rest.length() <= END_MARK_BYTES && !in.isAtEnd()) {
-            rest.append((char) in.u8());
+        StringBuilder trailingBytes = new StringBuilder();
+        while (trailingBytes.length() <= END_MARK_BYTES && !in.isAtEnd()) {
+            trailingBytes.append((char) in.u8());
         }
-        if (!rest.isEmpty() && !rest.toString().matches("[0-9a-f]{" + END_MARK_BYTES + "}")) {
+        if (!trailingBytes.isEmpty() && !trailingBytes.toString().matches("[0-9a-f]{" + END_MARK_BYTES + "}")) {
             throw new MalformedBytes("it continues after the end of the snapshot at byte " + length
                     + ": it is damaged, or an append-only file (AOF)");
         }
@@ -167,17 +167,17 @@ public final class RdbFileReader {
     }
 
     /// Reads a function library. Its name is taken from the first line, which looks like `#!lua name=mine`.
-    private RdbEntry functions() {
+    private RdbEntry readFunctionLibrary() {
         byte[] code = in.text(NAME_BYTES_MAX);
-        String first = code == null ? "" : new String(code, StandardCharsets.UTF_8).split("\n", 2)[0];
-        return RdbEntry.Foreign.library(first.replaceFirst("^.*?name=", "").strip());
+        String firstLine = code == null ? "" : new String(code, StandardCharsets.UTF_8).split("\n", 2)[0];
+        return RdbEntry.Foreign.library(firstLine.replaceFirst("^.*?name=", "").strip());
     }
 
     /// Skips the data of a module. Returns the name of the module's type, which is encoded in the upper 54 bits of
     /// its id.
     private String skipModule() {
         long id = in.number();
-        extent.skipModuleFields();
+        valueSkipper.skipModuleFields();
         StringBuilder name = new StringBuilder();
         for (int i = 1; i <= MODULE_NAME_LETTERS; i++) {
             name.append(MODULE_LETTERS.charAt(
@@ -186,24 +186,24 @@ public final class RdbFileReader {
         return name.toString();
     }
 
-    private RdbEntry slotImport() {
+    private RdbEntry readSlotImport() {
         in.skipText();
         in.skipEach(() -> in.skipNumbers(2));
         return new RdbEntry.Foreign("", "a migration of slots that was in progress");
     }
 
     /// Skips the metadata of a key, and reads the key itself, which follows immediately.
-    private RdbEntry keyMetadata() {
+    private RdbEntry readKeyMetadata() {
         in.skipEach(() -> {
             in.skip(Integer.BYTES);
-            extent.skipModuleFields();
+            valueSkipper.skipModuleFields();
         });
-        RdbEntry owner = key(in.u8());
-        if (!(owner instanceof RdbEntry.Stored(var stored))) {
-            return owner;
+        RdbEntry keyEntry = key(in.u8());
+        if (!(keyEntry instanceof RdbEntry.Stored(var stored))) {
+            return keyEntry;
         }
         // Report the lost metadata first. The next call returns the key itself.
-        pending = owner;
+        pending = keyEntry;
         return new RdbEntry.Foreign(stored.key().toString(), "data that a module has attached to a key");
     }
 
@@ -213,23 +213,23 @@ public final class RdbFileReader {
         expiresAt = DumpedKey.NEVER;
         byte[] name = in.text(NAME_BYTES_MAX);
         if (type == RdbType.MODULE) {
-            return foreign(name, "a value of the module type " + skipModule());
+            return foreignEntry(name, "a value of the module type " + skipModule());
         }
         BytesWriter payload = new BytesWriter(Long.SIZE * 2);
         if (!copyValue(type, payload)) {
-            return foreign(name, "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX");
+            return foreignEntry(name, "a value that is too large for the heap of this command; raise MURMUR_HEAP_MAX");
         } else if (name == null) {
-            return foreign(null, "a key that is too long");
+            return foreignEntry(null, "a key that is too long");
         } else if (database < 0 || database >= Key.DATABASES) {
-            return foreign(name, "a database above 15");
+            return foreignEntry(name, "a database above 15");
         } else if (database == 0 && Key.isReserved(name)) {
-            return foreign(name, "a key that begins with bytes that Murmur reserves");
+            return foreignEntry(name, "a key that begins with bytes that Murmur reserves");
         }
         // Append the footer of a DUMP payload: the version and the checksum.
         payload.u8(version & 0xFF).u8(version >>> Byte.SIZE);
         payload.i64(Long.reverseBytes(Crc64.of(payload.buffer(), payload.size())));
         return new RdbEntry.Stored(
-                new DumpedKey(Key.in((int) database, name), end, Value.ofOwned(payload.toByteArray())));
+                new DumpedKey(Key.inDatabase((int) database, name), end, Value.ofOwned(payload.toByteArray())));
     }
 
     /// Copies the type and the value to `payload`. Returns false if the value is too large.
@@ -237,12 +237,12 @@ public final class RdbFileReader {
         if (HashTemplates.isReference(type, version)) {
             return templates.copyHash(type, payload);
         }
-        in.startRecord(payload.u8(type), payloadBytesMax);
-        extent.skip(type);
-        return in.endRecord();
+        in.startRecording(payload.u8(type), payloadBytesMax);
+        valueSkipper.skip(type);
+        return in.stopRecording();
     }
 
-    private RdbEntry foreign(byte @Nullable [] name, String reason) {
+    private RdbEntry foreignEntry(byte @Nullable [] name, String reason) {
         String text = name == null ? "" : new String(name, StandardCharsets.UTF_8);
         return new RdbEntry.Foreign(database == 0 ? text : text + " (database " + database + ")", reason);
     }

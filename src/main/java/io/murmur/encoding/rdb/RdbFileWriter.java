@@ -27,7 +27,7 @@ public final class RdbFileWriter {
     private static final int REDIS_7_4 = 12;
 
     private final Sink sink;
-    private final BytesWriter head = new BytesWriter(64);
+    private final BytesWriter scratch = new BytesWriter(64);
     private int version = DumpWriter.VERSION;
     private int database = -1;
     private long bodyBytes;
@@ -43,22 +43,22 @@ public final class RdbFileWriter {
     public void add(DumpedKey key) {
         byte[] payload = key.payload().bytes();
         int type = payload[0] & 0xFF;
-        version = Math.max(version, versionWith(type));
-        head.reset();
+        version = Math.max(version, minVersionFor(type));
+        scratch.reset();
         if (key.key().database() != database) {
             database = key.key().database();
-            DumpWriter.writeLength(database, head.u8(RdbOpcode.SELECT));
+            DumpWriter.writeLength(database, scratch.u8(RdbOpcode.SELECT));
         }
         if (key.expiresAt() != DumpedKey.NEVER) {
-            head.u8(RdbOpcode.EXPIRY_MILLIS).i64(Long.reverseBytes(key.expiresAt()));
+            scratch.u8(RdbOpcode.EXPIRY_MILLIS).i64(Long.reverseBytes(key.expiresAt()));
         }
-        DumpWriter.writeText(Value.ofOwned(key.key().name()), head.u8(type));
-        put(head.buffer(), 0, head.size());
+        DumpWriter.writeText(Value.ofOwned(key.key().name()), scratch.u8(type));
+        put(scratch.buffer(), 0, scratch.size());
         // In a file, the key stands between the type and the value, and the value has no footer.
         put(payload, 1, payload.length - 1 - DumpWriter.FOOTER_BYTES);
     }
 
-    private static int versionWith(int type) {
+    private static int minVersionFor(int type) {
         if (type <= RdbType.STREAM) {
             return DumpWriter.VERSION;
         }
@@ -66,7 +66,7 @@ public final class RdbFileWriter {
     }
 
     private void put(byte[] bytes, int offset, int length) {
-        bodyChecksum = Crc64.continued(bodyChecksum, bytes, offset, length);
+        bodyChecksum = Crc64.update(bodyChecksum, bytes, offset, length);
         bodyBytes += length;
         sink.put(bytes, offset, length);
     }
@@ -95,9 +95,9 @@ public final class RdbFileWriter {
         put(new byte[] {(byte) RdbOpcode.END}, 0, 1);
         byte[] header = ((version < REDIS_7_0 ? "REDIS000" : "REDIS00") + version).getBytes(StandardCharsets.US_ASCII);
         // The header is known only now, so its checksum is combined with that of the body.
-        long checksum = Crc64.joined(Crc64.of(header, header.length), bodyChecksum, bodyBytes);
-        head.reset().i64(Long.reverseBytes(checksum));
-        sink.put(head.buffer(), 0, head.size());
+        long checksum = Crc64.combine(Crc64.of(header, header.length), bodyChecksum, bodyBytes);
+        scratch.reset().i64(Long.reverseBytes(checksum));
+        sink.put(scratch.buffer(), 0, scratch.size());
         return header;
     }
 }

@@ -11,9 +11,9 @@ final class RdbInput {
     // The two high bits of a first byte select a 6-bit length, a 14-bit length, a longer one, or a specially encoded
     // string.
     private static final int KIND_SHIFT = 6;
-    private static final int REST = 0x3F;
-    private static final int LONG = 0x80;
-    private static final int VERY_LONG = 0x81;
+    private static final int LOW_BITS_MASK = 0x3F;
+    private static final int LENGTH_32_BIT = 0x80;
+    private static final int LENGTH_64_BIT = 0x81;
 
     private final byte[] payload;
     private final BytesReader in;
@@ -58,20 +58,20 @@ final class RdbInput {
         return length(in.u8());
     }
 
-    private long length(int first) {
-        return switch (first >>> KIND_SHIFT) {
-            case 0 -> first & REST;
-            case 1 -> ((first & REST) << Byte.SIZE) | in.u8();
-            case 2 -> longLength(first);
+    private long length(int firstByte) {
+        return switch (firstByte >>> KIND_SHIFT) {
+            case 0 -> firstByte & LOW_BITS_MASK;
+            case 1 -> ((firstByte & LOW_BITS_MASK) << Byte.SIZE) | in.u8();
+            case 2 -> longLength(firstByte);
             default -> throw new MalformedBytes("a text where a length should be");
         };
     }
 
-    private long longLength(int first) {
-        return switch (first) {
-            case LONG -> Integer.toUnsignedLong(in.i32());
-            case VERY_LONG -> in.i64();
-            default -> throw new MalformedBytes("no length begins with " + first);
+    private long longLength(int firstByte) {
+        return switch (firstByte) {
+            case LENGTH_32_BIT -> Integer.toUnsignedLong(in.i32());
+            case LENGTH_64_BIT -> in.i64();
+            default -> throw new MalformedBytes("no length begins with " + firstByte);
         };
     }
 
@@ -81,26 +81,26 @@ final class RdbInput {
 
     /// Reads a string. A string that is encoded as an integer is converted to text.
     byte[] bytes() {
-        int first = in.u8();
-        if (first >>> KIND_SHIFT != 3) {
-            return in.raw(countBytes(length(first)));
+        int firstByte = in.u8();
+        if (firstByte >>> KIND_SHIFT != 3) {
+            return in.raw(countBytes(length(firstByte)));
         }
         // The special encodings are integers of 1, 2 and 4 bytes, and LZF compression.
-        return switch (first & REST) {
+        return switch (firstByte & LOW_BITS_MASK) {
             case 0 -> Numbers.text((byte) in.u8());
             case 1 -> Numbers.text(Short.reverseBytes((short) in.u16()));
             case 2 -> Numbers.text(Integer.reverseBytes(in.i32()));
             case 3 -> unpacked();
-            default -> throw new MalformedBytes("no text begins with " + first);
+            default -> throw new MalformedBytes("no text begins with " + firstByte);
         };
     }
 
     private byte[] unpacked() {
-        int packed = checkedLength(length(in.u8()));
+        int compressedLength = checkedLength(length(in.u8()));
         int size = countBytes(length(in.u8()));
         int from = in.position();
-        in.skip(packed);
-        return Lzf.unpack(new BytesReader(payload, from, packed), size);
+        in.skip(compressedLength);
+        return Lzf.decompress(new BytesReader(payload, from, compressedLength), size);
     }
 
     private static int checkedLength(long length) {
@@ -138,12 +138,12 @@ final class RdbInput {
     }
 
     /// Reads a floating-point number of eight bytes.
-    double real() {
+    double readDouble() {
         return Double.longBitsToDouble(Long.reverseBytes(in.i64()));
     }
 
     /// Reads a floating-point number that is stored as length-prefixed text, as Redis did before version 4.
-    double realAsText() {
+    double readDoubleAsText() {
         int length = in.u8();
         return switch (length) {
             case 0xFF -> Double.NEGATIVE_INFINITY;

@@ -19,7 +19,7 @@ public record StreamContent(
     }
 
     /// An entry of the stream. In `fieldsAndValues`, each field is followed by its value.
-    public record Entry(StreamId id, List<Value> words) {}
+    public record Entry(StreamId id, List<Value> fieldsAndValues) {}
 
     /// A consumer group. `entriesRead` is -1 if the count is unknown.
     public record Group(Value name, StreamId lastId, long entriesRead, List<Consumer> consumers) {}
@@ -28,5 +28,5 @@ public record StreamContent(
     public record Consumer(Value name, long seenMillis, long activeMillis, List<Pending> pending) {}
 
     /// A pending entry, with the time of its last delivery and the number of deliveries.
-    public record Pending(StreamId id, long atMillis, long count) {}
+    public record Pending(StreamId id, long deliveredMillis, long count) {}
 }

@@ -28,7 +28,7 @@ final class StreamReader {
     private final int type;
     private final List<StreamContent.Entry> entries = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
-    private StreamId greatest = StreamId.ZERO;
+    private StreamId greatestId = StreamId.ZERO;
     private boolean hasReleasedEntries;
 
     StreamReader(RdbInput in, int type) {
@@ -37,7 +37,7 @@ final class StreamReader {
     }
 
     Content read() {
-        for (long left = in.count(); left != 0; left--) {
+        for (long remaining = in.count(); remaining != 0; remaining--) {
             BytesReader name = new BytesReader(in.bytes());
             readNode(new StreamId(name.i64(), name.i64()), new Listpack(in.bytes()));
             name.expectEnd();
@@ -50,21 +50,21 @@ final class StreamReader {
         }
         StreamId lastId = id();
         StreamId deletedIdMax = StreamId.ZERO;
-        long added = entries.size();
+        long entriesAdded = entries.size();
         if (type != RdbType.STREAM) {
             // Skip the first id, which can be derived from the entries.
             id();
             deletedIdMax = id();
-            added = in.count();
+            entriesAdded = in.count();
         }
-        require(StreamId.ORDER.compare(greatest, lastId) <= 0);
-        List<StreamContent.Group> groups = readNamedItems(name -> group(name, lastId));
+        require(StreamId.ORDER.compare(greatestId, lastId) <= 0);
+        List<StreamContent.Group> groups = readNamedItems(name -> readGroup(name, lastId));
         if (type >= RdbType.STREAM_4) {
             skipProducers();
         }
         return hasReleasedEntries
                 ? new Content.Unsupported("a stream with entries that XNACK has released")
-                : new StreamContent(entries, lastId, deletedIdMax, added, groups);
+                : new StreamContent(entries, lastId, deletedIdMax, entriesAdded, groups);
     }
 
     /// Describes the information that [#read] has dropped.
@@ -89,46 +89,46 @@ final class StreamReader {
 
     private void readNode(StreamId base, Listpack node) {
         // The node states its numbers of live and of deleted entries. Both kinds are stored.
-        long count = number(node) + number(node);
+        long count = readNumber(node) + readNumber(node);
         List<Value> fields = new ArrayList<>();
-        for (long left = number(node); left != 0; left--) {
+        for (long remaining = readNumber(node); remaining != 0; remaining--) {
             in.countElement();
-            fields.add(node.required());
+            fields.add(node.requireNext());
         }
-        require(number(node) == 0);
+        require(readNumber(node) == 0);
         for (Value first = node.next(); first != null; first = node.next()) {
             count--;
-            long flags = number(first);
-            StreamId id = new StreamId(base.millis() + number(node), base.sequence() + number(node));
-            List<Value> words = words(node, (flags & SAME_FIELDS) == 0 ? null : fields);
+            long flags = readNumber(first);
+            StreamId id = new StreamId(base.millis() + readNumber(node), base.sequence() + readNumber(node));
+            List<Value> fieldsAndValues = fieldsAndValues(node, (flags & SAME_FIELDS) == 0 ? null : fields);
             // Skip the item count that ends the entry.
-            number(node);
+            readNumber(node);
             if ((flags & DELETED) == 0) {
-                require(!words.isEmpty() && StreamId.ORDER.compare(greatest, id) < 0);
-                greatest = id;
-                entries.add(new StreamContent.Entry(id, words));
+                require(!fieldsAndValues.isEmpty() && StreamId.ORDER.compare(greatestId, id) < 0);
+                greatestId = id;
+                entries.add(new StreamContent.Entry(id, fieldsAndValues));
             }
         }
         require(count >= 0);
     }
 
-    private List<Value> words(Listpack node, @Nullable List<Value> fields) {
-        List<Value> words = new ArrayList<>();
-        long count = fields == null ? number(node) : fields.size();
+    private List<Value> fieldsAndValues(Listpack node, @Nullable List<Value> fields) {
+        List<Value> fieldsAndValues = new ArrayList<>();
+        long count = fields == null ? readNumber(node) : fields.size();
         for (long i = 0; i != count; i++) {
             in.countElement();
-            words.add(fields == null ? node.required() : fields.get((int) i));
+            fieldsAndValues.add(fields == null ? node.requireNext() : fields.get((int) i));
             in.countElement();
-            words.add(node.required());
+            fieldsAndValues.add(node.requireNext());
         }
-        return words;
+        return fieldsAndValues;
     }
 
-    private static long number(Listpack node) {
-        return number(node.required());
+    private static long readNumber(Listpack node) {
+        return readNumber(node.requireNext());
     }
 
-    private static long number(Value text) {
+    private static long readNumber(Value text) {
         try {
             return Long.parseLong(new String(text.bytes(), StandardCharsets.US_ASCII));
         } catch (NumberFormatException _) {
@@ -136,14 +136,14 @@ final class StreamReader {
         }
     }
 
-    /// Reads a count, and then that number of items. Each item begins with a unique name, and `rest` reads the
+    /// Reads a count, and then that number of items. Each item begins with a unique name, and `readRest` reads the
     /// remainder of it.
-    private <T> List<T> readNamedItems(Function<Value, T> rest) {
+    private <T> List<T> readNamedItems(Function<Value, T> readRest) {
         TreeMap<Value, T> found = new TreeMap<>();
-        for (long left = in.count(); left != 0; left--) {
+        for (long remaining = in.count(); remaining != 0; remaining--) {
             in.countElement();
             Value name = in.text();
-            require(found.put(name, rest.apply(name)) == null);
+            require(found.put(name, readRest.apply(name)) == null);
         }
         return List.copyOf(found.values());
     }
@@ -158,39 +158,39 @@ final class StreamReader {
         return order < 0 ? 0 : order == 0 ? 1 : -1;
     }
 
-    private StreamContent.Group group(Value name, StreamId lastOfStream) {
+    private StreamContent.Group readGroup(Value name, StreamId lastOfStream) {
         StreamId lastId = id();
         long entriesRead = type == RdbType.STREAM ? entriesUpTo(lastId, lastOfStream) : in.count();
         // The group lists all pending entries first. Each consumer then names the ids that belong to it.
-        TreeMap<StreamId, StreamContent.Pending> unowned = new TreeMap<>(StreamId.ORDER);
-        for (long left = in.count(); left != 0; left--) {
+        TreeMap<StreamId, StreamContent.Pending> unassignedPending = new TreeMap<>(StreamId.ORDER);
+        for (long remaining = in.count(); remaining != 0; remaining--) {
             in.countElement();
             StreamId id = new StreamId(in.i64(), in.i64());
-            require(unowned.put(id, new StreamContent.Pending(id, Long.reverseBytes(in.i64()), in.count())) == null);
+            require(unassignedPending.put(id, new StreamContent.Pending(id, Long.reverseBytes(in.i64()), in.count())) == null);
         }
-        List<StreamContent.Consumer> consumers = readNamedItems(consumer -> consumer(consumer, unowned));
-        for (long left = type >= RdbType.STREAM_5 ? in.count() : 0; left != 0; left--) {
-            require(unowned.remove(new StreamId(in.i64(), in.i64())) != null);
+        List<StreamContent.Consumer> consumers = readNamedItems(consumer -> consumer(consumer, unassignedPending));
+        for (long remaining = type >= RdbType.STREAM_5 ? in.count() : 0; remaining != 0; remaining--) {
+            require(unassignedPending.remove(new StreamId(in.i64(), in.i64())) != null);
             hasReleasedEntries = true;
         }
-        require(unowned.isEmpty());
+        require(unassignedPending.isEmpty());
         return new StreamContent.Group(name, lastId, entriesRead, consumers);
     }
 
-    private StreamContent.Consumer consumer(Value name, Map<StreamId, StreamContent.Pending> unowned) {
+    private StreamContent.Consumer consumer(Value name, Map<StreamId, StreamContent.Pending> unassignedPending) {
         long seenMillis = Long.reverseBytes(in.i64());
         long activeMillis = type >= RdbType.STREAM_3 ? Long.reverseBytes(in.i64()) : seenMillis;
         List<StreamContent.Pending> pending = new ArrayList<>();
-        for (long left = in.count(); left != 0; left--) {
-            StreamContent.Pending one = unowned.remove(new StreamId(in.i64(), in.i64()));
-            require(one != null);
-            pending.add(one);
+        for (long remaining = in.count(); remaining != 0; remaining--) {
+            StreamContent.Pending pendingEntry = unassignedPending.remove(new StreamId(in.i64(), in.i64()));
+            require(pendingEntry != null);
+            pending.add(pendingEntry);
         }
         return new StreamContent.Consumer(name, seenMillis, activeMillis, pending);
     }
 
-    private static void require(boolean fits) {
-        if (!fits) {
+    private static void require(boolean condition) {
+        if (!condition) {
             throw new MalformedBytes("a stream whose parts do not fit together");
         }
     }

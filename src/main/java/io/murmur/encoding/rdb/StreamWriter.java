@@ -30,7 +30,7 @@ final class StreamWriter {
                 out.u8(withActiveTimes ? RdbType.STREAM_3 : RdbType.STREAM_2));
         for (int from = 0; from < entries.size(); from += NODE_ENTRIES) {
             // The id of a node is written as a string of 16 bytes.
-            writeFixed(entries.get(from).id(), out.u8(StreamId.BYTES));
+            writeFixedWidthId(entries.get(from).id(), out.u8(StreamId.BYTES));
             DumpWriter.writeText(node(entries.subList(from, Math.min(entries.size(), from + NODE_ENTRIES))), out);
         }
         DumpWriter.writeLength(entries.size(), out);
@@ -44,7 +44,7 @@ final class StreamWriter {
 
     private static Value node(List<StreamContent.Entry> entries) {
         StreamId base = entries.getFirst().id();
-        List<Value> fields = everyOtherWord(entries.getFirst(), 0);
+        List<Value> fields = everyOtherValue(entries.getFirst(), 0);
         // The header: live entries, deleted entries, the field names of the first entry, and a terminating 0.
         ListpackWriter node = new ListpackWriter()
                 .number(entries.size())
@@ -53,25 +53,25 @@ final class StreamWriter {
                 .texts(fields)
                 .number(0);
         for (StreamContent.Entry entry : entries) {
-            int before = node.count();
-            boolean hasSameFields = fields.equals(everyOtherWord(entry, 0));
+            int countBefore = node.count();
+            boolean hasSameFields = fields.equals(everyOtherValue(entry, 0));
             node.number(hasSameFields ? StreamReader.SAME_FIELDS : 0)
                     .number(entry.id().millis() - base.millis())
                     .number(entry.id().sequence() - base.sequence());
             if (hasSameFields) {
-                node.texts(everyOtherWord(entry, 1));
+                node.texts(everyOtherValue(entry, 1));
             } else {
-                node.number(entry.words().size() / 2).texts(entry.words());
+                node.number(entry.fieldsAndValues().size() / 2).texts(entry.fieldsAndValues());
             }
-            node.number(node.count() - before);
+            node.number(node.count() - countBefore);
         }
         return node.finish();
     }
 
     /// Returns the field names of an entry if `from` is 0, and its values if `from` is 1.
-    private static List<Value> everyOtherWord(StreamContent.Entry entry, int from) {
-        return IntStream.range(0, entry.words().size() / 2)
-                .mapToObj(i -> entry.words().get(from + 2 * i))
+    private static List<Value> everyOtherValue(StreamContent.Entry entry, int from) {
+        return IntStream.range(0, entry.fieldsAndValues().size() / 2)
+                .mapToObj(i -> entry.fieldsAndValues().get(from + 2 * i))
                 .toList();
     }
 
@@ -80,12 +80,12 @@ final class StreamWriter {
         writeId(group.lastId(), out);
         DumpWriter.writeLength(group.entriesRead(), out);
         List<StreamContent.Pending> pending = group.consumers().stream()
-                .flatMap(one -> one.pending().stream())
+                .flatMap(item -> item.pending().stream())
                 .toList();
         DumpWriter.writeLength(pending.size(), out);
-        for (StreamContent.Pending one : pending) {
-            writeFixed(one.id(), out);
-            DumpWriter.writeLength(one.count(), out.i64(Long.reverseBytes(one.atMillis())));
+        for (StreamContent.Pending item : pending) {
+            writeFixedWidthId(item.id(), out);
+            DumpWriter.writeLength(item.count(), out.i64(Long.reverseBytes(item.deliveredMillis())));
         }
         DumpWriter.writeLength(group.consumers().size(), out);
         for (StreamContent.Consumer consumer : group.consumers()) {
@@ -95,7 +95,7 @@ final class StreamWriter {
                 out.i64(Long.reverseBytes(consumer.activeMillis()));
             }
             DumpWriter.writeLength(consumer.pending().size(), out);
-            consumer.pending().forEach(one -> writeFixed(one.id(), out));
+            consumer.pending().forEach(item -> writeFixedWidthId(item.id(), out));
         }
     }
 
@@ -104,7 +104,7 @@ final class StreamWriter {
         DumpWriter.writeLength(id.sequence(), out);
     }
 
-    private static void writeFixed(StreamId id, BytesWriter out) {
+    private static void writeFixedWidthId(StreamId id, BytesWriter out) {
         out.i64(id.millis()).i64(id.sequence());
     }
 }

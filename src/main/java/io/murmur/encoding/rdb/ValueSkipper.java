@@ -30,7 +30,7 @@ final class ValueSkipper {
     /// Skips a value of any type except a module type.
     void skip(int type) {
         if (version >= RdbType.VALKEY_VERSION && type > RdbType.STREAM_3) {
-            skipOfValkey(type);
+            skipValkeyValue(type);
             return;
         }
         switch (type) {
@@ -57,18 +57,18 @@ final class ValueSkipper {
             case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3, RdbType.STREAM_4, RdbType.STREAM_5 ->
                 skipStream(type);
             case RdbType.ARRAY -> skipArray();
-            default -> throw unknown(type);
+            default -> throw unknownTypeError(type);
         }
     }
 
-    private void skipOfValkey(int type) {
+    private void skipValkeyValue(int type) {
         if (type != RdbType.VALKEY_HASH_EXPIRING) {
-            throw unknown(type);
+            throw unknownTypeError(type);
         }
         in.skipEach(() -> skipElement(0, 2, Long.BYTES));
     }
 
-    private MalformedBytes unknown(int type) {
+    private MalformedBytes unknownTypeError(int type) {
         return new MalformedBytes("before byte " + in.position() + " it has the unknown type " + type
                 + ": it is damaged, or its version " + version + " is too new");
     }
@@ -132,7 +132,7 @@ final class ValueSkipper {
     private void skipArray() {
         long count = in.number();
         in.skipNumbers(in.number() == 0 ? 0 : 1);
-        for (long left = count; left != 0; left--) {
+        for (long remaining = count; remaining != 0; remaining--) {
             in.number();
             long kind = in.number();
             boolean isNumber = kind == ARRAY_INTEGER || kind == ARRAY_DOUBLE;

@@ -27,32 +27,32 @@ final class Ziplist implements PackedEntries {
         }
         in.skip(previousLength == LONG_PREVIOUS_LENGTH ? Integer.BYTES : 0);
         // The two high bits select a string with a length of 6, 14 or 32 bits, or an integer.
-        int first = in.u8();
+        int firstByte = in.u8();
         return Value.ofOwned(
-                switch (first >>> 6) {
-                    case 0 -> in.raw(first & 0x3F);
-                    case 1 -> in.raw(((first & 0x3F) << Byte.SIZE) | in.u8());
+                switch (firstByte >>> 6) {
+                    case 0 -> in.raw(firstByte & 0x3F);
+                    case 1 -> in.raw(((firstByte & 0x3F) << Byte.SIZE) | in.u8());
                     case 2 -> in.raw(in.i32());
-                    default -> number(first);
+                    default -> readInteger(firstByte);
                 });
     }
 
-    private byte[] number(int first) {
-        return switch (first) {
+    private byte[] readInteger(int firstByte) {
+        return switch (firstByte) {
             case 0xC0 -> Numbers.text(LittleEndian.read(in, 2));
             case 0xD0 -> Numbers.text(LittleEndian.read(in, 4));
             case 0xE0 -> Numbers.text(LittleEndian.read(in, 8));
             case 0xF0 -> Numbers.text(LittleEndian.read(in, 3));
             case 0xFE -> Numbers.text(LittleEndian.read(in, 1));
-            default -> small(first);
+            default -> decodeInlineInteger(firstByte);
         };
     }
 
     /// Decodes one of the integers 0 to 12, which are stored in the first byte itself.
-    private static byte[] small(int first) {
-        if (first < 0xF1 || first > 0xFD) {
-            throw new MalformedBytes("no entry begins with " + first);
+    private static byte[] decodeInlineInteger(int firstByte) {
+        if (firstByte < 0xF1 || firstByte > 0xFD) {
+            throw new MalformedBytes("no entry begins with " + firstByte);
         }
-        return Numbers.text((first & 0x0F) - 1L);
+        return Numbers.text((firstByte & 0x0F) - 1L);
     }
 }

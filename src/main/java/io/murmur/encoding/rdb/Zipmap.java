@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class Zipmap implements PackedEntries {
 
     private static final int END = 0xFF;
-    private static final int LONG = 0xFE;
+    private static final int LONG_LENGTH_MARKER = 0xFE;
 
     private final BytesReader in;
-    private boolean isValue;
+    private boolean isNextEntryValue;
 
     Zipmap(byte[] bytes) {
         this.in = new BytesReader(bytes).skip(1);
@@ -21,16 +21,16 @@ final class Zipmap implements PackedEntries {
 
     @Override
     public @Nullable Value next() {
-        int first = in.u8();
-        if (first == END) {
+        int firstByte = in.u8();
+        if (firstByte == END) {
             in.expectEnd();
             return null;
         }
-        int length = first == LONG ? Integer.reverseBytes(in.i32()) : first;
-        int unused = isValue ? in.u8() : 0;
+        int length = firstByte == LONG_LENGTH_MARKER ? Integer.reverseBytes(in.i32()) : firstByte;
+        int unusedBytes = isNextEntryValue ? in.u8() : 0;
         Value entry = Value.ofOwned(in.raw(length));
-        in.skip(unused);
-        isValue = !isValue;
+        in.skip(unusedBytes);
+        isNextEntryValue = !isNextEntryValue;
         return entry;
     }
 }

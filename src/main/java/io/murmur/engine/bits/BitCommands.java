@@ -21,8 +21,8 @@ public final class BitCommands {
 
     private static final long OFFSET_MAX = (1L << 32) - 1;
     private static final Reply ONE = Reply.number(1);
-    private static final Reply NONE = Reply.number(-1);
-    private static final byte[] NOTHING = new byte[0];
+    private static final Reply NOT_FOUND = Reply.number(-1);
+    private static final byte[] EMPTY_BYTES = new byte[0];
 
     private BitCommands() {}
 
@@ -37,11 +37,11 @@ public final class BitCommands {
     }
 
     private static byte[] bytesOf(@Nullable Value value) {
-        return value == null ? NOTHING : value.bytes();
+        return value == null ? EMPTY_BYTES : value.bytes();
     }
 
     /// Parses the bit offset in argument `index`.
-    private static long offsetAt(Invocation call, int index) {
+    private static long parseOffset(Invocation call, int index) {
         return checkedOffset(call.request().number(index, BAD_OFFSET));
     }
 
@@ -55,38 +55,38 @@ public final class BitCommands {
     }
 
     private static Reply get(Invocation call) {
-        long offset = offsetAt(call, 2);
-        int at = (int) (offset / Byte.SIZE);
-        return Bits.isSet(call.string(call.key(1)).read(at, at + 1), offset % Byte.SIZE) ? ONE : Replies.ZERO;
+        long offset = parseOffset(call, 2);
+        int byteIndex = (int) (offset / Byte.SIZE);
+        return Bits.isSet(call.string(call.key(1)).read(byteIndex, byteIndex + 1), offset % Byte.SIZE) ? ONE : Replies.ZERO;
     }
 
     private static Reply set(Invocation call) {
-        long offset = offsetAt(call, 2);
+        long offset = parseOffset(call, 2);
         String badBit = "bit is not an integer or out of range";
         long bit = call.request().number(3, badBit);
         if (bit != 0 && bit != 1) {
             throw new CommandError(badBit);
         }
         StoredString string = call.string(call.key(1));
-        int at = (int) (offset / Byte.SIZE);
-        byte before = string.read(at, at + 1)[0];
+        int byteIndex = (int) (offset / Byte.SIZE);
+        byte oldByte = string.read(byteIndex, byteIndex + 1)[0];
         int mask = 0x80 >>> (offset % Byte.SIZE);
-        byte after = (byte) (bit == 1 ? before | mask : before & ~mask);
+        byte newByte = (byte) (bit == 1 ? oldByte | mask : oldByte & ~mask);
         // Clearing a bit after the end changes no byte, but must still extend the string.
-        if (after != before || at >= string.length()) {
-            string.write(at, new byte[] {after});
+        if (newByte != oldByte || byteIndex >= string.length()) {
+            string.write(byteIndex, new byte[] {newByte});
             string.save("setbit");
         }
-        return (before & mask) != 0 ? ONE : Replies.ZERO;
+        return (oldByte & mask) != 0 ? ONE : Replies.ZERO;
     }
 
     private static Reply count(Invocation call) {
-        BitRange range = BitRange.ofCount(call.request());
+        BitRange range = BitRange.parseBitCount(call.request());
         StoredString string = call.string(call.key(1));
         int length = string.length();
         return length == 0 || range.isInverted()
                 ? Replies.ZERO
-                : Reply.number(StoredBits.count(string, range.from(length), range.to(length)));
+                : Reply.number(StoredBits.count(string, range.startBit(length), range.endBit(length)));
     }
 
     /// Executes `BITPOS`. Unless the client gave an end, the search treats the bits after the end of the string as
@@ -96,13 +96,13 @@ public final class BitCommands {
         if (bit != 0 && bit != 1) {
             throw new CommandError("The bit argument must be 1 or 0.");
         }
-        BitRange range = BitRange.ofSearch(call.request());
+        BitRange range = BitRange.parseBitPos(call.request());
         StoredString string = call.string(call.key(1));
         if (!string.exists()) {
-            return bit == 0 ? Replies.ZERO : NONE;
+            return bit == 0 ? Replies.ZERO : NOT_FOUND;
         }
-        long from = range.from(string.length());
-        long to = range.to(string.length());
+        long from = range.startBit(string.length());
+        long to = range.endBit(string.length());
         long found = StoredBits.find(string, bit == 1, from, to);
         boolean isPastEnd = found < 0 && bit == 0 && from < to && !range.hasEnd();
         return Reply.number(isPastEnd ? to : found);
@@ -124,14 +124,14 @@ public final class BitCommands {
         for (int i = 4; i < request.size(); i++) {
             byte[] source = bytesOf(call.text(call.key(i)));
             result = source.length > result.length ? Arrays.copyOf(result, source.length) : result;
-            for (int at = 0; at < result.length; at++) {
-                int next = at < source.length ? source[at] : 0;
-                result[at] = (byte) (isAnd ? result[at] & next : isOr ? result[at] | next : result[at] ^ next);
+            for (int byteIndex = 0; byteIndex < result.length; byteIndex++) {
+                int sourceByte = byteIndex < source.length ? source[byteIndex] : 0;
+                result[byteIndex] = (byte) (isAnd ? result[byteIndex] & sourceByte : isOr ? result[byteIndex] | sourceByte : result[byteIndex] ^ sourceByte);
             }
         }
         int length = result.length;
-        for (int at = 0; isNot && at < length; at++) {
-            result[at] = (byte) ~result[at];
+        for (int byteIndex = 0; isNot && byteIndex < length; byteIndex++) {
+            result[byteIndex] = (byte) ~result[byteIndex];
         }
         Key destination = call.key(2);
         if (length == 0) {

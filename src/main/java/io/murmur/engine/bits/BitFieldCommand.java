@@ -44,10 +44,10 @@ final class BitFieldCommand {
 
     private BitFieldCommand() {}
 
-    static Reply run(Invocation call, boolean onlyReads) {
+    static Reply run(Invocation call, boolean isReadOnly) {
         List<Operation> operations = parse(call);
-        boolean writes = operations.stream().anyMatch(operation -> operation.action() != Action.GET);
-        if (writes && onlyReads) {
+        boolean hasWrites = operations.stream().anyMatch(operation -> operation.action() != Action.GET);
+        if (hasWrites && isReadOnly) {
             throw new CommandError("BITFIELD_RO only supports the GET subcommand");
         }
         StoredString string = call.string(call.key(1));
@@ -79,20 +79,20 @@ final class BitFieldCommand {
     private static Reply execute(Operation operation, byte[] bytes) {
         BitNumber field = operation.field();
         long offset = operation.offset() % Byte.SIZE;
-        BigInteger old = field.read(bytes, offset);
+        BigInteger oldValue = field.read(bytes, offset);
         if (operation.action() == Action.GET) {
-            return Reply.number(old.longValue());
+            return Reply.number(oldValue.longValue());
         }
-        BigInteger wanted = operation.action() == Action.SET ? operation.operand() : old.add(operation.operand());
-        boolean fits = field.holds(wanted);
+        BigInteger unboundedValue = operation.action() == Action.SET ? operation.operand() : oldValue.add(operation.operand());
+        boolean fits = field.canRepresent(unboundedValue);
         if (!fits && operation.overflow() == Overflow.FAIL) {
             return Replies.NULL;
         }
-        BigInteger stored =
-                fits || operation.overflow() == Overflow.WRAP ? field.wrapped(wanted) : field.saturated(wanted);
-        field.write(bytes, offset, stored);
+        BigInteger newValue =
+                fits || operation.overflow() == Overflow.WRAP ? field.wrap(unboundedValue) : field.saturate(unboundedValue);
+        field.write(bytes, offset, newValue);
         // SET replies with the previous value, and INCRBY with the new one.
-        return Reply.number((operation.action() == Action.SET ? old : stored).longValue());
+        return Reply.number((operation.action() == Action.SET ? oldValue : newValue).longValue());
     }
 
     private static List<Operation> parse(Invocation call) {
@@ -100,26 +100,26 @@ final class BitFieldCommand {
         List<Operation> operations = new ArrayList<>();
         Overflow overflow = Overflow.WRAP;
         for (int i = 2; i < request.size(); ) {
-            int left = request.size() - i - 1;
-            if (request.is(i, "OVERFLOW") && left >= 1) {
-                overflow = overflowAt(request, i + 1);
+            int remainingArguments = request.size() - i - 1;
+            if (request.is(i, "OVERFLOW") && remainingArguments >= 1) {
+                overflow = parseOverflow(request, i + 1);
                 i += 2;
                 continue;
             }
-            Action action = request.is(i, "GET") && left >= 2
+            Action action = request.is(i, "GET") && remainingArguments >= 2
                     ? Action.GET
-                    : request.is(i, "SET") && left >= 3
+                    : request.is(i, "SET") && remainingArguments >= 3
                             ? Action.SET
-                            : request.is(i, "INCRBY") && left >= 3 ? Action.INCRBY : null;
+                            : request.is(i, "INCRBY") && remainingArguments >= 3 ? Action.INCRBY : null;
             if (action == null) {
                 throw Invocation.syntaxError();
             }
             BitNumber field = BitNumber.parse(request.text(i + 1));
-            long offset = offsetAt(call, i + 2, field);
+            long offset = parseOffset(call, i + 2, field);
             BigInteger operand = BigInteger.ZERO;
             if (action != Action.GET) {
-                long given = request.number(i + 3);
-                operand = action == Action.SET ? field.asGiven(given) : BigInteger.valueOf(given);
+                long argument = request.number(i + 3);
+                operand = action == Action.SET ? field.convertArgument(argument) : BigInteger.valueOf(argument);
             }
             operations.add(new Operation(action, field, offset, operand, overflow));
             i += action == Action.GET ? 3 : 4;
@@ -127,7 +127,7 @@ final class BitFieldCommand {
         return operations;
     }
 
-    private static Overflow overflowAt(Request request, int index) {
+    private static Overflow parseOverflow(Request request, int index) {
         for (Overflow overflow : Overflow.values()) {
             if (request.is(index, overflow.name())) {
                 return overflow;
@@ -137,11 +137,11 @@ final class BitFieldCommand {
     }
 
     /// Parses a bit offset. With the prefix `#`, the number counts whole fields instead of bits.
-    private static long offsetAt(Invocation call, int index, BitNumber field) {
-        byte[] given = call.request().at(index);
-        boolean isFieldIndex = given.length > 0 && given[0] == '#';
-        Request plain = Request.ofBytes(isFieldIndex ? Arrays.copyOfRange(given, 1, given.length) : given);
-        long number = BitCommands.checkedOffset(plain.number(0, BitCommands.BAD_OFFSET));
+    private static long parseOffset(Invocation call, int index, BitNumber field) {
+        byte[] argument = call.request().bytesAt(index);
+        boolean isFieldIndex = argument.length > 0 && argument[0] == '#';
+        Request withoutPrefix = Request.ofBytes(isFieldIndex ? Arrays.copyOfRange(argument, 1, argument.length) : argument);
+        long number = BitCommands.checkedOffset(withoutPrefix.number(0, BitCommands.BAD_OFFSET));
         return isFieldIndex ? BitCommands.checkedOffset(number * field.bits()) : number;
     }
 }

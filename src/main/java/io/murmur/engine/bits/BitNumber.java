@@ -8,8 +8,8 @@ import java.math.BigInteger;
 /// @param bits the width of the field
 record BitNumber(boolean isSigned, int bits) {
 
-    private static final int SIGNED_MAX = 64;
-    private static final int UNSIGNED_MAX = 63;
+    private static final int SIGNED_BITS_MAX = 64;
+    private static final int UNSIGNED_BITS_MAX = 63;
 
     /// Parses a type such as `i16`.
     ///
@@ -18,7 +18,7 @@ record BitNumber(boolean isSigned, int bits) {
         boolean isSigned = text.startsWith("i");
         if (text.matches("[iu][1-9][0-9]?")) {
             int bits = Integer.parseInt(text.substring(1));
-            if (bits <= (isSigned ? SIGNED_MAX : UNSIGNED_MAX)) {
+            if (bits <= (isSigned ? SIGNED_BITS_MAX : UNSIGNED_BITS_MAX)) {
                 return new BitNumber(isSigned, bits);
             }
         }
@@ -34,21 +34,21 @@ record BitNumber(boolean isSigned, int bits) {
                 number = number.setBit(bits - 1 - i);
             }
         }
-        return wrapped(number);
+        return wrap(number);
     }
 
     /// Writes a number at a bit offset. The number must fit into this type.
     void write(byte[] bytes, long offset, BigInteger number) {
         for (int i = 0; i < bits; i++) {
-            int at = (int) ((offset + i) / Byte.SIZE);
+            int byteIndex = (int) ((offset + i) / Byte.SIZE);
             int mask = 0x80 >>> ((offset + i) % Byte.SIZE);
-            bytes[at] = (byte) (number.testBit(bits - 1 - i) ? bytes[at] | mask : bytes[at] & ~mask);
+            bytes[byteIndex] = (byte) (number.testBit(bits - 1 - i) ? bytes[byteIndex] | mask : bytes[byteIndex] & ~mask);
         }
     }
 
     /// Converts the argument of `SET`. For an unsigned type, a negative argument is read as the unsigned 64-bit
     /// number with the same bits.
-    BigInteger asGiven(long number) {
+    BigInteger convertArgument(long number) {
         return isSigned || number >= 0
                 ? BigInteger.valueOf(number)
                 : BigInteger.valueOf(number).add(BigInteger.ONE.shiftLeft(Long.SIZE));
@@ -62,18 +62,18 @@ record BitNumber(boolean isSigned, int bits) {
         return BigInteger.ONE.shiftLeft(isSigned ? bits - 1 : bits).subtract(BigInteger.ONE);
     }
 
-    boolean holds(BigInteger number) {
+    boolean canRepresent(BigInteger number) {
         return number.compareTo(min()) >= 0 && number.compareTo(max()) <= 0;
     }
 
-    BigInteger saturated(BigInteger number) {
+    BigInteger saturate(BigInteger number) {
         return number.max(min()).min(max());
     }
 
     /// Truncates `number` to the width of this type, as `OVERFLOW WRAP` does.
-    BigInteger wrapped(BigInteger number) {
-        BigInteger lowest = number.and(BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE));
+    BigInteger wrap(BigInteger number) {
+        BigInteger lowBits = number.and(BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE));
         // In two's complement, a set top bit means a negative number.
-        return isSigned && lowest.testBit(bits - 1) ? lowest.subtract(BigInteger.ONE.shiftLeft(bits)) : lowest;
+        return isSigned && lowBits.testBit(bits - 1) ? lowBits.subtract(BigInteger.ONE.shiftLeft(bits)) : lowBits;
     }
 }

@@ -15,7 +15,7 @@ final class StoredBits {
         ///
         /// @param start the index in the string of the first bit of the piece
         /// @param from the start of the range. Like `to`, it is relative to the piece
-        boolean take(long start, byte[] piece, long from, long to);
+        boolean visit(long start, byte[] piece, long from, long to);
     }
 
     private static void scan(StoredString string, long from, long to, Visitor visitor) {
@@ -23,7 +23,7 @@ final class StoredBits {
             string.scan((int) (from / Byte.SIZE), (int) Math.ceilDiv(to, Byte.SIZE), (offset, piece) -> {
                 long start = (long) offset * Byte.SIZE;
                 long end = Math.min(to - start, (long) piece.length * Byte.SIZE);
-                return visitor.take(start, piece, Math.max(0, from - start), end);
+                return visitor.visit(start, piece, Math.max(0, from - start), end);
             });
         }
     }
@@ -46,24 +46,24 @@ final class StoredBits {
     private static long findSet(StoredString string, long from, long to) {
         long[] found = {-1};
         scan(string, from, to, (start, piece, first, end) -> {
-            long at = Bits.find(piece, true, first, end);
-            found[0] = at < 0 ? -1 : start + at;
-            return at < 0;
+            long bitInPiece = Bits.find(piece, true, first, end);
+            found[0] = bitInPiece < 0 ? -1 : start + bitInPiece;
+            return bitInPiece < 0;
         });
         return found[0];
     }
 
     /// Finds the first clear bit. Zeros may not be stored, so a gap between two pieces counts as clear bits.
     private static long findClear(StoredString string, long from, long to) {
-        long[] setUpTo = {from};
+        long[] firstClearCandidate = {from};
         scan(string, from, to, (start, piece, first, end) -> {
-            if (start > setUpTo[0]) {
+            if (start > firstClearCandidate[0]) {
                 return false;
             }
-            long at = Bits.find(piece, false, first, end);
-            setUpTo[0] = Math.max(setUpTo[0], start + (at < 0 ? end : at));
-            return at < 0;
+            long bitInPiece = Bits.find(piece, false, first, end);
+            firstClearCandidate[0] = Math.max(firstClearCandidate[0], start + (bitInPiece < 0 ? end : bitInPiece));
+            return bitInPiece < 0;
         });
-        return setUpTo[0] < to ? setUpTo[0] : -1;
+        return firstClearCandidate[0] < to ? firstClearCandidate[0] : -1;
     }
 }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class CollectionReplies {
     private CollectionReplies() {}
 
-    public static Reply orNull(byte @Nullable [] bytes) {
+    public static Reply bulkOrNull(byte @Nullable [] bytes) {
         return bytes == null ? Replies.NULL : Reply.bulk(bytes);
     }
 
     /// Returns all elements as an array if the client gave a count in argument 2. Otherwise returns the only
     /// element, or nil.
-    public static Reply oneOrAll(Invocation call, List<Reply> found) {
+    public static Reply singleOrArray(Invocation call, List<Reply> found) {
         return call.request().size() > 2 ? new Reply.Array(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
     }
 
@@ -39,21 +39,21 @@ public final class CollectionReplies {
     }
 
     /// Builds an array with one reply for each argument after the key.
-    public static Reply forEach(Invocation call, Function<byte[], Reply> replyFor) {
+    public static Reply replyPerArgument(Invocation call, Function<byte[], Reply> replyFor) {
         List<Reply> replies = new ArrayList<>();
         for (int i = 2; i < call.request().size(); i++) {
-            replies.add(replyFor.apply(call.request().at(i)));
-            call.keys().gather(Replies.weightOf(replies.getLast()));
+            replies.add(replyFor.apply(call.request().bytesAt(i)));
+            call.workspace().reserveMemory(Replies.estimateBytes(replies.getLast()));
         }
         return new Reply.Array(replies);
     }
 
     /// Applies `change` to each member after the key, saves the collection, and replies with the number of members
     /// that were added or removed.
-    public static Reply changed(Invocation call, Elements elements, Predicate<byte[]> change) {
+    public static Reply applyAndCount(Invocation call, Elements elements, Predicate<byte[]> change) {
         int count = 0;
         for (int i = 2; i < call.request().size(); i++) {
-            count += change.test(call.request().at(i)) ? 1 : 0;
+            count += change.test(call.request().bytesAt(i)) ? 1 : 0;
         }
         if (count > 0) {
             elements.save(call.name());

@@ -26,9 +26,9 @@ import java.util.stream.IntStream;
 public final class HashedNames {
     /// The first byte of every hashed name. Other elements of the collection begin with 0, and so sort before these
     /// names.
-    private static final int MARK = 1;
+    private static final int MARKER = 1;
 
-    private static final int MEMBER_AT = 1 + Integer.BYTES;
+    private static final int MEMBER_OFFSET = 1 + Integer.BYTES;
     private static final int COUNT_DEFAULT = 10;
 
     /// A collection of up to this size is returned in a single page. Redis does the same, and some programs rely on
@@ -38,19 +38,19 @@ public final class HashedNames {
     private HashedNames() {}
 
     public static byte[] of(byte[] member) {
-        return ByteBuffer.allocate(MEMBER_AT + member.length)
-                .put((byte) MARK)
+        return ByteBuffer.allocate(MEMBER_OFFSET + member.length)
+                .put((byte) MARKER)
                 .putInt((int) XxHash64.hash(member, 0, member.length, 0))
                 .put(member)
                 .array();
     }
 
-    private static BytesWriter start(int hash) {
-        return new BytesWriter(MEMBER_AT).u8(MARK).i32(hash);
+    private static BytesWriter namePrefix(int hash) {
+        return new BytesWriter(MEMBER_OFFSET).u8(MARKER).i32(hash);
     }
 
     public static byte[] memberOf(Element element) {
-        return Arrays.copyOfRange(element.name(), MEMBER_AT, element.name().length);
+        return Arrays.copyOfRange(element.name(), MEMBER_OFFSET, element.name().length);
     }
 
     private static long hashOf(Element element) {
@@ -62,14 +62,14 @@ public final class HashedNames {
     /// @param toReplies converts the elements of a page to replies. For a hash, fields alternate with their values
     public static Reply scan(Invocation call, CollectionType type, Function<List<Element>, List<Reply>> toReplies) {
         Request request = call.request();
-        long cursor = cursorOf(request.text(2));
-        Elements elements = Elements.of(call.keys(), call.key(1), type);
+        long cursor = parseCursor(request.text(2));
+        Elements elements = Elements.of(call.workspace(), call.key(1), type);
         long count = COUNT_DEFAULT;
         GlobPattern pattern = null;
         boolean hasValues = true;
         for (int i = 3; elements.exists() && i < request.size(); i++) {
             if (i + 1 < request.size() && request.is(i, "MATCH")) {
-                pattern = new GlobPattern(request.at(++i));
+                pattern = new GlobPattern(request.bytesAt(++i));
             } else if (i + 1 < request.size() && request.is(i, "COUNT") && request.number(i + 1) > 0) {
                 count = request.number(++i);
             } else if (type == CollectionType.HASH && request.is(i, "NOVALUES")) {
@@ -80,24 +80,24 @@ public final class HashedNames {
         }
         // A cursor is twice the hash. Cursor 1 therefore also means the beginning, for clients that were told to
         // retry.
-        long from = elements.rankOf(start((int) (cursor >>> 1)).toByteArray());
-        long next = 0;
-        if (elements.size() - from > Math.max(count, cursor <= 1 ? SINGLE_PAGE_MAX : 0)) {
+        long fromRank = elements.rankOf(namePrefix((int) (cursor >>> 1)).toByteArray());
+        long nextHash = 0;
+        if (elements.size() - fromRank > Math.max(count, cursor <= 1 ? SINGLE_PAGE_MAX : 0)) {
             // The page ends after all elements that share the hash of the last requested one. A result of 0 ends the
             // scan.
-            next = (hashOf(elements.at(from + count - 1)) + 1) % (1L << Integer.SIZE);
+            nextHash = (hashOf(elements.at(fromRank + count - 1)) + 1) % (1L << Integer.SIZE);
         }
-        long to =
-                next == 0 ? elements.size() : elements.rankOf(start((int) next).toByteArray());
+        long toRank =
+                nextHash == 0 ? elements.size() : elements.rankOf(namePrefix((int) nextHash).toByteArray());
         List<Element> page = new ArrayList<>();
-        for (Element element : elements.slice(from, to)) {
-            if (pattern == null || pattern.matches(memberOf(element), call.keys()::spend)) {
+        for (Element element : elements.slice(fromRank, toRank)) {
+            if (pattern == null || pattern.matches(memberOf(element), call.workspace()::spendSteps)) {
                 page.add(element);
             }
         }
         List<Reply> replies = toReplies.apply(page);
         return Reply.array(
-                Reply.bulk(Long.toString(2 * next)), new Reply.Array(hasValues ? replies : fieldsOf(replies)));
+                Reply.bulk(Long.toString(2 * nextHash)), new Reply.Array(hasValues ? replies : fieldsOf(replies)));
     }
 
     private static List<Reply> fieldsOf(List<Reply> pairs) {
@@ -106,7 +106,7 @@ public final class HashedNames {
                 .toList();
     }
 
-    public static long cursorOf(String text) {
+    public static long parseCursor(String text) {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException _) {

@@ -28,16 +28,16 @@ public final class RandomElements {
 
     /// Selects random elements like [#draw]. Requires that `count` is less than `size`, and that `size` is not 0.
     ///
-    /// @param at returns the element with a given rank
-    public static <T> List<T> pick(long size, long count, RandomGenerator random, LongFunction<T> at) {
+    /// @param elementAtRank returns the element with a given rank
+    public static <T> List<T> pick(long size, long count, RandomGenerator random, LongFunction<T> elementAtRank) {
         List<T> drawn = new ArrayList<>();
         // This is a partial Fisher-Yates shuffle of all ranks. The map stores only the ranks that were swapped.
-        Map<Long, Long> moved = new TreeMap<>();
+        Map<Long, Long> swappedRanks = new TreeMap<>();
         for (long i = 0; i < Math.abs(count); i++) {
             long rank = random.nextLong(count < 0 ? 0 : i, size);
-            drawn.add(at.apply(moved.getOrDefault(rank, rank)));
+            drawn.add(elementAtRank.apply(swappedRanks.getOrDefault(rank, rank)));
             if (count > 0) {
-                moved.put(rank, moved.getOrDefault(i, i));
+                swappedRanks.put(rank, swappedRanks.getOrDefault(i, i));
             }
         }
         return drawn;
@@ -46,11 +46,11 @@ public final class RandomElements {
     /// Parses `COMMAND key [count [option]]`, and returns the number of elements that the client wants.
     ///
     /// @param option the name of the option, or null if the command has none
-    public static long countOf(Request request, @Nullable String option) {
+    public static long parseCount(Request request, @Nullable String option) {
         if (option == null && request.size() > 3) {
             throw Invocation.syntaxError();
         }
-        long count = request.size() == 2 ? 1 : negatable(request, 2);
+        long count = request.size() == 2 ? 1 : parseNegatable(request, 2);
         if (option != null && request.size() > 3) {
             if (request.size() > 4 || !request.is(3, option)) {
                 throw Invocation.syntaxError();
@@ -63,7 +63,7 @@ public final class RandomElements {
     }
 
     /// Parses an integer argument, and rejects `Long.MIN_VALUE` because it cannot be negated.
-    public static long negatable(Request request, int index) {
+    public static long parseNegatable(Request request, int index) {
         long number = request.number(index);
         if (number == Long.MIN_VALUE) {
             throw new CommandError(

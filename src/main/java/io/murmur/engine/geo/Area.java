@@ -19,23 +19,23 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
     private static final double MARGIN_DEGREES = 1e-5;
 
     /// Parses the arguments `radius unit`, starting at `index`.
-    static Area circleAt(Request request, int index) {
-        double radius = Reals.parse(request.at(index), "need numeric radius");
+    static Area parseCircle(Request request, int index) {
+        double radius = Reals.parse(request.bytesAt(index), "need numeric radius");
         if (radius < 0) {
             throw new CommandError("radius cannot be negative");
         }
-        LengthUnit unit = LengthUnit.at(request, index + 1);
+        LengthUnit unit = LengthUnit.parse(request, index + 1);
         return new Area(false, radius * unit.meters, radius * unit.meters, unit);
     }
 
     /// Parses the arguments `width height unit`, starting at `index`.
-    static Area boxAt(Request request, int index) {
-        double width = Reals.parse(request.at(index), "need numeric width");
-        double height = Reals.parse(request.at(index + 1), "need numeric height");
+    static Area parseBox(Request request, int index) {
+        double width = Reals.parse(request.bytesAt(index), "need numeric width");
+        double height = Reals.parse(request.bytesAt(index + 1), "need numeric height");
         if (width < 0 || height < 0) {
             throw new CommandError("height or width cannot be negative");
         }
-        LengthUnit unit = LengthUnit.at(request, index + 2);
+        LengthUnit unit = LengthUnit.parse(request, index + 2);
         return new Area(true, width * unit.meters / 2, height * unit.meters / 2, unit);
     }
 
@@ -48,41 +48,41 @@ record Area(boolean isBox, double eastMeters, double northMeters, LengthUnit uni
     }
 
     /// Covers the area with a few grid cells, and returns the ranks of the places in each cell, in ascending order.
-    List<Ranks> candidates(Position centre, Ranking places) {
-        double up = Math.toDegrees(northMeters / Position.EARTH_METERS) + MARGIN_DEGREES;
-        double south = Math.max(centre.latitude() - up, -Position.LATITUDE_MAX);
-        double north = Math.min(centre.latitude() + up, Position.LATITUDE_MAX);
+    List<Ranks> candidateRanks(Position centre, Ranking places) {
+        double halfHeightDegrees = Math.toDegrees(northMeters / Position.EARTH_RADIUS_METERS) + MARGIN_DEGREES;
+        double south = Math.max(centre.latitude() - halfHeightDegrees, -Position.LATITUDE_MAX);
+        double north = Math.min(centre.latitude() + halfHeightDegrees, Position.LATITUDE_MAX);
         // A distance spans the most degrees of longitude at the latitude that is nearest to a pole.
-        double across = degreesEastAt(Math.max(-south, north));
-        long left = Position.cellOf(centre.longitude() - across, Position.LONGITUDE_MAX);
-        long right = Position.cellOf(centre.longitude() + across, Position.LONGITUDE_MAX);
+        double halfWidthDegrees = degreesEastAt(Math.max(-south, north));
+        long left = Position.cellOf(centre.longitude() - halfWidthDegrees, Position.LONGITUDE_MAX);
+        long right = Position.cellOf(centre.longitude() + halfWidthDegrees, Position.LONGITUDE_MAX);
         long bottom = Position.cellOf(south, Position.LATITUDE_MAX);
         long top = Position.cellOf(north, Position.LATITUDE_MAX);
         // The side of a search cell is a power of two, in cells of the finest grid. `x & -side` rounds down to a
         // multiple of it.
-        long side = 2 * Long.highestOneBit(Math.max(1, Math.max(right - left, top - bottom) / CELLS_ACROSS_MAX));
-        long columns = 1L << Position.BITS;
-        TreeSet<Long> starts = new TreeSet<>();
-        for (long column = left & -side; column <= right; column += side) {
-            long wrapped = Math.floorMod(column, columns);
-            for (long row = bottom & -side; row <= top; row += side) {
-                starts.add(Position.hashOf(wrapped, row));
+        long cellSide = 2 * Long.highestOneBit(Math.max(1, Math.max(right - left, top - bottom) / CELLS_ACROSS_MAX));
+        long columns = 1L << Position.BITS_PER_COORDINATE;
+        TreeSet<Long> cellStartHashes = new TreeSet<>();
+        for (long column = left & -cellSide; column <= right; column += cellSide) {
+            long wrappedColumn = Math.floorMod(column, columns);
+            for (long row = bottom & -cellSide; row <= top; row += cellSide) {
+                cellStartHashes.add(Position.hashOf(wrappedColumn, row));
                 // Longitude 180 east has a grid column of its own, but is the same meridian as 180 west.
-                starts.add(Position.hashOf(wrapped == 0 ? columns : wrapped, row));
+                cellStartHashes.add(Position.hashOf(wrappedColumn == 0 ? columns : wrappedColumn, row));
             }
         }
         // A search cell covers `side * side` consecutive geohashes, so its places have consecutive ranks.
-        return starts.stream()
+        return cellStartHashes.stream()
                 .map(start -> new Ranks(
                         places.countBelow(start.doubleValue(), false),
-                        places.countBelow((double) (start + side * side), false)))
+                        places.countBelow((double) (start + cellSide * cellSide), false)))
                 .toList();
     }
 
     /// Converts the distance to the eastern edge into degrees of longitude at a latitude, by inverting the
     /// haversine formula.
     private double degreesEastAt(double latitude) {
-        double sine = Math.sin(Math.min(eastMeters / Position.EARTH_METERS, Math.PI) / 2)
+        double sine = Math.sin(Math.min(eastMeters / Position.EARTH_RADIUS_METERS, Math.PI) / 2)
                 / Math.cos(Math.toRadians(latitude));
         return Math.toDegrees(2 * Math.asin(Math.min(1, sine))) + MARGIN_DEGREES;
     }

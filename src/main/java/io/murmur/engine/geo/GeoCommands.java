@@ -21,8 +21,8 @@ public final class GeoCommands {
 
     public static void addTo(NameTable<Command> commands) {
         commands.put("GEOADD", GeoCommands::add);
-        commands.put("GEOPOS", call -> show(call, position -> position.toReply(call), Replies.NULL_ARRAY));
-        commands.put("GEOHASH", call -> show(call, position -> Reply.bulk(position.geohash()), Replies.NULL));
+        commands.put("GEOPOS", call -> replyWithPositions(call, position -> position.toReply(call), Replies.NULL_ARRAY));
+        commands.put("GEOHASH", call -> replyWithPositions(call, position -> Reply.bulk(position.geohash()), Replies.NULL));
         commands.put("GEODIST", GeoCommands::distance);
         commands.put("GEORADIUS", call -> GeoSearch.aroundPosition(call, true));
         commands.put("GEORADIUS_RO", call -> GeoSearch.aroundPosition(call, false));
@@ -35,31 +35,31 @@ public final class GeoCommands {
     /// Executes `GEOADD key [NX | XX] [CH] longitude latitude member...` by translating it to `ZADD`.
     private static Reply add(Invocation call) {
         Request request = call.request();
-        List<byte[]> words = new ArrayList<>(List.of(request.at(0), request.at(1)));
+        List<byte[]> zaddArguments = new ArrayList<>(List.of(request.bytesAt(0), request.bytesAt(1)));
         boolean onlyAdds = false;
-        boolean onlyMoves = false;
-        int at = 2;
-        for (; at < request.size() && (request.is(at, "NX") || request.is(at, "XX") || request.is(at, "CH")); at++) {
-            onlyAdds |= request.is(at, "NX");
-            onlyMoves |= request.is(at, "XX");
-            words.add(request.at(at));
+        boolean onlyUpdates = false;
+        int index = 2;
+        for (; index < request.size() && (request.is(index, "NX") || request.is(index, "XX") || request.is(index, "CH")); index++) {
+            onlyAdds |= request.is(index, "NX");
+            onlyUpdates |= request.is(index, "XX");
+            zaddArguments.add(request.bytesAt(index));
         }
-        if ((request.size() - at) % 3 != 0 || (onlyAdds && onlyMoves)) {
+        if ((request.size() - index) % 3 != 0 || (onlyAdds && onlyUpdates)) {
             throw Invocation.syntaxError();
         }
-        for (; at < request.size(); at += 3) {
-            words.add(Value.of(Long.toString(Position.at(request, at).score())).bytes());
-            words.add(request.at(at + 2));
+        for (; index < request.size(); index += 3) {
+            zaddArguments.add(Value.of(Long.toString(Position.parse(request, index).score())).bytes());
+            zaddArguments.add(request.bytesAt(index + 2));
         }
-        Request scored = Request.ofBytes(words.toArray(byte[][]::new));
-        return AddCommand.run(new Invocation(scored, call.keys(), call.client(), call.valueBytesMax()), false);
+        Request zaddRequest = Request.ofBytes(zaddArguments.toArray(byte[][]::new));
+        return AddCommand.run(new Invocation(zaddRequest, call.workspace(), call.client(), call.valueBytesMax()), false);
     }
 
-    private static Reply show(Invocation call, Function<Position, Reply> toReply, Reply missing) {
-        Ranking places = Ranking.of(call.keys(), call.key(1));
-        return CollectionReplies.forEach(call, member -> {
+    private static Reply replyWithPositions(Invocation call, Function<Position, Reply> toReply, Reply replyIfMissing) {
+        Ranking places = Ranking.of(call.workspace(), call.key(1));
+        return CollectionReplies.replyPerArgument(call, member -> {
             Position position = Position.of(places, member);
-            return position == null ? missing : toReply.apply(position);
+            return position == null ? replyIfMissing : toReply.apply(position);
         });
     }
 
@@ -68,10 +68,10 @@ public final class GeoCommands {
         if (request.size() > 5) {
             throw Invocation.syntaxError();
         }
-        LengthUnit unit = request.size() == 5 ? LengthUnit.at(request, 4) : LengthUnit.M;
-        Ranking places = Ranking.of(call.keys(), call.key(1));
-        Position from = Position.of(places, request.at(2));
-        Position to = Position.of(places, request.at(3));
+        LengthUnit unit = request.size() == 5 ? LengthUnit.parse(request, 4) : LengthUnit.M;
+        Ranking places = Ranking.of(call.workspace(), call.key(1));
+        Position from = Position.of(places, request.bytesAt(2));
+        Position to = Position.of(places, request.bytesAt(3));
         return from == null || to == null ? Replies.NULL : unit.toReply(from.metersTo(to));
     }
 }

@@ -29,7 +29,7 @@ final class GeoSearch {
     }
 
     /// The options that give the centre or the shape of the search. The client must give one of each.
-    private enum Choice {
+    private enum AreaOption {
         FROMMEMBER,
         FROMLONLAT,
         BYRADIUS,
@@ -42,7 +42,7 @@ final class GeoSearch {
     private final Request request;
     private final Ranking places;
     private final EnumSet<Flag> flags = EnumSet.noneOf(Flag.class);
-    private final EnumSet<Choice> choices = EnumSet.noneOf(Choice.class);
+    private final EnumSet<AreaOption> areaOptions = EnumSet.noneOf(AreaOption.class);
 
     private Position centre = new Position(0, 0);
     private Area area = new Area(false, 0, 0, LengthUnit.M);
@@ -53,59 +53,59 @@ final class GeoSearch {
     /// The maximum number of results, or 0 for no limit.
     private long count;
 
-    private @Nullable Key target;
+    private @Nullable Key destination;
     private boolean storesDistance;
 
-    private GeoSearch(Invocation call, int keyAt) {
+    private GeoSearch(Invocation call, int keyIndex) {
         this.call = call;
         this.request = call.request();
-        this.places = Ranking.of(call.keys(), call.key(keyAt));
+        this.places = Ranking.of(call.workspace(), call.key(keyIndex));
     }
 
     static Reply aroundPosition(Invocation call, boolean mayStore) {
         GeoSearch search = new GeoSearch(call, 1);
-        search.centre = Position.at(call.request(), 2);
-        search.area = Area.circleAt(call.request(), 4);
-        return search.inRadius(6, mayStore);
+        search.centre = Position.parse(call.request(), 2);
+        search.area = Area.parseCircle(call.request(), 4);
+        return search.runRadiusSearch(6, mayStore);
     }
 
     static Reply aroundMember(Invocation call, boolean mayStore) {
         GeoSearch search = new GeoSearch(call, 1);
         search.centreOnMember(2);
         if (search.places.size() > 0) {
-            search.area = Area.circleAt(call.request(), 3);
+            search.area = Area.parseCircle(call.request(), 3);
         }
-        return search.inRadius(5, mayStore);
+        return search.runRadiusSearch(5, mayStore);
     }
 
     static Reply byOptions(Invocation call, boolean stores) {
         GeoSearch search = new GeoSearch(call, stores ? 2 : 1);
-        search.target = stores ? call.key(1) : null;
-        for (int at = stores ? 3 : 2; at < call.request().size(); ) {
-            at += search.parseSearchOption(at);
+        search.destination = stores ? call.key(1) : null;
+        for (int index = stores ? 3 : 2; index < call.request().size(); ) {
+            index += search.parseSearchOption(index);
         }
-        search.checkStoring("GEOSEARCHSTORE");
-        search.requireOne(Choice.FROMMEMBER, " or ", Choice.FROMLONLAT);
-        search.requireOne(Choice.BYRADIUS, " and ", Choice.BYBOX);
-        return search.answer("geosearchstore");
+        search.checkStoreOptions("GEOSEARCHSTORE");
+        search.requireOne(AreaOption.FROMMEMBER, " or ", AreaOption.FROMLONLAT);
+        search.requireOne(AreaOption.BYRADIUS, " and ", AreaOption.BYBOX);
+        return search.execute("geosearchstore");
     }
 
-    private Reply inRadius(int optionsAt, boolean mayStore) {
-        for (int at = optionsAt; at < request.size(); ) {
-            if (mayStore && (call.hasOption(at, "STORE", 1) || call.hasOption(at, "STOREDIST", 1))) {
-                storesDistance = request.is(at, "STOREDIST");
-                target = call.key(at + 1);
-                at += 2;
+    private Reply runRadiusSearch(int optionsIndex, boolean mayStore) {
+        for (int index = optionsIndex; index < request.size(); ) {
+            if (mayStore && (call.hasOption(index, "STORE", 1) || call.hasOption(index, "STOREDIST", 1))) {
+                storesDistance = request.is(index, "STOREDIST");
+                destination = call.key(index + 1);
+                index += 2;
             } else {
-                at += parseOption(at);
+                index += parseOption(index);
             }
         }
-        checkStoring("STORE option in GEORADIUS");
-        return answer("georadiusstore");
+        checkStoreOptions("STORE option in GEORADIUS");
+        return execute("georadiusstore");
     }
 
-    private void centreOnMember(int at) {
-        Position found = Position.of(places, request.at(at));
+    private void centreOnMember(int index) {
+        Position found = Position.of(places, request.bytesAt(index));
         if (found != null) {
             centre = found;
         } else if (places.size() > 0) {
@@ -114,75 +114,75 @@ final class GeoSearch {
     }
 
     /// Parses one option of `GEOSEARCH`, and returns the number of arguments that it consumed.
-    private int parseSearchOption(int at) {
-        if (target != null && request.is(at, "STOREDIST")) {
+    private int parseSearchOption(int index) {
+        if (destination != null && request.is(index, "STOREDIST")) {
             storesDistance = true;
             return 1;
-        } else if (chooses(at, Choice.FROMMEMBER, 1, Choice.FROMLONLAT)) {
-            centreOnMember(at + 1);
+        } else if (acceptOption(index, AreaOption.FROMMEMBER, 1, AreaOption.FROMLONLAT)) {
+            centreOnMember(index + 1);
             return 2;
-        } else if (chooses(at, Choice.FROMLONLAT, 2, Choice.FROMMEMBER)) {
-            centre = Position.at(request, at + 1);
+        } else if (acceptOption(index, AreaOption.FROMLONLAT, 2, AreaOption.FROMMEMBER)) {
+            centre = Position.parse(request, index + 1);
             return 3;
-        } else if (chooses(at, Choice.BYRADIUS, 2, Choice.BYBOX)) {
-            area = Area.circleAt(request, at + 1);
+        } else if (acceptOption(index, AreaOption.BYRADIUS, 2, AreaOption.BYBOX)) {
+            area = Area.parseCircle(request, index + 1);
             return 3;
-        } else if (chooses(at, Choice.BYBOX, 3, Choice.BYRADIUS)) {
-            area = Area.boxAt(request, at + 1);
+        } else if (acceptOption(index, AreaOption.BYBOX, 3, AreaOption.BYRADIUS)) {
+            area = Area.parseBox(request, index + 1);
             return 4;
         }
-        return parseOption(at);
+        return parseOption(index);
     }
 
-    /// Returns whether the argument at this index is the option `choice` and is allowed. If so, records the option.
-    private boolean chooses(int at, Choice choice, int arguments, Choice excluded) {
-        boolean chooses = call.hasOption(at, choice.name(), arguments) && !choices.contains(excluded);
-        if (chooses) {
-            choices.add(choice);
+    /// Returns whether the argument at this index is the option `option` and is allowed. If so, records the option.
+    private boolean acceptOption(int index, AreaOption option, int arguments, AreaOption excluded) {
+        boolean acceptOption = call.hasOption(index, option.name(), arguments) && !areaOptions.contains(excluded);
+        if (acceptOption) {
+            areaOptions.add(option);
         }
-        return chooses;
+        return acceptOption;
     }
 
-    private int parseOption(int at) {
-        if (call.hasOption(at, "COUNT", 1)) {
-            count = request.number(at + 1);
+    private int parseOption(int index) {
+        if (call.hasOption(index, "COUNT", 1)) {
+            count = request.number(index + 1);
             if (count <= 0) {
                 throw new CommandError("COUNT must be > 0");
             }
             return 2;
-        } else if (request.is(at, "ASC") || request.is(at, "DESC")) {
-            direction = request.is(at, "ASC") ? 1 : -1;
+        } else if (request.is(index, "ASC") || request.is(index, "DESC")) {
+            direction = request.is(index, "ASC") ? 1 : -1;
         } else {
             flags.add(Arrays.stream(Flag.values())
-                    .filter(flag -> request.is(at, flag.name()))
+                    .filter(flag -> request.is(index, flag.name()))
                     .findFirst()
                     .orElseThrow(Invocation::syntaxError));
         }
         return 1;
     }
 
-    private void checkStoring(String subject) {
-        if (target != null && !EnumSet.of(Flag.ANY).containsAll(flags)) {
+    private void checkStoreOptions(String subject) {
+        if (destination != null && !EnumSet.of(Flag.ANY).containsAll(flags)) {
             throw new CommandError(subject + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
     }
 
-    private void requireOne(Choice one, String conjunction, Choice other) {
-        if (!choices.contains(one) && !choices.contains(other)) {
+    private void requireOne(AreaOption first, String conjunction, AreaOption second) {
+        if (!areaOptions.contains(first) && !areaOptions.contains(second)) {
             throw new CommandError(
-                    "exactly one of " + one + conjunction + other + " can be specified for " + request.text(0));
+                    "exactly one of " + first + conjunction + second + " can be specified for " + request.text(0));
         }
     }
 
-    private Reply answer(String event) {
+    private Reply execute(String event) {
         if (flags.contains(Flag.ANY) && count == 0) {
             throw new CommandError("the ANY argument requires COUNT argument");
         }
         List<Hit> hits = find();
-        return target == null
+        return destination == null
                 ? new Reply.Array(hits.stream().map(this::toReply).toList())
                 : Ranking.store(
-                        call.keys(), target, hits.stream().map(this::stored).toList(), event);
+                        call.workspace(), destination, hits.stream().map(this::toStoredMember).toList(), event);
     }
 
     /// Finds the matching places. With `COUNT`, only that number of places is kept in memory, even if the area
@@ -193,9 +193,9 @@ final class GeoSearch {
         int sign = direction == 0 && count > 0 && !flags.contains(Flag.ANY) ? 1 : direction;
         TreeSet<Hit> best = new TreeSet<>(
                 Comparator.<Hit>comparingDouble(hit -> sign * hit.meters()).thenComparing(Hit::place, Scored.ORDER));
-        for (Ranks cell : area.candidates(centre, places)) {
+        for (Ranks cell : area.candidateRanks(centre, places)) {
             places.elements()
-                    .visit(cell.from(), cell.to(), false, (_, element) -> offer(Ranking.scored(element), best));
+                    .visit(cell.from(), cell.to(), false, (_, element) -> offer(Ranking.decode(element), best));
         }
         return List.copyOf(best);
     }
@@ -207,16 +207,16 @@ final class GeoSearch {
         }
         Position position = Position.ofScore(place.score());
         if (area.contains(centre, position)) {
-            call.keys().gather(place.member().length());
+            call.workspace().reserveMemory(place.member().length());
             best.add(new Hit(place, centre.metersTo(position)));
         }
         if (count > 0 && best.size() > count) {
-            call.keys().release(best.removeLast().place().member().length());
+            call.workspace().releaseMemory(best.removeLast().place().member().length());
         }
         return true;
     }
 
-    private Scored stored(Hit hit) {
+    private Scored toStoredMember(Hit hit) {
         return storesDistance ? new Scored(hit.place().member(), hit.meters() / area.unit().meters) : hit.place();
     }
 
@@ -231,7 +231,7 @@ final class GeoSearch {
         if (flags.contains(Flag.WITHCOORD)) {
             fields.add(Position.ofScore(hit.place().score()).toReply(call));
         }
-        fields.forEach(field -> call.keys().gather(Replies.weightOf(field)));
+        fields.forEach(field -> call.workspace().reserveMemory(Replies.estimateBytes(field)));
         fields.addFirst(Reply.bulk(hit.place().member().bytes()));
         return fields.size() == 1 ? fields.getFirst() : new Reply.Array(fields);
     }

@@ -19,7 +19,7 @@ enum LengthUnit {
         this.meters = meters;
     }
 
-    static LengthUnit at(Request request, int index) {
+    static LengthUnit parse(Request request, int index) {
         for (LengthUnit unit : values()) {
             if (request.is(index, unit.name())) {
                 return unit;
@@ -29,6 +29,6 @@ enum LengthUnit {
     }
 
     Reply toReply(double distanceMeters) {
-        return Reply.bulk(Position.rounded(distanceMeters / meters, DECIMALS).toPlainString());
+        return Reply.bulk(Position.round(distanceMeters / meters, DECIMALS).toPlainString());
     }
 }

@@ -40,8 +40,8 @@ final class ExpiringValueCommand {
     }
 
     private Reply read() {
-        Hash hash = Hash.of(call.keys(), call.key(1));
-        FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.GET, this::parseExpiry);
+        Hash hash = Hash.of(call.workspace(), call.key(1));
+        FieldList fields = FieldList.parseWithOptions(call, FieldList.Syntax.GET, this::parseExpiry);
         FieldChanges changes = new FieldChanges(call, hash, expiresAt);
         Reply values = fields.replyToEach(call, name -> {
             Field field = hash.find(name);
@@ -55,50 +55,50 @@ final class ExpiringValueCommand {
     }
 
     private Reply write() {
-        FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.SET, this::parseConditionOrExpiry);
-        Hash hash = Hash.of(call.keys(), call.key(1));
+        FieldList fields = FieldList.parseWithOptions(call, FieldList.Syntax.SET, this::parseConditionOrExpiry);
+        Hash hash = Hash.of(call.workspace(), call.key(1));
         for (int i = fields.from(); (ifNoneExists || ifAllExist) && i < fields.to(); i += 2) {
             // FXX fails on a missing field, and FNX on an existing one.
-            if (hash.find(request.at(i)) == null ? ifAllExist : ifNoneExists) {
+            if (hash.find(request.bytesAt(i)) == null ? ifAllExist : ifNoneExists) {
                 return Replies.ZERO;
             }
         }
-        boolean isPast = call.keys().hasReached(expiresAt);
+        boolean isPast = call.workspace().hasReached(expiresAt);
         for (int i = fields.from(); i < fields.to(); i += 2) {
             if (hasExpiryOption && expiresAt == Item.NEVER) {
                 // The option is KEEPTTL.
-                hash.change(request.at(i), request.at(i + 1));
+                hash.putKeepingExpiry(request.bytesAt(i), request.bytesAt(i + 1));
             } else {
-                hash.put(request.at(i), request.at(i + 1), isPast ? Item.NEVER : expiresAt);
+                hash.put(request.bytesAt(i), request.bytesAt(i + 1), isPast ? Item.NEVER : expiresAt);
             }
         }
         hash.save(isPast || expiresAt == Item.NEVER ? new String[] {"hset"} : new String[] {"hset", "hexpire"});
         if (isPast) {
             // The fields are written and then deleted, so that subscribers receive both events, as in Redis.
             for (int i = fields.from(); i < fields.to(); i += 2) {
-                hash.remove(request.at(i));
+                hash.remove(request.bytesAt(i));
             }
             hash.save("hdel");
         }
         return Reply.number(1);
     }
 
-    private int parseConditionOrExpiry(int at) {
-        if (!request.is(at, "FNX") && !request.is(at, "FXX")) {
-            return parseExpiry(at);
+    private int parseConditionOrExpiry(int index) {
+        if (!request.is(index, "FNX") && !request.is(index, "FXX")) {
+            return parseExpiry(index);
         } else if (ifNoneExists || ifAllExist) {
             throw new CommandError("Only one of FXX or FNX arguments can be specified");
         }
-        ifNoneExists = request.is(at, "FNX");
+        ifNoneExists = request.is(index, "FNX");
         ifAllExist = !ifNoneExists;
         return 1;
     }
 
     /// Parses an expiry option. Returns the number of arguments that it consumed, or 0 if the argument is not an
     /// expiry option.
-    private int parseExpiry(int at) {
-        Expiry unit = Expiry.optionAt(request, at);
-        if (unit == null && !request.is(at, noTimeOption)) {
+    private int parseExpiry(int index) {
+        Expiry unit = Expiry.parseOption(request, index);
+        if (unit == null && !request.is(index, noTimeOption)) {
             return 0;
         } else if (hasExpiryOption) {
             throw new CommandError("Only one of EX, PX, EXAT, PXAT or " + noTimeOption + " arguments can be specified");
@@ -106,10 +106,10 @@ final class ExpiringValueCommand {
         hasExpiryOption = true;
         if (unit == null) {
             return 1;
-        } else if (at + 1 == request.size()) {
+        } else if (index + 1 == request.size()) {
             throw new CommandError("missing expire time");
         }
-        expiresAt = unit.fieldExpiryAt(call, at + 1);
+        expiresAt = unit.parseFieldExpiry(call, index + 1);
         return 2;
     }
 }

@@ -12,18 +12,18 @@ import io.murmur.machine.Value;
 public record Field(long number, long expiresAt, Value value) {
 
     /// The marker byte that precedes an expiry time. It is unambiguous, because no encoded `number` begins with 0.
-    private static final int EXPIRES = 0;
+    private static final int EXPIRY_MARKER = 0;
 
-    static Field of(byte[] stored) {
+    static Field decode(byte[] stored) {
         BytesReader in = new BytesReader(stored);
-        long expiresAt = stored[0] == EXPIRES ? in.skip(1).i64() : Item.NEVER;
+        long expiresAt = stored[0] == EXPIRY_MARKER ? in.skip(1).i64() : Item.NEVER;
         return new Field(in.varint(), expiresAt, Value.ofOwned(in.raw(in.remaining())));
     }
 
-    byte[] encoded() {
+    byte[] encode() {
         BytesWriter out = new BytesWriter(Long.BYTES + value.length() + (expires() ? 1 + Long.BYTES : 0));
         if (expires()) {
-            out.u8(EXPIRES).i64(expiresAt);
+            out.u8(EXPIRY_MARKER).i64(expiresAt);
         }
         return out.varint(number).raw(value.bytes()).toByteArray();
     }

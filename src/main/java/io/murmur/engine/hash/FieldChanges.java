@@ -15,7 +15,7 @@ final class FieldChanges {
     FieldChanges(Invocation call, Hash hash, long expiresAt) {
         this.hash = hash;
         this.expiresAt = expiresAt;
-        this.isPast = call.keys().hasReached(expiresAt);
+        this.isPast = call.workspace().hasReached(expiresAt);
     }
 
     /// Returns whether the expiry time has already passed, in which case the fields are deleted.

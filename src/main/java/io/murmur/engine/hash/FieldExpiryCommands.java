@@ -46,22 +46,22 @@ final class FieldExpiryCommands {
         commands.put("HEXPIREAT", call -> expire(call, Expiry.EXAT));
         commands.put("HPEXPIREAT", call -> expire(call, Expiry.PXAT));
         commands.put("HPERSIST", FieldExpiryCommands::persist);
-        commands.put("HTTL", call -> show(call, call.keys().wallMillis(), MILLIS_PER_SECOND));
-        commands.put("HPTTL", call -> show(call, call.keys().wallMillis(), 1));
-        commands.put("HEXPIRETIME", call -> show(call, 0, MILLIS_PER_SECOND));
-        commands.put("HPEXPIRETIME", call -> show(call, 0, 1));
+        commands.put("HTTL", call -> replyWithExpiry(call, call.workspace().wallMillis(), MILLIS_PER_SECOND));
+        commands.put("HPTTL", call -> replyWithExpiry(call, call.workspace().wallMillis(), 1));
+        commands.put("HEXPIRETIME", call -> replyWithExpiry(call, 0, MILLIS_PER_SECOND));
+        commands.put("HPEXPIRETIME", call -> replyWithExpiry(call, 0, 1));
         commands.put("HGETEX", ExpiringValueCommand::get);
         commands.put("HSETEX", ExpiringValueCommand::set);
     }
 
     /// Executes `HEXPIRE key time [NX | XX | GT | LT] FIELDS count field...` or one of its variants.
     private static Reply expire(Invocation call, Expiry unit) {
-        Hash hash = Hash.of(call.keys(), call.key(1));
-        long expiresAt = unit.fieldExpiryAt(call, 2);
+        Hash hash = Hash.of(call.workspace(), call.key(1));
+        long expiresAt = unit.parseFieldExpiry(call, 2);
         Set<Condition> conditions = EnumSet.noneOf(Condition.class);
-        FieldList fields = FieldList.amongOptions(call, FieldList.Syntax.EXPIRE, at -> {
+        FieldList fields = FieldList.parseWithOptions(call, FieldList.Syntax.EXPIRE, index -> {
             for (Condition condition : Condition.values()) {
-                if (call.request().is(at, condition.name())) {
+                if (call.request().is(index, condition.name())) {
                     conditions.add(condition);
                     return 1;
                 }
@@ -87,9 +87,9 @@ final class FieldExpiryCommands {
     }
 
     private static Reply persist(Invocation call) {
-        Hash hash = Hash.of(call.keys(), call.key(1));
+        Hash hash = Hash.of(call.workspace(), call.key(1));
         FieldChanges changes = new FieldChanges(call, hash, Item.NEVER);
-        Reply replies = FieldList.only(call).replyToEach(call, name -> {
+        Reply replies = FieldList.parseWithoutOptions(call).replyToEach(call, name -> {
             Field field = hash.find(name);
             return field == null ? ABSENT : changes.apply(name, field) ? CHANGED : NO_EXPIRY;
         });
@@ -99,14 +99,14 @@ final class FieldExpiryCommands {
 
     /// Executes `HTTL` or one of its variants. As in Redis, these commands round up, whereas `TTL` rounds to the
     /// nearest second.
-    private static Reply show(Invocation call, long fromMillis, long unitMillis) {
-        Hash hash = Hash.of(call.keys(), call.key(1));
-        return FieldList.only(call).replyToEach(call, name -> {
+    private static Reply replyWithExpiry(Invocation call, long originMillis, long unitMillis) {
+        Hash hash = Hash.of(call.workspace(), call.key(1));
+        return FieldList.parseWithoutOptions(call).replyToEach(call, name -> {
             Field field = hash.find(name);
             if (field == null) {
                 return ABSENT;
             }
-            return field.expires() ? Reply.number(Math.ceilDiv(field.expiresAt() - fromMillis, unitMillis)) : NO_EXPIRY;
+            return field.expires() ? Reply.number(Math.ceilDiv(field.expiresAt() - originMillis, unitMillis)) : NO_EXPIRY;
         });
     }
 }

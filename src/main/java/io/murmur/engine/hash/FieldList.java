@@ -40,11 +40,11 @@ record FieldList(int from, int to) {
     }
 
     /// Parses `COMMAND key FIELDS count field...`.
-    static FieldList only(Invocation call) {
+    static FieldList parseWithoutOptions(Invocation call) {
         Request request = call.request();
         if (!request.is(2, "FIELDS")) {
             throw new CommandError("Mandatory argument FIELDS is missing or not at the right position");
-        } else if (call.atLeast(1, 3, "Number of fields must be a positive integer") != request.size() - 4) {
+        } else if (call.parseAtLeast(1, 3, "Number of fields must be a positive integer") != request.size() - 4) {
             throw new CommandError("The `numfields` parameter must match the number of arguments");
         }
         return new FieldList(4, request.size());
@@ -52,18 +52,18 @@ record FieldList(int from, int to) {
 
     /// Parses a command that can have options before and after its fields.
     ///
-    /// @param option parses the option at an index. It returns the number of arguments that it consumed, or 0 if
+    /// @param optionParser parses the option at an index. It returns the number of arguments that it consumed, or 0 if
     ///     the option is unknown
-    static FieldList amongOptions(Invocation call, Syntax syntax, IntUnaryOperator option) {
+    static FieldList parseWithOptions(Invocation call, Syntax syntax, IntUnaryOperator optionParser) {
         Request request = call.request();
         FieldList fields = null;
-        int at = syntax.firstOption;
-        while (at < request.size()) {
-            if (!request.is(at, "FIELDS")) {
-                at = afterOption(request, at, option);
+        int index = syntax.firstOption;
+        while (index < request.size()) {
+            if (!request.is(index, "FIELDS")) {
+                index = skipOption(request, index, optionParser);
             } else if (fields == null) {
-                fields = listAt(call, at, syntax);
-                at = fields.to;
+                fields = parseList(call, index, syntax);
+                index = fields.to;
             } else {
                 throw new CommandError("FIELDS keyword specified multiple times");
             }
@@ -74,36 +74,36 @@ record FieldList(int from, int to) {
         return fields;
     }
 
-    private static int afterOption(Request request, int at, IntUnaryOperator option) {
-        int length = option.applyAsInt(at);
+    private static int skipOption(Request request, int index, IntUnaryOperator optionParser) {
+        int length = optionParser.applyAsInt(index);
         if (length == 0) {
-            throw new CommandError("unknown argument: " + request.text(at, QUOTED_BYTES_MAX));
+            throw new CommandError("unknown argument: " + request.text(index, QUOTED_BYTES_MAX));
         }
-        return at + length;
+        return index + length;
     }
 
-    private static FieldList listAt(Invocation call, int at, Syntax syntax) {
+    private static FieldList parseList(Invocation call, int index, Syntax syntax) {
         int size = call.request().size();
-        if (syntax == Syntax.EXPIRE && at + 2 >= size) {
+        if (syntax == Syntax.EXPIRE && index + 2 >= size) {
             throw new CommandError("FIELDS requires at least numfields and one field argument");
-        } else if (at + 1 >= size) {
+        } else if (index + 1 >= size) {
             throw call.arityError();
         }
         // The cap prevents an overflow in the next line. A capped count still exceeds the size of the request.
-        long count = Math.min(call.atLeast(1, at + 1, syntax.countError), COUNT_MAX);
-        int to = at + 2 + (int) count * syntax.argumentsPerField;
+        long count = Math.min(call.parseAtLeast(1, index + 1, syntax.countError), COUNT_MAX);
+        int to = index + 2 + (int) count * syntax.argumentsPerField;
         if (to > size) {
             throw new CommandError("wrong number of arguments");
         }
-        return new FieldList(at + 2, to);
+        return new FieldList(index + 2, to);
     }
 
     /// Returns an array with one reply for each field. The list must not contain values.
     Reply replyToEach(Invocation call, Function<byte[], Reply> reply) {
         List<Reply> replies = new ArrayList<>();
         for (int i = from; i < to; i++) {
-            replies.add(reply.apply(call.request().at(i)));
-            call.keys().gather(Replies.weightOf(replies.getLast()));
+            replies.add(reply.apply(call.request().bytesAt(i)));
+            call.workspace().reserveMemory(Replies.estimateBytes(replies.getLast()));
         }
         return new Reply.Array(replies);
     }

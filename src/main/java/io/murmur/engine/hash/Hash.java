@@ -32,34 +32,34 @@ import org.jspecify.annotations.Nullable;
 public final class Hash {
 
     /// A field with its name.
-    public record Named(Value name, Field field) {
-        static Named of(Element stored) {
-            return new Named(Value.ofOwned(HashedNames.memberOf(stored)), Field.of(stored.value()));
+    public record NamedField(Value name, Field field) {
+        static NamedField of(Element stored) {
+            return new NamedField(Value.ofOwned(HashedNames.memberOf(stored)), Field.decode(stored.value()));
         }
     }
 
-    private static final Comparator<Named> BY_AGE =
+    private static final Comparator<NamedField> INSERTION_ORDER =
             Comparator.comparingLong(entry -> entry.field().number());
 
-    private final Workspace keys;
+    private final Workspace workspace;
     private final Elements elements;
-    private final ExpiryIndex index;
+    private final ExpiryIndex expiryIndex;
 
     /// @param elements a collection of the type [CollectionType#HASH]
-    public Hash(Workspace keys, Elements elements) {
-        this.keys = keys;
+    public Hash(Workspace workspace, Elements elements) {
+        this.workspace = workspace;
         this.elements = elements;
-        this.index = new ExpiryIndex(elements);
+        this.expiryIndex = new ExpiryIndex(elements);
     }
 
-    public static Hash of(Workspace keys, Key key) {
-        return new Hash(keys, Elements.of(keys, key, CollectionType.HASH));
+    public static Hash of(Workspace workspace, Key key) {
+        return new Hash(workspace, Elements.of(workspace, key, CollectionType.HASH));
     }
 
     /// Returns the number of fields that have not expired.
     public long size() {
         // The entries of the expiry index are elements of the same collection, and sort before the fields.
-        return elements.size() - index.size() - index.countExpired(keys.untrackedMillis());
+        return elements.size() - expiryIndex.size() - expiryIndex.countExpired(workspace.untrackedMillis());
     }
 
     /// Returns a field, or null if it does not exist or has expired.
@@ -69,13 +69,13 @@ public final class Hash {
         return field != null && isLive(field) ? field : null;
     }
 
-    private @Nullable Field stored(byte[] element) {
-        byte[] stored = elements.get(element);
-        return stored == null ? null : Field.of(stored);
+    private @Nullable Field stored(byte[] elementName) {
+        byte[] stored = elements.get(elementName);
+        return stored == null ? null : Field.decode(stored);
     }
 
     private boolean isLive(Field field) {
-        return field.expiresAt() > keys.untrackedMillis();
+        return field.expiresAt() > workspace.untrackedMillis();
     }
 
     /// Returns the value of a field, or null if the field does not exist.
@@ -90,32 +90,32 @@ public final class Hash {
     /// @return whether the field is new
     /// @throws CommandError if an upgrade is in progress and some nodes do not support field expiry yet
     public boolean put(byte[] name, byte[] value, long expiresAt) {
-        byte[] element = HashedNames.of(name);
-        Field before = stored(element);
-        long previousExpiry = before == null ? Item.NEVER : before.expiresAt();
+        byte[] elementName = HashedNames.of(name);
+        Field oldField = stored(elementName);
+        long previousExpiry = oldField == null ? Item.NEVER : oldField.expiresAt();
         if (expiresAt != Item.NEVER
                 && expiresAt != previousExpiry
-                && !keys.environment().mayExpireFields()) {
+                && !workspace.environment().mayExpireFields()) {
             throw new CommandError(
                     "NOTSUPPORTED",
                     "not all members of the cluster support hash fields that expire; upgrade all of them first");
         }
-        boolean isNew = before == null || !isLive(before);
-        long number = before == null || isNew ? takeNumber() : before.number();
-        elements.put(element, new Field(number, expiresAt, Value.ofOwned(value)).encoded());
-        index.change(element, previousExpiry, expiresAt);
+        boolean isNew = oldField == null || !isLive(oldField);
+        long number = oldField == null || isNew ? nextFieldNumber() : oldField.number();
+        elements.put(elementName, new Field(number, expiresAt, Value.ofOwned(value)).encode());
+        expiryIndex.update(elementName, previousExpiry, expiresAt);
         return isNew;
     }
 
     /// Sets a field, and keeps its expiry time.
-    void change(byte[] name, byte[] value) {
-        Field before = find(name);
-        put(name, value, before == null ? Item.NEVER : before.expiresAt());
+    void putKeepingExpiry(byte[] name, byte[] value) {
+        Field oldField = find(name);
+        put(name, value, oldField == null ? Item.NEVER : oldField.expiresAt());
     }
 
-    private long takeNumber() {
-        byte[] last = elements.attributes();
-        long number = 1 + (last.length == 0 ? 0 : new BytesReader(last).varint());
+    private long nextFieldNumber() {
+        byte[] lastNumber = elements.attributes();
+        long number = 1 + (lastNumber.length == 0 ? 0 : new BytesReader(lastNumber).varint());
         elements.setAttributes(new BytesWriter(Long.BYTES).varint(number).toByteArray());
         return number;
     }
@@ -126,9 +126,9 @@ public final class Hash {
     boolean remove(byte[] name) {
         Field field = find(name);
         if (field != null) {
-            byte[] element = HashedNames.of(name);
-            elements.remove(element);
-            index.change(element, field.expiresAt(), Item.NEVER);
+            byte[] elementName = HashedNames.of(name);
+            elements.remove(elementName);
+            expiryIndex.update(elementName, field.expiresAt(), Item.NEVER);
         }
         return field != null;
     }
@@ -137,66 +137,66 @@ public final class Hash {
     ///
     /// @param events the keyspace events to publish
     public void save(String... events) {
-        if (index.countExpired(keys.untrackedMillis()) > 0 && size() == 0) {
+        if (expiryIndex.countExpired(workspace.untrackedMillis()) > 0 && size() == 0) {
             elements.remove(0, elements.size());
         }
-        index.save(events);
+        expiryIndex.save(events);
     }
 
     /// Returns all fields in insertion order. They count against the memory limit of the command; see
-    /// [Workspace#gather].
-    public List<Named> all() {
-        List<Named> all = new ArrayList<>();
+    /// [Workspace#reserveMemory].
+    public List<NamedField> all() {
+        List<NamedField> all = new ArrayList<>();
         allMatch(entry -> {
-            keys.gather((long) entry.name().length() + entry.field().value().length());
+            workspace.reserveMemory((long) entry.name().length() + entry.field().value().length());
             return all.add(entry);
         });
-        all.sort(BY_AGE);
+        all.sort(INSERTION_ORDER);
         return all;
     }
 
     /// Returns whether all fields pass a test. The fields are tested in storage order.
-    public boolean allMatch(Predicate<Named> test) {
-        return elements.visit(index.size(), elements.size(), false, (_, stored) -> {
-            Named entry = Named.of(stored);
+    public boolean allMatch(Predicate<NamedField> test) {
+        return elements.visit(expiryIndex.size(), elements.size(), false, (_, stored) -> {
+            NamedField entry = NamedField.of(stored);
             return !isLive(entry.field()) || test.test(entry);
         });
     }
 
     /// Decodes stored elements, and returns the fields that have not expired, in insertion order.
-    List<Named> among(List<Element> stored) {
+    List<NamedField> liveFieldsOf(List<Element> stored) {
         return stored.stream()
-                .map(Named::of)
+                .map(NamedField::of)
                 .filter(entry -> isLive(entry.field()))
-                .sorted(BY_AGE)
+                .sorted(INSERTION_ORDER)
                 .toList();
     }
 
     /// Selects random fields, as described at [RandomElements#draw].
-    List<Named> draw(long count) {
+    List<NamedField> draw(long count) {
         long size = size();
         if (count >= size || size == 0) {
             return all();
         }
-        long first = index.size();
-        if (first + size == elements.size()) {
-            return RandomElements.pick(size, count, keys.random(), rank -> Named.of(elements.at(first + rank)));
+        long firstFieldRank = expiryIndex.size();
+        if (firstFieldRank + size == elements.size()) {
+            return RandomElements.pick(size, count, workspace.random(), rank -> NamedField.of(elements.at(firstFieldRank + rank)));
         }
         // Expired fields are mixed with live ones, so a field cannot be looked up by its rank. Scan the hash instead.
-        Map<Long, @Nullable Named> drawn = new TreeMap<>();
-        List<Long> ranks = RandomElements.pick(size, count, keys.random(), rank -> {
+        Map<Long, @Nullable NamedField> drawn = new TreeMap<>();
+        List<Long> ranks = RandomElements.pick(size, count, workspace.random(), rank -> {
             // Charges the fixed overhead of one element, so that a huge count reaches the memory limit.
-            keys.gather(0);
+            workspace.reserveMemory(0);
             drawn.put(rank, null);
             return rank;
         });
-        long[] next = {0};
+        long[] nextRank = {0};
         allMatch(entry -> {
-            if (drawn.containsKey(next[0])) {
-                keys.gather((long) entry.name().length() + entry.field().value().length());
-                drawn.put(next[0], entry);
+            if (drawn.containsKey(nextRank[0])) {
+                workspace.reserveMemory((long) entry.name().length() + entry.field().value().length());
+                drawn.put(nextRank[0], entry);
             }
-            next[0]++;
+            nextRank[0]++;
             return true;
         });
         return ranks.stream()

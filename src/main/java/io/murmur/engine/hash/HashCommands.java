@@ -30,45 +30,45 @@ public final class HashCommands {
             return Replies.OK;
         });
         commands.put("HSETNX", call -> value(call) == null ? set(call) : Replies.ZERO);
-        commands.put("HGET", call -> CollectionReplies.orNull(value(call)));
+        commands.put("HGET", call -> CollectionReplies.bulkOrNull(value(call)));
         commands.put("HEXISTS", call -> Reply.number(value(call) == null ? 0 : 1));
         commands.put("HSTRLEN", HashCommands::length);
         commands.put("HMGET", HashCommands::getMany);
         commands.put("HDEL", HashCommands::delete);
         commands.put("HLEN", call -> Reply.number(hash(call).size()));
-        commands.put("HGETALL", call -> new Reply.Map(shown(hash(call).all(), true, true)));
-        commands.put("HKEYS", call -> new Reply.Array(shown(hash(call).all(), true, false)));
-        commands.put("HVALS", call -> new Reply.Array(shown(hash(call).all(), false, true)));
-        commands.put("HINCRBY", HashCommands::add);
-        commands.put("HINCRBYFLOAT", HashCommands::addReal);
-        commands.put("HRANDFIELD", HashCommands::draw);
+        commands.put("HGETALL", call -> new Reply.Map(fieldReplies(hash(call).all(), true, true)));
+        commands.put("HKEYS", call -> new Reply.Array(fieldReplies(hash(call).all(), true, false)));
+        commands.put("HVALS", call -> new Reply.Array(fieldReplies(hash(call).all(), false, true)));
+        commands.put("HINCRBY", HashCommands::increment);
+        commands.put("HINCRBYFLOAT", HashCommands::incrementByFloat);
+        commands.put("HRANDFIELD", HashCommands::randomFields);
         commands.put(
                 "HSCAN",
                 call -> HashedNames.scan(
-                        call, CollectionType.HASH, page -> shown(hash(call).among(page), true, true)));
+                        call, CollectionType.HASH, page -> fieldReplies(hash(call).liveFieldsOf(page), true, true)));
         commands.put("HGETDEL", HashCommands::getAndDelete);
         FieldExpiryCommands.addTo(commands);
     }
 
     private static Hash hash(Invocation call) {
-        return Hash.of(call.keys(), call.key(1));
+        return Hash.of(call.workspace(), call.key(1));
     }
 
     private static byte @Nullable [] value(Invocation call) {
-        return hash(call).get(call.request().at(2));
+        return hash(call).get(call.request().bytesAt(2));
     }
 
-    private static List<Reply> shown(List<Hash.Named> fields, boolean withNames, boolean withValues) {
-        List<Reply> shown = new ArrayList<>();
-        for (Hash.Named entry : fields) {
+    private static List<Reply> fieldReplies(List<Hash.NamedField> fields, boolean withNames, boolean withValues) {
+        List<Reply> fieldReplies = new ArrayList<>();
+        for (Hash.NamedField entry : fields) {
             if (withNames) {
-                shown.add(Reply.bulk(entry.name().bytes()));
+                fieldReplies.add(Reply.bulk(entry.name().bytes()));
             }
             if (withValues) {
-                shown.add(Reply.bulk(entry.field().value().bytes()));
+                fieldReplies.add(Reply.bulk(entry.field().value().bytes()));
             }
         }
-        return shown;
+        return fieldReplies;
     }
 
     private static Reply set(Invocation call) {
@@ -79,7 +79,7 @@ public final class HashCommands {
         Hash hash = hash(call);
         int added = 0;
         for (int i = 2; i < request.size(); i += 2) {
-            added += hash.put(request.at(i), request.at(i + 1), Item.NEVER) ? 1 : 0;
+            added += hash.put(request.bytesAt(i), request.bytesAt(i + 1), Item.NEVER) ? 1 : 0;
         }
         hash.save("hset");
         return Reply.number(added);
@@ -92,14 +92,14 @@ public final class HashCommands {
 
     private static Reply getMany(Invocation call) {
         Hash hash = hash(call);
-        return CollectionReplies.forEach(call, field -> CollectionReplies.orNull(hash.get(field)));
+        return CollectionReplies.replyPerArgument(call, field -> CollectionReplies.bulkOrNull(hash.get(field)));
     }
 
     private static Reply delete(Invocation call) {
         Hash hash = hash(call);
         int removed = 0;
         for (int i = 2; i < call.request().size(); i++) {
-            removed += hash.remove(call.request().at(i)) ? 1 : 0;
+            removed += hash.remove(call.request().bytesAt(i)) ? 1 : 0;
         }
         if (removed > 0) {
             hash.save("hdel");
@@ -111,8 +111,8 @@ public final class HashCommands {
     private static Reply getAndDelete(Invocation call) {
         Hash hash = hash(call);
         long size = hash.size();
-        Reply values = FieldList.only(call).replyToEach(call, name -> {
-            Reply value = CollectionReplies.orNull(hash.get(name));
+        Reply values = FieldList.parseWithoutOptions(call).replyToEach(call, name -> {
+            Reply value = CollectionReplies.bulkOrNull(hash.get(name));
             hash.remove(name);
             return value;
         });
@@ -122,37 +122,37 @@ public final class HashCommands {
         return values;
     }
 
-    private static Reply add(Invocation call) {
+    private static Reply increment(Invocation call) {
         long amount = call.request().number(3);
         Hash hash = hash(call);
-        byte[] before = hash.get(call.request().at(2));
+        byte[] oldValue = hash.get(call.request().bytesAt(2));
         long sum = NumberCommands.sumOf(
-                before == null ? 0 : Request.ofBytes(before).number(0, "hash value is not an integer"), amount);
-        hash.change(call.request().at(2), Value.of(Long.toString(sum)).bytes());
+                oldValue == null ? 0 : Request.ofBytes(oldValue).number(0, "hash value is not an integer"), amount);
+        hash.putKeepingExpiry(call.request().bytesAt(2), Value.of(Long.toString(sum)).bytes());
         hash.save("hincrby");
         return Reply.number(sum);
     }
 
-    private static Reply addReal(Invocation call) {
-        ExtendedReal amount = ExtendedReal.parse(call.request().at(3));
+    private static Reply incrementByFloat(Invocation call) {
+        ExtendedReal amount = ExtendedReal.parse(call.request().bytesAt(3));
         if (amount.isInfinite()) {
             throw new CommandError("value is NaN or Infinity");
         }
         Hash hash = hash(call);
-        byte[] before = hash.get(call.request().at(2));
+        byte[] oldValue = hash.get(call.request().bytesAt(2));
         byte[] sum = NumberCommands.sumOf(
-                before == null ? ExtendedReal.ZERO : ExtendedReal.parse(before, "hash value is not a float"), amount);
-        hash.change(call.request().at(2), sum);
+                oldValue == null ? ExtendedReal.ZERO : ExtendedReal.parse(oldValue, "hash value is not a float"), amount);
+        hash.putKeepingExpiry(call.request().bytesAt(2), sum);
         hash.save("hincrbyfloat");
         return Reply.bulk(sum);
     }
 
-    private static Reply draw(Invocation call) {
-        long count = RandomElements.countOf(call.request(), "WITHVALUES");
-        List<Hash.Named> drawn = hash(call).draw(count);
+    private static Reply randomFields(Invocation call) {
+        long count = RandomElements.parseCount(call.request(), "WITHVALUES");
+        List<Hash.NamedField> drawn = hash(call).draw(count);
         return call.request().size() > 3
                 ? CollectionReplies.pairs(
-                        shown(drawn, true, true), call.client().isResp3())
-                : CollectionReplies.oneOrAll(call, shown(drawn, true, false));
+                        fieldReplies(drawn, true, true), call.client().isResp3())
+                : CollectionReplies.singleOrArray(call, fieldReplies(drawn, true, false));
     }
 }

@@ -20,7 +20,7 @@ public final class HashPayload {
     public static Content contentOf(Hash hash) {
         SequencedMap<Value, Value> values = new LinkedHashMap<>();
         Map<Value, Long> expiresAt = new TreeMap<>();
-        for (Hash.Named entry : hash.all()) {
+        for (Hash.NamedField entry : hash.all()) {
             values.put(entry.name(), entry.field().value());
             if (entry.field().expires()) {
                 expiresAt.put(entry.name(), entry.field().expiresAt());
@@ -42,11 +42,11 @@ public final class HashPayload {
     /// Builds the hash without the fields that have expired. Returns an action that stores the hash under the key
     /// in argument 1.
     public static Runnable prepare(Invocation call, SequencedMap<Value, Value> values, Map<Value, Long> expiresAt) {
-        Hash hash = new Hash(call.keys(), Elements.replacing(call.keys(), call.key(1), CollectionType.HASH));
+        Hash hash = new Hash(call.workspace(), Elements.replacing(call.workspace(), call.key(1), CollectionType.HASH));
         values.forEach((name, value) -> {
-            long end = expiresAt.getOrDefault(name, Item.NEVER);
-            if (end > call.keys().wallMillis()) {
-                hash.put(name.bytes(), value.bytes(), end);
+            long fieldExpiresAt = expiresAt.getOrDefault(name, Item.NEVER);
+            if (fieldExpiresAt > call.workspace().wallMillis()) {
+                hash.put(name.bytes(), value.bytes(), fieldExpiresAt);
             }
         });
         return hash::save;

@@ -26,17 +26,17 @@ public final class AwaitCommand {
 
     /// Builds the command that waits for a change of any of these keys. All keys must be in the same database.
     ///
-    /// @param seen the item that each key had when it was read, or null if the key did not exist
+    /// @param itemsRead the item that each key had when it was read, or null if the key did not exist
     /// @param timeoutMillis how long to wait, or 0 for no limit
-    public static Request of(Map<Key, @Nullable Item> seen, long timeoutMillis) {
-        List<byte[]> words = new ArrayList<>();
-        words.add(Value.of(NAME).bytes());
-        words.add(Value.of(Long.toString(timeoutMillis)).bytes());
-        seen.forEach((key, item) -> {
-            words.add(key.name());
-            words.add(Value.of(Long.toString(digestOf(item))).bytes());
+    public static Request of(Map<Key, @Nullable Item> itemsRead, long timeoutMillis) {
+        List<byte[]> arguments = new ArrayList<>();
+        arguments.add(Value.of(NAME).bytes());
+        arguments.add(Value.of(Long.toString(timeoutMillis)).bytes());
+        itemsRead.forEach((key, item) -> {
+            arguments.add(key.name());
+            arguments.add(Value.of(Long.toString(digestOf(item))).bytes());
         });
-        return Request.ofBytes(words.toArray(byte[][]::new));
+        return Request.ofBytes(arguments.toArray(byte[][]::new));
     }
 
     private static long digestOf(@Nullable Item item) {
@@ -48,13 +48,13 @@ public final class AwaitCommand {
     static Reply run(Invocation call) {
         Request request = call.request();
         List<Key> keys = new ArrayList<>();
-        for (int at = 2; at + 1 < request.size(); at += 2) {
-            keys.add(call.key(at));
-            if (digestOf(call.keys().find(keys.getLast())) != request.number(at + 1)) {
+        for (int index = 2; index + 1 < request.size(); index += 2) {
+            keys.add(call.key(index));
+            if (digestOf(call.workspace().find(keys.getLast())) != request.number(index + 1)) {
                 return Reply.number(1);
             }
         }
-        call.keys().block(new Blocked(keys, request.number(1), request));
+        call.workspace().block(new Blocked(keys, request.number(1), request));
         return Replies.NULL_ARRAY;
     }
 }

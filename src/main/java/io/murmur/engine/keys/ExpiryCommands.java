@@ -27,25 +27,25 @@ final class ExpiryCommands {
         commands.put("EXPIREAT", call -> expire(call, Expiry.EXAT));
         commands.put("PEXPIREAT", call -> expire(call, Expiry.PXAT));
         commands.put("PERSIST", ExpiryCommands::persist);
-        commands.put("TTL", call -> end(call, true, MILLIS_PER_SECOND));
-        commands.put("PTTL", call -> end(call, true, 1));
-        commands.put("EXPIRETIME", call -> end(call, false, MILLIS_PER_SECOND));
-        commands.put("PEXPIRETIME", call -> end(call, false, 1));
+        commands.put("TTL", call -> expiryTime(call, true, MILLIS_PER_SECOND));
+        commands.put("PTTL", call -> expiryTime(call, true, 1));
+        commands.put("EXPIRETIME", call -> expiryTime(call, false, MILLIS_PER_SECOND));
+        commands.put("PEXPIRETIME", call -> expiryTime(call, false, 1));
     }
 
     /// The options `NX`, `XX`, `GT` and `LT`, which make `EXPIRE` conditional.
-    private record Conditions(boolean ifNone, boolean ifAny, boolean ifLater, boolean ifEarlier) {
+    private record Conditions(boolean ifNoExpiry, boolean ifHasExpiry, boolean ifLater, boolean ifEarlier) {
 
         static Conditions parse(Request request) {
-            boolean ifNone = false;
-            boolean ifAny = false;
+            boolean ifNoExpiry = false;
+            boolean ifHasExpiry = false;
             boolean ifLater = false;
             boolean ifEarlier = false;
             for (int i = 3; i < request.size(); i++) {
                 if (request.is(i, "NX")) {
-                    ifNone = true;
+                    ifNoExpiry = true;
                 } else if (request.is(i, "XX")) {
-                    ifAny = true;
+                    ifHasExpiry = true;
                 } else if (request.is(i, "GT")) {
                     ifLater = true;
                 } else if (request.is(i, "LT")) {
@@ -54,39 +54,39 @@ final class ExpiryCommands {
                     throw new CommandError("Unsupported option " + request.text(i));
                 }
             }
-            if (ifNone && (ifAny || ifLater || ifEarlier)) {
+            if (ifNoExpiry && (ifHasExpiry || ifLater || ifEarlier)) {
                 throw new CommandError("NX and XX, GT or LT options at the same time are not compatible");
             } else if (ifLater && ifEarlier) {
                 throw new CommandError("GT and LT options at the same time are not compatible");
             }
-            return new Conditions(ifNone, ifAny, ifLater, ifEarlier);
+            return new Conditions(ifNoExpiry, ifHasExpiry, ifLater, ifEarlier);
         }
 
         /// Returns whether the new expiry time may be set. A key without an expiry time counts as expiring
         /// infinitely late.
-        boolean allow(Item item, long end) {
-            return !(ifNone && item.expires())
-                    && !(ifAny && !item.expires())
-                    && !(ifLater && end <= item.expiresAt())
-                    && !(ifEarlier && end >= item.expiresAt());
+        boolean allows(Item item, long expiryTime) {
+            return !(ifNoExpiry && item.expires())
+                    && !(ifHasExpiry && !item.expires())
+                    && !(ifLater && expiryTime <= item.expiresAt())
+                    && !(ifEarlier && expiryTime >= item.expiresAt());
         }
     }
 
     private static Reply expire(Invocation call, Expiry unit) {
         Conditions conditions = Conditions.parse(call.request());
-        long end = unit.timeAt(call, 2);
+        long expiryTime = unit.parseTime(call, 2);
         Key key = call.key(1);
-        Item item = call.keys().find(key);
-        if (item == null || !conditions.allow(item, end)) {
+        Item item = call.workspace().find(key);
+        if (item == null || !conditions.allows(item, expiryTime)) {
             return Replies.ZERO;
         }
-        call.setExpiry(key, end);
+        call.setExpiry(key, expiryTime);
         return ONE;
     }
 
     private static Reply persist(Invocation call) {
         Key key = call.key(1);
-        Item item = call.keys().find(key);
+        Item item = call.workspace().find(key);
         if (item == null || !item.expires()) {
             return Replies.ZERO;
         }
@@ -94,14 +94,14 @@ final class ExpiryCommands {
         return ONE;
     }
 
-    private static Reply end(Invocation call, boolean fromNow, long unitMillis) {
-        Item item = call.keys().find(call.key(1));
+    private static Reply expiryTime(Invocation call, boolean isRelative, long unitMillis) {
+        Item item = call.workspace().find(call.key(1));
         if (item == null) {
             return ABSENT;
         } else if (!item.expires()) {
             return NO_EXPIRY;
         }
-        long millis = item.expiresAt() - (fromNow ? call.keys().wallMillis() : 0);
+        long millis = item.expiresAt() - (isRelative ? call.workspace().wallMillis() : 0);
         // Round to the nearest unit.
         return Reply.number((millis + unitMillis / 2) / unitMillis);
     }

@@ -31,9 +31,9 @@ public final class KeyCommands {
     public static void addTo(NameTable<Command> commands) {
         commands.put("DEL", KeyCommands::delete);
         commands.put("UNLINK", KeyCommands::delete);
-        commands.put(FLUSH_KEY, call -> call.keys().delete(call.key(1)) ? ONE : Replies.ZERO);
-        commands.put("EXISTS", KeyCommands::count);
-        commands.put("TOUCH", KeyCommands::count);
+        commands.put(FLUSH_KEY, call -> call.workspace().delete(call.key(1)) ? ONE : Replies.ZERO);
+        commands.put("EXISTS", KeyCommands::countExisting);
+        commands.put("TOUCH", KeyCommands::countExisting);
         commands.put("TYPE", KeyCommands::type);
         commands.put("RENAME", call -> rename(call, true));
         commands.put("RENAMENX", call -> rename(call, false));
@@ -41,8 +41,8 @@ public final class KeyCommands {
         commands.put("MOVE", KeyCommands::move);
         commands.put("SORT", call -> new SortCommand(call, true).run());
         commands.put("SORT_RO", call -> new SortCommand(call, false).run());
-        commands.put("OBJECT", ObjectCommands::object);
-        commands.put("MEMORY", ObjectCommands::memory);
+        commands.put("OBJECT", ObjectCommands::runObject);
+        commands.put("MEMORY", ObjectCommands::runMemory);
         commands.put("DUMP", call -> PayloadCommands.dump(call, DumpWriter::write));
         commands.put(EXACT_DUMP, call -> PayloadCommands.dump(call, DumpWriter::writeExactly));
         commands.put("RESTORE", PayloadCommands::restore);
@@ -60,30 +60,30 @@ public final class KeyCommands {
         return Reply.number(deleted);
     }
 
-    private static Reply count(Invocation call) {
+    private static Reply countExisting(Invocation call) {
         int found = 0;
         for (int i = 1; i < call.request().size(); i++) {
-            found += call.keys().has(call.key(i)) ? 1 : 0;
+            found += call.workspace().has(call.key(i)) ? 1 : 0;
         }
         return Reply.number(found);
     }
 
     private static Reply type(Invocation call) {
-        Item item = call.keys().find(call.key(1));
+        Item item = call.workspace().find(call.key(1));
         return new Reply.Simple(item == null ? "none" : item.content().typeName());
     }
 
     private static Reply rename(Invocation call, boolean replaces) {
-        Key from = call.key(1);
-        Key to = call.key(2);
-        Item item = call.keys().find(from);
+        Key source = call.key(1);
+        Key destination = call.key(2);
+        Item item = call.workspace().find(source);
         if (item == null) {
             throw new CommandError("no such key");
-        } else if (!replaces && call.keys().has(to)) {
+        } else if (!replaces && call.workspace().has(destination)) {
             return Replies.ZERO;
         }
-        if (!from.equals(to)) {
-            moveKey(call, from, to, "rename");
+        if (!source.equals(destination)) {
+            moveKey(call, source, destination, "rename");
         }
         return replaces ? Replies.OK : ONE;
     }
@@ -97,52 +97,52 @@ public final class KeyCommands {
             if (request.is(i, "REPLACE")) {
                 replaces = true;
             } else if (request.is(i, "DB") && i + 1 < request.size()) {
-                database = databaseAt(call, ++i);
+                database = parseDatabase(call, ++i);
             } else {
                 throw Invocation.syntaxError();
             }
         }
-        Key from = call.key(1);
-        Key to = call.key(database, request.at(2));
-        if (from.equals(to)) {
+        Key source = call.key(1);
+        Key destination = call.key(database, request.bytesAt(2));
+        if (source.equals(destination)) {
             throw new CommandError("source and destination objects are the same");
         }
-        Item item = call.keys().find(from);
-        if (item == null || (!replaces && call.keys().has(to))) {
+        Item item = call.workspace().find(source);
+        if (item == null || (!replaces && call.workspace().has(destination))) {
             return Replies.ZERO;
         }
-        call.keys().putCopy(from, to, item);
-        call.keys().emitEvent(Notice.GENERIC, "copy_to", to);
+        call.workspace().putCopy(source, destination, item);
+        call.workspace().emitEvent(Notice.GENERIC, "copy_to", destination);
         return ONE;
     }
 
     private static Reply move(Invocation call) {
-        int database = databaseAt(call, 2);
+        int database = parseDatabase(call, 2);
         if (database == call.database()) {
             throw new CommandError("source and destination objects are the same");
         }
-        Key from = call.key(1);
-        Key to = call.key(database, call.request().at(1));
-        Item item = call.keys().find(from);
-        if (item == null || call.keys().has(to)) {
+        Key source = call.key(1);
+        Key destination = call.key(database, call.request().bytesAt(1));
+        Item item = call.workspace().find(source);
+        if (item == null || call.workspace().has(destination)) {
             return Replies.ZERO;
         }
-        moveKey(call, from, to, "move");
+        moveKey(call, source, destination, "move");
         return ONE;
     }
 
-    private static int databaseAt(Invocation call, int index) {
+    private static int parseDatabase(Invocation call, int index) {
         long database = call.request().number(index);
-        if (database < 0 || database >= call.keys().environment().databases()) {
+        if (database < 0 || database >= call.workspace().environment().databases()) {
             throw new CommandError("DB index is out of range");
         }
         return (int) database;
     }
 
-    private static void moveKey(Invocation call, Key from, Key to, String event) {
-        call.keys().move(from, to);
-        StoredString.splitIfLarge(call.keys(), to);
-        call.keys().emitEvent(Notice.GENERIC, event + "_from", from);
-        call.keys().emitEvent(Notice.GENERIC, event + "_to", to);
+    private static void moveKey(Invocation call, Key source, Key destination, String event) {
+        call.workspace().move(source, destination);
+        StoredString.splitIfLarge(call.workspace(), destination);
+        call.workspace().emitEvent(Notice.GENERIC, event + "_from", source);
+        call.workspace().emitEvent(Notice.GENERIC, event + "_to", destination);
     }
 }

@@ -35,7 +35,7 @@ public final class ListingCommands {
     /// if the engine runs scripts. Nodes send it for backups. Clients cannot send it.
     public static final String LOADED_SCRIPTS = "KV.SCRIPTS";
 
-    private static final GlobPattern ANY = new GlobPattern(new byte[] {'*'});
+    private static final GlobPattern MATCH_ALL = new GlobPattern(new byte[] {'*'});
     private static final int PAGE_ROWS = 1_000;
     private static final int COUNT_DEFAULT = 10;
     /// A cursor is a key hash without this number of low bits, so that a Lua number can represent it exactly.
@@ -46,7 +46,7 @@ public final class ListingCommands {
     static void addTo(NameTable<Command> commands) {
         commands.put("KEYS", ListingCommands::keys);
         commands.put("SCAN", call -> new Scan(call).run());
-        commands.put("DBSIZE", call -> Reply.number(matching(call, ANY).size()));
+        commands.put("DBSIZE", call -> Reply.number(findMatchingKeys(call, MATCH_ALL).size()));
         commands.put("RANDOMKEY", ListingCommands::randomKey);
         commands.put("FLUSHDB", call -> flush(call, false));
         commands.put("FLUSHALL", call -> flush(call, true));
@@ -55,19 +55,19 @@ public final class ListingCommands {
     }
 
     private static Reply keys(Invocation call) {
-        return names(matching(call, new GlobPattern(call.request().at(1))));
+        return toNamesReply(findMatchingKeys(call, new GlobPattern(call.request().bytesAt(1))));
     }
 
-    private static Reply names(List<Key> keys) {
+    private static Reply toNamesReply(List<Key> keys) {
         return new Reply.Array(keys.stream().map(key -> Reply.bulk(key.name())).toList());
     }
 
-    private static List<Key> matching(Invocation call, GlobPattern pattern) {
+    private static List<Key> findMatchingKeys(Invocation call, GlobPattern pattern) {
         requireAllKeysLocal(call, pattern);
         List<Key> found = new ArrayList<>();
         walk(call, 0, PAGE_ROWS, (key, item) -> {
-            if (call.keys().hasListed(key, item) && matches(call, pattern, key)) {
-                call.keys().gather(key.length());
+            if (call.workspace().listedKeyExists(key, item) && matches(call, pattern, key)) {
+                call.workspace().reserveMemory(key.length());
                 found.add(key);
             }
             return true;
@@ -76,40 +76,40 @@ public final class ListingCommands {
     }
 
     private static Reply randomKey(Invocation call) {
-        requireAllKeysLocal(call, ANY);
+        requireAllKeysLocal(call, MATCH_ALL);
         List<Key> found = new ArrayList<>();
-        BiPredicate<Key, Item> untilFound = (key, item) -> !(call.keys().hasListed(key, item) && found.add(key));
+        BiPredicate<Key, Item> untilFound = (key, item) -> !(call.workspace().listedKeyExists(key, item) && found.add(key));
         // Start at a random hash. If no key follows it, wrap around to the beginning.
-        walk(call, call.keys().random().nextLong(), COUNT_DEFAULT, untilFound);
+        walk(call, call.workspace().random().nextLong(), COUNT_DEFAULT, untilFound);
         if (found.isEmpty()) {
             walk(call, 0, COUNT_DEFAULT, untilFound);
         }
         return found.isEmpty() ? Replies.NULL : Reply.bulk(found.getFirst().name());
     }
 
-    private static Reply flush(Invocation call, boolean isAll) {
+    private static Reply flush(Invocation call, boolean isAllDatabases) {
         Request request = call.request();
         if (request.size() > 2 || (request.size() == 2 && !request.is(1, "SYNC") && !request.is(1, "ASYNC"))) {
             throw Invocation.syntaxError();
         }
-        requireAllKeysLocal(call, ANY);
+        requireAllKeysLocal(call, MATCH_ALL);
         List<Key> found = new ArrayList<>();
-        int databases = isAll ? Key.ALL_DATABASES : 1 << call.database();
-        walk(call.keys(), databases, 0, PAGE_ROWS, (key, _) -> {
-            call.keys().gather(key.length());
+        int databaseMask = isAllDatabases ? Key.ALL_DATABASES : 1 << call.database();
+        walk(call.workspace(), databaseMask, 0, PAGE_ROWS, (key, _) -> {
+            call.workspace().reserveMemory(key.length());
             return found.add(key);
         });
-        FlushPermit.require(call.keys(), databases);
-        found.forEach(call.keys()::delete);
+        FlushPermit.require(call.workspace(), databaseMask);
+        found.forEach(call.workspace()::delete);
         return Replies.OK;
     }
 
     private static Reply flushPage(Invocation call) {
-        Workspace keys = call.keys();
+        Workspace keys = call.workspace();
         var page = keys.pageAfter(
                 1 << call.database(), Key.beforeHash(call.request().number(1)), PAGE_ROWS);
         long deleted = 0;
-        long next = 0;
+        long nextCursor = 0;
         for (var row : page.entrySet()) {
             // A null item stands for a row that this workspace has already deleted.
             Item item = row.getValue();
@@ -117,19 +117,19 @@ public final class ListingCommands {
                 keys.discard(row.getKey(), item);
                 deleted++;
             }
-            next = row.getKey().hash() + 1;
+            nextCursor = row.getKey().hash() + 1;
             // Limit the size of the change. Deleting a collection also writes a row for each child of its root page.
             if (keys.changes().size() >= 2 * PAGE_ROWS) {
                 break;
             }
         }
-        return next == 0 ? Reply.array(Reply.number(deleted)) : Reply.array(Reply.number(deleted), Reply.number(next));
+        return nextCursor == 0 ? Reply.array(Reply.number(deleted)) : Reply.array(Reply.number(deleted), Reply.number(nextCursor));
     }
 
     /// Aborts the command unless this partition has all keys that can match the pattern. Otherwise the client would
     /// mistake a partial result for a complete one.
     private static void requireAllKeysLocal(Invocation call, GlobPattern pattern) {
-        if (!call.keys().environment().holdsAllWith(Key.in(call.database(), pattern.prefix()))) {
+        if (!call.workspace().environment().ownsAllKeysWithPrefix(Key.inDatabase(call.database(), pattern.prefix()))) {
             throw new Aborted(
                     "CROSSSLOT",
                     "in a script or transaction " + call.name().toUpperCase(Locale.ROOT)
@@ -140,17 +140,17 @@ public final class ListingCommands {
     }
 
     private static boolean matches(Invocation call, GlobPattern pattern, Key key) {
-        return pattern.matches(key.name(), call.keys()::spend);
+        return pattern.matches(key.name(), call.workspace()::spendSteps);
     }
 
     private static void walk(Invocation call, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
-        walk(call.keys(), 1 << call.database(), fromHash, pageRows, visitor);
+        walk(call.workspace(), 1 << call.database(), fromHash, pageRows, visitor);
     }
 
     /// Passes the rows of some databases to `visitor`, starting at a hash, until the visitor returns false.
     private static void walk(
-            Workspace keys, int databases, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
-        var page = keys.pageAfter(databases, Key.beforeHash(fromHash), pageRows);
+            Workspace keys, int databaseMask, long fromHash, int pageRows, BiPredicate<Key, Item> visitor) {
+        var page = keys.pageAfter(databaseMask, Key.beforeHash(fromHash), pageRows);
         while (!page.isEmpty()) {
             for (var row : page.entrySet()) {
                 Item item = row.getValue();
@@ -158,7 +158,7 @@ public final class ListingCommands {
                     return;
                 }
             }
-            page = keys.pageAfter(databases, page.lastKey(), pageRows);
+            page = keys.pageAfter(databaseMask, page.lastKey(), pageRows);
         }
     }
 
@@ -166,21 +166,21 @@ public final class ListingCommands {
     private static final class Scan {
         private final Invocation call;
         private final List<Key> found = new ArrayList<>();
-        private GlobPattern pattern = ANY;
+        private GlobPattern pattern = MATCH_ALL;
         private @Nullable String type;
-        private long rowsLeft = COUNT_DEFAULT;
+        private long remainingRows = COUNT_DEFAULT;
         private long cursor;
-        private long next;
+        private long nextCursor;
 
         Scan(Invocation call) {
             this.call = call;
             Request request = call.request();
-            cursor = HashedNames.cursorOf(request.text(1));
+            cursor = HashedNames.parseCursor(request.text(1));
             for (int i = 2; i < request.size(); i += 2) {
                 if (call.hasOption(i, "MATCH", 1)) {
-                    pattern = new GlobPattern(request.at(i + 1));
+                    pattern = new GlobPattern(request.bytesAt(i + 1));
                 } else if (call.hasOption(i, "COUNT", 1) && request.number(i + 1) > 0) {
-                    rowsLeft = request.number(i + 1);
+                    remainingRows = request.number(i + 1);
                 } else if (call.hasOption(i, "TYPE", 1)) {
                     type = request.text(i + 1);
                 } else {
@@ -191,22 +191,22 @@ public final class ListingCommands {
 
         Reply run() {
             requireAllKeysLocal(call, pattern);
-            walk(call, cursor << CURSOR_SHIFT, 1 + (int) Math.min(rowsLeft, PAGE_ROWS), this::take);
-            return Reply.array(Reply.bulk(Long.toString(next)), names(found));
+            walk(call, cursor << CURSOR_SHIFT, 1 + (int) Math.min(remainingRows, PAGE_ROWS), this::visit);
+            return Reply.array(Reply.bulk(Long.toString(nextCursor)), toNamesReply(found));
         }
 
-        private boolean take(Key key, Item item) {
+        private boolean visit(Key key, Item item) {
             long keyCursor = key.hash() >>> CURSOR_SHIFT;
             // Keys with the same cursor value must be returned in the same page.
-            if (rowsLeft-- <= 0 && keyCursor != cursor) {
-                next = keyCursor;
+            if (remainingRows-- <= 0 && keyCursor != cursor) {
+                nextCursor = keyCursor;
                 return false;
             }
             cursor = keyCursor;
-            if (call.keys().hasListed(key, item)
+            if (call.workspace().listedKeyExists(key, item)
                     && matches(call, pattern, key)
                     && (type == null || type.equalsIgnoreCase(item.content().typeName()))) {
-                call.keys().gather(key.length());
+                call.workspace().reserveMemory(key.length());
                 found.add(key);
             }
             return true;

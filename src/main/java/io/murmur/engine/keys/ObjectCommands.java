@@ -30,12 +30,12 @@ final class ObjectCommands {
 
     private ObjectCommands() {}
 
-    static Reply object(Invocation call) {
+    static Reply runObject(Invocation call) {
         boolean isEncoding = call.hasOption(1, "ENCODING", 1);
         if (!isEncoding && !call.hasOption(1, "REFCOUNT", 1)) {
             throw call.subcommandError();
         }
-        Item item = call.keys().find(call.key(2));
+        Item item = call.workspace().find(call.key(2));
         return item == null ? Replies.NULL : isEncoding ? Reply.bulk(encodingOf(call, item)) : Reply.number(1);
     }
 
@@ -44,31 +44,31 @@ final class ObjectCommands {
             byte[] text = item.content().value().bytes();
             return Members.isInteger(text) ? "int" : text.length <= EMBEDDED_BYTES_MAX ? "embstr" : "raw";
         }
-        Elements elements = Elements.of(call.keys(), call.key(2), type);
+        Elements elements = Elements.of(call.workspace(), call.key(2), type);
         return switch (type) {
             case LIST -> isPackedList(elements) ? "listpack" : "quicklist";
             case STREAM -> "stream";
             case STRING -> "raw";
             case SET ->
-                isSmall(elements, PACKED_ELEMENTS_MAX, one -> Members.isInteger(HashedNames.memberOf(one)))
+                isSmall(elements, PACKED_ELEMENTS_MAX, element -> Members.isInteger(HashedNames.memberOf(element)))
                         ? "intset"
                         : isSmall(
                                         elements,
                                         PACKED_MEMBERS_MAX,
-                                        one -> HashedNames.memberOf(one).length <= PACKED_BYTES_MAX)
+                                        element -> HashedNames.memberOf(element).length <= PACKED_BYTES_MAX)
                                 ? "listpack"
                                 : "hashtable";
             case HASH -> {
-                Hash hash = new Hash(call.keys(), elements);
+                Hash hash = new Hash(call.workspace(), elements);
                 boolean isPacked = hash.size() <= PACKED_ELEMENTS_MAX && hash.allMatch(ObjectCommands::isShort);
-                yield !isPacked ? "hashtable" : item.fields().hasAny() ? "listpackex" : "listpack";
+                yield !isPacked ? "hashtable" : item.fieldExpiry().hasAny() ? "listpackex" : "listpack";
             }
             case SORTED_SET ->
                 isSmall(
                                 elements,
                                 // Each member of a sorted set is stored as two elements.
                                 2 * PACKED_MEMBERS_MAX,
-                                one -> Ranking.scored(one).member().length() <= PACKED_BYTES_MAX)
+                                element -> Ranking.decode(element).member().length() <= PACKED_BYTES_MAX)
                         ? "listpack"
                         : "skiplist";
         };
@@ -76,43 +76,43 @@ final class ObjectCommands {
 
     /// Returns whether the collection has at most `max` elements, and all of them satisfy `fits`.
     private static boolean isSmall(Elements elements, int max, Predicate<Element> fits) {
-        return elements.size() <= max && elements.visit(0, elements.size(), false, (_, one) -> fits.test(one));
+        return elements.size() <= max && elements.visit(0, elements.size(), false, (_, element) -> fits.test(element));
     }
 
     /// Returns whether Redis would store the list as a listpack. The size is an estimate, so the result may differ
     /// from Redis for a list near the limit.
     private static boolean isPackedList(Elements list) {
         long[] bytes = {0};
-        return isSmall(list, PACKED_LIST_BYTES_MAX / PACKED_ELEMENT_BYTES, one -> {
-            bytes[0] += PACKED_ELEMENT_BYTES + one.value().length;
+        return isSmall(list, PACKED_LIST_BYTES_MAX / PACKED_ELEMENT_BYTES, element -> {
+            bytes[0] += PACKED_ELEMENT_BYTES + element.value().length;
             return bytes[0] <= PACKED_LIST_BYTES_MAX;
         });
     }
 
-    private static boolean isShort(Hash.Named one) {
-        return Math.max(one.name().length(), one.field().value().length()) <= PACKED_BYTES_MAX;
+    private static boolean isShort(Hash.NamedField element) {
+        return Math.max(element.name().length(), element.field().value().length()) <= PACKED_BYTES_MAX;
     }
 
     /// Executes `MEMORY USAGE key [SAMPLES count]`, which estimates the size of the key's rows in bytes.
-    static Reply memory(Invocation call) {
+    static Reply runMemory(Invocation call) {
         if (!call.hasOption(1, "USAGE", 1)) {
             throw call.subcommandError();
         }
         long samples = SAMPLES_DEFAULT;
-        for (int at = 3; at < call.request().size(); at += 2) {
-            samples = call.hasOption(at, "SAMPLES", 1) ? call.request().number(at + 1) : -1;
+        for (int index = 3; index < call.request().size(); index += 2) {
+            samples = call.hasOption(index, "SAMPLES", 1) ? call.request().number(index + 1) : -1;
             if (samples < 0) {
                 throw Invocation.syntaxError();
             }
         }
         Key key = call.key(2);
-        Item item = call.keys().find(key);
+        Item item = call.workspace().find(key);
         if (item == null) {
             return Replies.NULL;
         }
-        long below = item.content() instanceof Content.Head(var type, _)
-                ? Elements.of(call.keys(), key, type).bytesInPages(samples == 0 ? Long.MAX_VALUE : samples)
+        long pageBytes = item.content() instanceof Content.Head(var type, _)
+                ? Elements.of(call.workspace(), key, type).bytesInPages(samples == 0 ? Long.MAX_VALUE : samples)
                 : 0;
-        return Reply.number(key.length() + item.weight() + below);
+        return Reply.number(key.length() + item.weight() + pageBytes);
     }
 }

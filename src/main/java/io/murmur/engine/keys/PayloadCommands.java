@@ -36,7 +36,7 @@ final class PayloadCommands {
     private PayloadCommands() {}
 
     static Reply dump(Invocation call, Function<Content, byte[]> writer) {
-        Item item = call.keys().find(call.key(1));
+        Item item = call.workspace().find(call.key(1));
         if (item == null) {
             return Replies.NULL;
         }
@@ -47,51 +47,51 @@ final class PayloadCommands {
     }
 
     private static Content contentOf(Invocation call, CollectionType type) {
-        Elements elements = Elements.of(call.keys(), call.key(1), type);
-        SequencedMap<Value, Value> held = new LinkedHashMap<>();
+        Elements elements = Elements.of(call.workspace(), call.key(1), type);
+        SequencedMap<Value, Value> entries = new LinkedHashMap<>();
         return switch (type) {
             case STRING -> new Content.Text(Objects.requireNonNull(call.text(call.key(1))));
-            case STREAM -> StreamPayload.contentOf(call.keys(), elements);
+            case STREAM -> StreamPayload.contentOf(call.workspace(), elements);
             case LIST ->
                 new Content.Items(elements.slice(0, elements.size()).stream()
-                        .map(one -> Value.ofOwned(one.value()))
+                        .map(element -> Value.ofOwned(element.value()))
                         .toList());
-            case HASH -> HashPayload.contentOf(new Hash(call.keys(), elements));
+            case HASH -> HashPayload.contentOf(new Hash(call.workspace(), elements));
             case SET -> {
-                new Members(elements).all().forEach(one -> held.put(Value.ofOwned(one), Value.EMPTY));
-                yield new Content.Elements(KeyType.SET, held);
+                new Members(elements).all().forEach(element -> entries.put(Value.ofOwned(element), Value.EMPTY));
+                yield new Content.Elements(KeyType.SET, entries);
             }
             case SORTED_SET -> {
                 Ranking ranking = new Ranking(elements);
                 ranking.slice(new Ranks(0, ranking.size()))
-                        .forEach(one -> held.put(one.member(), DumpReader.score(one.score())));
-                yield new Content.Elements(KeyType.SORTED_SET, held);
+                        .forEach(element -> entries.put(element.member(), DumpReader.score(element.score())));
+                yield new Content.Elements(KeyType.SORTED_SET, entries);
             }
         };
     }
 
     static Reply restore(Invocation call) {
-        Workspace keys = call.keys();
+        Workspace workspace = call.workspace();
         Key key = call.key(1);
-        RestoreOptions options = RestoreOptions.of(call.request());
+        RestoreOptions options = RestoreOptions.parse(call.request());
         if (options.hasBothEvictionOptions()) {
             throw Invocation.syntaxError();
-        } else if (!options.replaces() && keys.has(key)) {
+        } else if (!options.replaces() && workspace.has(key)) {
             throw new CommandError("BUSYKEY", "Target key name already exists.");
         }
-        long expiresAt = options.expiryOf(call.request(), keys.wallMillis(), Item.NEVER);
-        int bytesMax = Math.clamp(keys.gatherableBytes(), 0, Integer.MAX_VALUE);
+        long expiresAt = options.expiryOf(call.request(), workspace.wallMillis(), Item.NEVER);
+        int bytesMax = Math.clamp(workspace.availableMemoryBytes(), 0, Integer.MAX_VALUE);
         Content content = DumpReader.readAnyType(
-                call.request().at(3), new DumpLimits(bytesMax, bytesMax / Workspace.OVERHEAD_BYTES));
+                call.request().bytesAt(3), new DumpLimits(bytesMax, bytesMax / Workspace.OVERHEAD_BYTES));
         Runnable store = prepare(call, content);
-        if (Math.min(expiresAt, HashPayload.lastExpiryOf(content)) <= keys.wallMillis()) {
+        if (Math.min(expiresAt, HashPayload.lastExpiryOf(content)) <= workspace.wallMillis()) {
             // The restored key would already have expired, so only the old value is removed.
             call.delete(key);
         } else {
-            keys.delete(key);
+            workspace.delete(key);
             store.run();
-            keys.setExpiry(key, expiresAt);
-            keys.emitEvent(Notice.GENERIC, "restore", key);
+            workspace.setExpiry(key, expiresAt);
+            workspace.emitEvent(Notice.GENERIC, "restore", key);
         }
         return Replies.OK;
     }
@@ -102,35 +102,35 @@ final class PayloadCommands {
         return switch (content) {
             case Content.Text(var value) -> {
                 call.checkStringLength(value.length());
-                yield () -> StoredString.put(call.keys(), call.key(1), value.bytes(), Item.NEVER);
+                yield () -> StoredString.put(call.workspace(), call.key(1), value.bytes(), Item.NEVER);
             }
             case Content.Items(var items) -> {
-                Elements list = empty(call, CollectionType.LIST);
+                Elements list = newCollection(call, CollectionType.LIST);
                 items.forEach(item -> list.insert(list.size(), item.bytes()));
                 yield list::save;
             }
-            case Content.Elements(var type, var held)
-            when type == KeyType.HASH -> HashPayload.prepare(call, held, Collections.emptyMap());
-            case Content.ExpiringHash(var held, var expiresAt) -> HashPayload.prepare(call, held, expiresAt);
-            case Content.Elements(var type, var held) -> filled(call, type, held)::save;
-            case StreamContent stream -> StreamPayload.prepare(call.keys(), empty(call, CollectionType.STREAM), stream);
-            case Content.Unsupported(var what) ->
-                throw new CommandError("NOTSUPPORTED", "the payload holds " + what + ", which Murmur does not keep");
+            case Content.Elements(var type, var entries)
+            when type == KeyType.HASH -> HashPayload.prepare(call, entries, Collections.emptyMap());
+            case Content.ExpiringHash(var entries, var expiresAt) -> HashPayload.prepare(call, entries, expiresAt);
+            case Content.Elements(var type, var entries) -> buildSetOrSortedSet(call, type, entries)::save;
+            case StreamContent stream -> StreamPayload.prepare(call.workspace(), newCollection(call, CollectionType.STREAM), stream);
+            case Content.Unsupported(var description) ->
+                throw new CommandError("NOTSUPPORTED", "the payload holds " + description + ", which Murmur does not keep");
         };
     }
 
-    private static Elements empty(Invocation call, CollectionType type) {
-        return Elements.replacing(call.keys(), call.key(1), type);
+    private static Elements newCollection(Invocation call, CollectionType type) {
+        return Elements.replacing(call.workspace(), call.key(1), type);
     }
 
-    private static Elements filled(Invocation call, KeyType type, SequencedMap<Value, Value> held) {
+    private static Elements buildSetOrSortedSet(Invocation call, KeyType type, SequencedMap<Value, Value> entries) {
         if (type == KeyType.SET) {
-            Members set = new Members(empty(call, CollectionType.SET));
-            held.keySet().forEach(member -> set.add(member.bytes()));
+            Members set = new Members(newCollection(call, CollectionType.SET));
+            entries.keySet().forEach(member -> set.add(member.bytes()));
             return set.elements();
         }
-        Ranking ranking = new Ranking(empty(call, CollectionType.SORTED_SET));
-        held.forEach((member, score) ->
+        Ranking ranking = new Ranking(newCollection(call, CollectionType.SORTED_SET));
+        entries.forEach((member, score) ->
                 ranking.put(member.bytes(), Double.longBitsToDouble(new BytesReader(score.bytes()).i64())));
         return ranking.elements();
     }

@@ -11,22 +11,22 @@ import io.murmur.resp.Request;
 public record RestoreOptions(boolean replaces, boolean isAbsolute, boolean hasBothEvictionOptions) {
     private static final int FREQUENCY_MAX = 255;
 
-    public static RestoreOptions of(Request request) {
+    public static RestoreOptions parse(Request request) {
         boolean replaces = false;
         boolean isAbsolute = false;
         boolean hasIdleTime = false;
         boolean hasFrequency = false;
-        for (int at = 4; at < request.size(); at++) {
-            boolean hasNumber = at + 1 < request.size();
-            if (request.is(at, "REPLACE")) {
+        for (int index = 4; index < request.size(); index++) {
+            boolean hasNumber = index + 1 < request.size();
+            if (request.is(index, "REPLACE")) {
                 replaces = true;
-            } else if (request.is(at, "ABSTTL")) {
+            } else if (request.is(index, "ABSTTL")) {
                 isAbsolute = true;
-            } else if (hasNumber && request.is(at, "IDLETIME")) {
-                requireInRange(Long.MAX_VALUE, request.number(++at), "Invalid IDLETIME value, must be >= 0");
+            } else if (hasNumber && request.is(index, "IDLETIME")) {
+                requireInRange(Long.MAX_VALUE, request.number(++index), "Invalid IDLETIME value, must be >= 0");
                 hasIdleTime = true;
-            } else if (hasNumber && request.is(at, "FREQ")) {
-                requireInRange(FREQUENCY_MAX, request.number(++at), "Invalid FREQ value, must be >= 0 and <= 255");
+            } else if (hasNumber && request.is(index, "FREQ")) {
+                requireInRange(FREQUENCY_MAX, request.number(++index), "Invalid FREQ value, must be >= 0 and <= 255");
                 hasFrequency = true;
             } else {
                 throw Invocation.syntaxError();

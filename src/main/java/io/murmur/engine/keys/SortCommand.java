@@ -27,42 +27,42 @@ import org.jspecify.annotations.Nullable;
 /// key]`. `ALPHA` compares bytes and ignores the locale.
 final class SortCommand {
     /// An element with its sort key, which is a number or, with `ALPHA`, a text.
-    private record Weighted(
+    private record SortEntry(
             Value element, double number, @Nullable Value text) {}
 
-    private static final Comparator<Weighted> ORDER = Comparator.comparingDouble(Weighted::number)
-            .thenComparing(one -> one.text() != null)
-            .thenComparing(one -> Objects.requireNonNullElse(one.text(), Value.EMPTY));
+    private static final Comparator<SortEntry> ORDER = Comparator.comparingDouble(SortEntry::number)
+            .thenComparing(entry -> entry.text() != null)
+            .thenComparing(entry -> Objects.requireNonNullElse(entry.text(), Value.EMPTY));
 
     private final Invocation call;
     private final List<SortPattern> getPatterns = new ArrayList<>();
 
-    private SortPattern by = SortPattern.ELEMENT;
-    private boolean sorts = true;
+    private SortPattern byPattern = SortPattern.ELEMENT;
+    private boolean isSorting = true;
     private boolean isDescending;
     private boolean isAlphabetic;
     private long offset;
     private long count = -1;
-    private @Nullable Key target;
+    private @Nullable Key destination;
 
     SortCommand(Invocation call, boolean mayStore) {
         this.call = call;
         Request request = call.request();
-        for (int at = 2; at < request.size(); at++) {
-            if (request.is(at, "ASC") || request.is(at, "DESC")) {
-                isDescending = request.is(at, "DESC");
-            } else if (request.is(at, "ALPHA")) {
+        for (int index = 2; index < request.size(); index++) {
+            if (request.is(index, "ASC") || request.is(index, "DESC")) {
+                isDescending = request.is(index, "DESC");
+            } else if (request.is(index, "ALPHA")) {
                 isAlphabetic = true;
-            } else if (call.hasOption(at, "LIMIT", 2)) {
-                offset = request.number(++at);
-                count = request.number(++at);
-            } else if (mayStore && call.hasOption(at, "STORE", 1)) {
-                target = call.key(++at);
-            } else if (call.hasOption(at, "BY", 1)) {
-                sortBy(SortPattern.of(request.at(++at)));
-            } else if (call.hasOption(at, "GET", 1)) {
-                requireAllKeys("GET");
-                getPatterns.add(SortPattern.of(request.at(++at)));
+            } else if (call.hasOption(index, "LIMIT", 2)) {
+                offset = request.number(++index);
+                count = request.number(++index);
+            } else if (mayStore && call.hasOption(index, "STORE", 1)) {
+                destination = call.key(++index);
+            } else if (call.hasOption(index, "BY", 1)) {
+                sortBy(SortPattern.parse(request.bytesAt(++index)));
+            } else if (call.hasOption(index, "GET", 1)) {
+                requireAccessToAllKeys("GET");
+                getPatterns.add(SortPattern.parse(request.bytesAt(++index)));
             } else {
                 throw Invocation.syntaxError();
             }
@@ -70,17 +70,17 @@ final class SortCommand {
     }
 
     private void sortBy(SortPattern pattern) {
-        by = pattern;
-        if (pattern.namesKeys()) {
-            requireAllKeys("BY");
+        byPattern = pattern;
+        if (pattern.refersToKeys()) {
+            requireAccessToAllKeys("BY");
         } else {
             // A pattern without `*`, such as `BY nosort`, turns sorting off.
-            sorts = false;
+            isSorting = false;
         }
     }
 
     /// Checks that the user may read all keys. This is required because a pattern can name any key.
-    private void requireAllKeys(String option) {
+    private void requireAccessToAllKeys(String option) {
         String rules = " " + call.client().userRules() + " ";
         if (!rules.isBlank() && !rules.contains(" ~* ") && !rules.contains(" %R~* ")) {
             throw new CommandError(option + " option of SORT denied due to insufficient ACL permissions.");
@@ -89,48 +89,48 @@ final class SortCommand {
 
     Reply run() {
         List<Reply> replies = new ArrayList<>();
-        for (byte[] element : chosen()) {
+        for (byte[] element : selectElements()) {
             if (getPatterns.isEmpty()) {
                 replies.add(Reply.bulk(element));
             }
-            getPatterns.forEach(pattern -> replies.add(CollectionReplies.orNull(pattern.lookUp(call, element))));
+            getPatterns.forEach(pattern -> replies.add(CollectionReplies.bulkOrNull(pattern.lookUp(call, element))));
         }
-        if (target == null) {
+        if (destination == null) {
             return new Reply.Array(replies);
         }
-        Elements list = Elements.replacing(call.keys(), target, CollectionType.LIST);
-        replies.forEach(one ->
-                list.insert(list.size(), one instanceof Reply.Bulk bulk ? bulk.bytes() : Value.EMPTY.bytes()));
+        Elements list = Elements.replacing(call.workspace(), destination, CollectionType.LIST);
+        replies.forEach(entry ->
+                list.insert(list.size(), entry instanceof Reply.Bulk bulk ? bulk.bytes() : Value.EMPTY.bytes()));
         list.save("sortstore");
         return Reply.number(list.size());
     }
 
     /// Returns the elements that `LIMIT` selects, in sorted order.
-    private List<byte[]> chosen() {
-        Item item = call.keys().find(call.key(1));
+    private List<byte[]> selectElements() {
+        Item item = call.workspace().find(call.key(1));
         CollectionType type =
                 item != null && item.content() instanceof Content.Head head ? head.type() : CollectionType.LIST;
-        Elements source = Elements.of(call.keys(), call.key(1), type);
+        Elements source = Elements.of(call.workspace(), call.key(1), type);
         long size = type == CollectionType.SORTED_SET ? new Ranking(source).size() : source.size();
         long from = Math.clamp(offset, 0, size);
         long to = count < 0 ? size : from + Math.min(count, size - from);
-        if (!sorts && type == CollectionType.SET) {
+        if (!isSorting && type == CollectionType.SET) {
             // A set has no order. Sort it alphabetically, as Redis does in scripts and for STORE.
-            by = SortPattern.ELEMENT;
+            byPattern = SortPattern.ELEMENT;
             isAlphabetic = true;
-        } else if (!sorts) {
+        } else if (!isSorting) {
             return isDescending
                     ? slice(source, type, size - to, size - from).reversed()
                     : slice(source, type, from, to);
         }
-        List<Weighted> all =
-                slice(source, type, 0, size).stream().map(this::weighted).toList();
-        Comparator<Weighted> order = isAlphabetic ? ORDER : ORDER.thenComparing(Weighted::element);
-        return all.stream()
+        List<SortEntry> entries =
+                slice(source, type, 0, size).stream().map(this::toSortEntry).toList();
+        Comparator<SortEntry> order = isAlphabetic ? ORDER : ORDER.thenComparing(SortEntry::element);
+        return entries.stream()
                 .sorted(isDescending ? order.reversed() : order)
                 .skip(from)
                 .limit(to - from)
-                .map(one -> one.element().bytes())
+                .map(entry -> entry.element().bytes())
                 .toList();
     }
 
@@ -138,23 +138,23 @@ final class SortCommand {
         Function<Element, byte[]> member = switch (type) {
             case LIST -> Element::value;
             case SET -> HashedNames::memberOf;
-            case SORTED_SET -> element -> Ranking.scored(element).member().bytes();
+            case SORTED_SET -> element -> Ranking.decode(element).member().bytes();
             case HASH, STREAM, STRING -> throw CommandError.wrongType();
         };
         return source.slice(from, to).stream().map(member).toList();
     }
 
-    private Weighted weighted(byte[] element) {
-        byte[] weight = by.namesKeys() ? by.lookUp(call, element) : element;
-        return new Weighted(
+    private SortEntry toSortEntry(byte[] element) {
+        byte[] weight = byPattern.refersToKeys() ? byPattern.lookUp(call, element) : element;
+        return new SortEntry(
                 Value.ofOwned(element),
-                weight == null || isAlphabetic ? 0 : numberIn(weight),
+                weight == null || isAlphabetic ? 0 : parseWeight(weight),
                 weight != null && isAlphabetic ? Value.ofOwned(weight) : null);
     }
 
     /// Parses a weight as Redis does in C: leading spaces are allowed, a zero byte ends the text, and an empty text
     /// is 0.
-    private static double numberIn(byte[] weight) {
+    private static double parseWeight(byte[] weight) {
         String text = new String(weight, StandardCharsets.US_ASCII).split("\0", 2)[0];
         return text.isEmpty()
                 ? 0

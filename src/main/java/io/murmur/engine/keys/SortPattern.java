@@ -14,41 +14,41 @@ import org.jspecify.annotations.Nullable;
 /// `name:*` means a string key, and `name:*->field` means a hash field.
 ///
 /// @param text the pattern, with one character for each byte
-/// @param starAt the index of the `*` that the element replaces; negative if there is none
+/// @param starIndex the index of the `*` that the element replaces; negative if there is none
 /// @param keyEnd the index at which the key name ends
-record SortPattern(String text, int starAt, int keyEnd) {
-    static final SortPattern ELEMENT = of(new byte[] {'#'});
+record SortPattern(String text, int starIndex, int keyEnd) {
+    static final SortPattern ELEMENT = parse(new byte[] {'#'});
 
     private static final String ARROW = "->";
 
-    static SortPattern of(byte[] bytes) {
+    static SortPattern parse(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        int starAt = text.indexOf('*');
-        int arrowAt = text.indexOf(ARROW, starAt);
+        int starIndex = text.indexOf('*');
+        int arrowIndex = text.indexOf(ARROW, starIndex);
         // An arrow that no field name follows is part of the key name.
         return new SortPattern(
-                text, starAt, arrowAt < 0 || arrowAt + ARROW.length() == text.length() ? text.length() : arrowAt);
+                text, starIndex, arrowIndex < 0 || arrowIndex + ARROW.length() == text.length() ? text.length() : arrowIndex);
     }
 
-    boolean namesKeys() {
-        return starAt >= 0;
+    boolean refersToKeys() {
+        return starIndex >= 0;
     }
 
     /// Returns the value that the pattern selects for an element, or null if the key is missing or has another
     /// type. The value counts against the memory limit of the command.
     byte @Nullable [] lookUp(Invocation call, byte[] element) {
-        byte[] found = namesKeys() ? read(call, element) : equals(ELEMENT) ? element : null;
-        call.keys().gather(found == null ? 0 : found.length);
+        byte[] found = refersToKeys() ? read(call, element) : equals(ELEMENT) ? element : null;
+        call.workspace().reserveMemory(found == null ? 0 : found.length);
         return found;
     }
 
     private byte @Nullable [] read(Invocation call, byte[] element) {
         BytesWriter name = new BytesWriter(keyEnd + element.length)
-                .raw(part(0, starAt))
+                .raw(substringBytes(0, starIndex))
                 .raw(element)
-                .raw(part(starAt + 1, keyEnd));
+                .raw(substringBytes(starIndex + 1, keyEnd));
         Key key = call.key(call.database(), name.toByteArray());
-        Item item = call.keys().find(key);
+        Item item = call.workspace().find(key);
         boolean hasField = keyEnd < text.length();
         if (item == null) {
             return null;
@@ -56,11 +56,11 @@ record SortPattern(String text, int starAt, int keyEnd) {
             return item.content().isString() ? call.text(key, item).bytes() : null;
         }
         return item.content() instanceof Content.Head(var type, _) && type == CollectionType.HASH
-                ? Hash.of(call.keys(), key).get(part(keyEnd + ARROW.length(), text.length()))
+                ? Hash.of(call.workspace(), key).get(substringBytes(keyEnd + ARROW.length(), text.length()))
                 : null;
     }
 
-    private byte[] part(int from, int to) {
+    private byte[] substringBytes(int from, int to) {
         return text.substring(from, to).getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -16,10 +16,10 @@ public final class Aborted extends RuntimeException {
     }
 
     /// Creates the error for a command that has exceeded its time limit.
-    public static Aborted afterMillis(int limit) {
+    public static Aborted timeLimitExceeded(int limitMillis) {
         return new Aborted(
                 "TOOLARGE",
-                "the command has exceeded its limit of " + limit + " ms (murmur.commands.time-max); nothing was done");
+                "the command has exceeded its limit of " + limitMillis + " ms (murmur.commands.time-max); nothing was done");
     }
 
     public Reply reply() {

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /// stores.
 final class Children {
 
-    private static final int[] NO_STARTS = {};
+    private static final int[] NO_OFFSETS = {};
 
     /// The stored row from which the children were read.
     private byte[] row = Value.EMPTY.bytes();
     /// The offset of each child in the row, followed by the end of the last child. Empty after the list has been
     /// replaced.
-    private int[] starts = NO_STARTS;
+    private int[] childOffsets = NO_OFFSETS;
 
     private int count;
     /// The element count of each child in the row, with the corrections applied.
@@ -38,22 +38,22 @@ final class Children {
     /// them.
     private Corrections pending = Corrections.NONE;
     /// The corrections that the parent page stores for the row of this page.
-    private Corrections received = Corrections.NONE;
+    private Corrections parentCorrections = Corrections.NONE;
 
     /// Reads the children. `in` must be a reader of `row` that is positioned at the first child.
     void readFrom(BytesReader in, byte[] row, int count) {
         this.row = row;
         this.count = count;
-        starts = new int[count + 1];
+        childOffsets = new int[count + 1];
         storedCounts = new long[count];
         decoded = new Child[count];
-        for (int at = 0; at < count; at++) {
-            starts[at] = in.position();
+        for (int index = 0; index < count; index++) {
+            childOffsets[index] = in.position();
             // Skip the lower bound, read the element count, and then skip the page number.
-            storedCounts[at] = in.skip(in.count(in.remaining())).varint();
+            storedCounts[index] = in.skip(in.count(in.remaining())).varint();
             in.varint();
         }
-        starts[count] = in.position();
+        childOffsets[count] = in.position();
     }
 
     /// Sets the corrections that the row stores for the pages below it.
@@ -62,20 +62,20 @@ final class Children {
     }
 
     /// Applies the corrections from the parent page. Must be called before any child is decoded.
-    void correct(Corrections corrections) {
+    void applyCorrections(Corrections corrections) {
         for (int i = 0; i < corrections.size(); i++) {
             storedCounts[corrections.childAt(i)] += corrections.changeAt(i);
         }
-        received = corrections;
+        parentCorrections = corrections;
     }
 
     /// Returns the corrections that the rows of the children currently need.
     Corrections pending() {
         decodeCorrected();
-        Corrections all = pending.towards(at -> decoded[at] == null);
-        for (int at = 0; at < count; at++) {
-            Child child = decoded[at];
-            all = child == null ? all : all.plus(child.corrections.inParent(at));
+        Corrections all = pending.filterByChild(index -> decoded[index] == null);
+        for (int index = 0; index < count; index++) {
+            Child child = decoded[index];
+            all = child == null ? all : all.plus(child.corrections.inParent(index));
         }
         return all;
     }
@@ -83,65 +83,65 @@ final class Children {
     /// Decodes the children whose counts were corrected. Their bytes in the row are out of date, and must not be
     /// copied.
     private void decodeCorrected() {
-        for (int i = 0; i < received.size(); i++) {
-            get(received.childAt(i));
+        for (int i = 0; i < parentCorrections.size(); i++) {
+            get(parentCorrections.childAt(i));
         }
     }
 
     /// Returns whether the children still have the positions that they have in the row. Corrections refer to those
     /// positions.
     boolean hasStoredOrder() {
-        return starts.length > 0;
+        return childOffsets.length > 0;
     }
 
     /// Returns the change in a child's element count since it was read, or since the last call. Requires
     /// [#hasStoredOrder].
-    long takeCountChange(int at) {
-        long before = storedCounts[at];
-        storedCounts[at] = countAt(at);
-        return storedCounts[at] - before;
+    long takeCountChange(int index) {
+        long before = storedCounts[index];
+        storedCounts[index] = countAt(index);
+        return storedCounts[index] - before;
     }
 
     int size() {
         return count;
     }
 
-    Child get(int at) {
-        Child child = decoded[Objects.checkIndex(at, count)];
+    Child get(int index) {
+        Child child = decoded[Objects.checkIndex(index, count)];
         if (child == null) {
-            BytesReader in = readerAt(at);
+            BytesReader in = readerAt(index);
             byte[] from = in.bytes();
             // Skip the count in the row. `storedCounts` has the corrected one.
             in.varint();
-            child = new Child(from, storedCounts[at], in.varint());
-            child.corrections = pending.ofChild(at).plus(received.ofChild(at));
-            decoded[at] = child;
+            child = new Child(from, storedCounts[index], in.varint());
+            child.corrections = pending.ofChild(index).plus(parentCorrections.ofChild(index));
+            decoded[index] = child;
         }
         return child;
     }
 
-    private BytesReader readerAt(int at) {
-        return new BytesReader(row, starts[at], starts[at + 1] - starts[at]);
+    private BytesReader readerAt(int index) {
+        return new BytesReader(row, childOffsets[index], childOffsets[index + 1] - childOffsets[index]);
     }
 
     /// Returns the number of elements in the subtree of a child.
-    long countAt(int at) {
-        Child child = decoded[at];
-        return child == null ? storedCounts[at] : child.count;
+    long countAt(int index) {
+        Child child = decoded[index];
+        return child == null ? storedCounts[index] : child.count;
     }
 
-    boolean isChanged(int at) {
-        Child child = decoded[at];
+    boolean isChanged(int index) {
+        Child child = decoded[index];
         return child != null && child.isChanged;
     }
 
     /// Returns whether all names in the subtree of a child are greater than `name`.
-    boolean beginsAfter(int at, byte[] name) {
-        Child child = decoded[at];
+    boolean beginsAfter(int index, byte[] name) {
+        Child child = decoded[index];
         if (child != null) {
             return Arrays.compareUnsigned(child.from, name) > 0;
         }
-        BytesReader in = readerAt(at);
+        BytesReader in = readerAt(index);
         int length = in.count(in.remaining());
         return Arrays.compareUnsigned(row, in.position(), in.position() + length, name, 0, name.length) > 0;
     }
@@ -149,49 +149,49 @@ final class Children {
     /// Decodes all children, and returns them in a new list.
     List<Child> all() {
         List<Child> all = new ArrayList<>(count + 1);
-        for (int at = 0; at < count; at++) {
-            all.add(get(at));
+        for (int index = 0; index < count; index++) {
+            all.add(get(index));
         }
         return all;
     }
 
     /// Replaces all children.
     void set(List<Child> children) {
-        starts = NO_STARTS;
+        childOffsets = NO_OFFSETS;
         pending = Corrections.NONE;
-        received = Corrections.NONE;
+        parentCorrections = Corrections.NONE;
         count = children.size();
         decoded = children.toArray(new Child[0]);
     }
 
-    void add(int at, Child child) {
+    void add(int index, Child child) {
         List<Child> all = all();
-        all.add(at, child);
+        all.add(index, child);
         set(all);
     }
 
-    Child remove(int at) {
+    Child remove(int index) {
         List<Child> all = all();
-        Child removed = all.remove(at);
+        Child removed = all.remove(index);
         set(all);
         return removed;
     }
 
     void writeTo(BytesWriter out) {
         decodeCorrected();
-        int at = 0;
-        while (at < count) {
-            Child child = decoded[at];
+        int index = 0;
+        while (index < count) {
+            Child child = decoded[index];
             if (child != null) {
                 out.bytes(child.from).varint(child.count).varint(child.number);
-                at++;
+                index++;
             } else {
                 // Copy a run of undecoded children from the stored row in one step.
-                int from = starts[at];
-                while (at < count && decoded[at] == null) {
-                    at++;
+                int from = childOffsets[index];
+                while (index < count && decoded[index] == null) {
+                    index++;
                 }
-                out.raw(row, from, starts[at] - from);
+                out.raw(row, from, childOffsets[index] - from);
             }
         }
     }

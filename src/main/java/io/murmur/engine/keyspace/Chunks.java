@@ -20,36 +20,36 @@ final class Chunks {
     private static final int SMALL_BYTES = 4 << 10;
     private static final int LARGE_BYTES = 64 << 10;
 
-    /// The number of copied bytes that count as one step of work; see [Workspace#spend].
+    /// The number of copied bytes that count as one step of work; see [Workspace#spendSteps].
     private static final int COPIED_BYTES_PER_STEP = 128;
 
     private record Chunk(int offset, Value stored) {}
 
-    private final Workspace keys;
+    private final Workspace workspace;
     private final Elements elements;
     private int length;
 
-    private Chunks(Workspace keys, Elements elements, int length) {
-        this.keys = keys;
+    private Chunks(Workspace workspace, Elements elements, int length) {
+        this.workspace = workspace;
         this.elements = elements;
         this.length = length;
     }
 
     /// Opens the chunks of a key. The key must hold a string that is split into chunks.
-    static Chunks of(Workspace keys, Key key) {
-        Elements elements = Elements.of(keys, key, CollectionType.STRING);
-        return new Chunks(keys, elements, decode(elements.attributes()));
+    static Chunks of(Workspace workspace, Key key) {
+        Elements elements = Elements.of(workspace, key, CollectionType.STRING);
+        return new Chunks(workspace, elements, decode(elements.attributes()));
     }
 
     /// Splits a string into chunks. When they are saved, they replace the current value of the key.
-    static Chunks replacing(Workspace keys, Key key, byte[] text) {
-        Chunks chunks = new Chunks(keys, Elements.replacing(keys, key, CollectionType.STRING), text.length);
+    static Chunks replacing(Workspace workspace, Key key, byte[] text) {
+        Chunks chunks = new Chunks(workspace, Elements.replacing(workspace, key, CollectionType.STRING), text.length);
         chunks.putAll(0, text, LARGE_BYTES);
         return chunks;
     }
 
     /// Reads the length of a string from its head.
-    static int lengthIn(Value head) {
+    static int lengthFromHead(Value head) {
         return new BytesReader(head.bytes()).skip(head.length() - Integer.BYTES).i32();
     }
 
@@ -69,63 +69,63 @@ final class Chunks {
     /// must not be empty.
     void visit(int from, int to, StoredString.Visitor visitor) {
         if (from / SMALL_BYTES == (to - 1) / SMALL_BYTES) {
-            Chunk only = chunkAt(from);
-            visitor.take(only.offset(), only.stored().bytes());
+            Chunk singleChunk = chunkContaining(from);
+            visitor.visit(singleChunk.offset(), singleChunk.stored().bytes());
             return;
         }
         elements.visit(
-                from == 0 ? 0 : elements.rankOf(encode(chunkAt(from).offset())),
+                from == 0 ? 0 : elements.rankOf(encode(chunkContaining(from).offset())),
                 to >= length ? elements.size() : elements.rankOf(encode(to)),
                 false,
-                (_, chunk) -> visitor.take(decode(chunk.name()), chunk.value()));
+                (_, chunk) -> visitor.visit(decode(chunk.name()), chunk.value()));
     }
 
     /// Returns the chunk that contains a byte, or an empty small chunk if none is stored.
-    private Chunk chunkAt(int offset) {
-        Chunk small = chunkFrom(offset - offset % SMALL_BYTES);
+    private Chunk chunkContaining(int offset) {
+        Chunk small = chunkStartingAt(offset - offset % SMALL_BYTES);
         if (small.stored().length() > 0) {
             return small;
         }
-        Chunk large = chunkFrom(offset - offset % LARGE_BYTES);
+        Chunk large = chunkStartingAt(offset - offset % LARGE_BYTES);
         // A chunk at this offset that is no longer than a small one does not reach the requested byte.
         return large.stored().length() > SMALL_BYTES ? large : small;
     }
 
-    private Chunk chunkFrom(int offset) {
+    private Chunk chunkStartingAt(int offset) {
         byte[] stored = offset < length ? elements.get(encode(offset)) : null;
-        keys.spend(stored == null ? 0 : stored.length / COPIED_BYTES_PER_STEP);
+        workspace.spendSteps(stored == null ? 0 : stored.length / COPIED_BYTES_PER_STEP);
         return new Chunk(offset, stored == null ? Value.EMPTY : Value.ofOwned(stored));
     }
 
     /// Overwrites bytes, starting at `offset`. The string grows if necessary.
     void write(int offset, byte[] part) {
-        int done = 0;
-        while (done < part.length) {
-            int within = (offset + done) % SMALL_BYTES;
-            int start = offset + done - within;
-            int count = Math.min(part.length - done, SMALL_BYTES - within);
-            byte[] before = smallChunkFrom(start);
-            byte[] after = Arrays.copyOf(before, Math.max(before.length, within + count));
-            System.arraycopy(part, done, after, within, count);
-            if (!put(start, after, 0, after.length) && before.length > 0) {
+        int writtenBytes = 0;
+        while (writtenBytes < part.length) {
+            int offsetInChunk = (offset + writtenBytes) % SMALL_BYTES;
+            int start = offset + writtenBytes - offsetInChunk;
+            int count = Math.min(part.length - writtenBytes, SMALL_BYTES - offsetInChunk);
+            byte[] oldChunk = smallChunkStartingAt(start);
+            byte[] newChunk = Arrays.copyOf(oldChunk, Math.max(oldChunk.length, offsetInChunk + count));
+            System.arraycopy(part, writtenBytes, newChunk, offsetInChunk, count);
+            if (!put(start, newChunk, 0, newChunk.length) && oldChunk.length > 0) {
                 // The chunk has only zeros after the write, so its old version must be removed.
                 elements.remove(encode(start));
             }
-            done += count;
+            writtenBytes += count;
         }
         length = Math.max(length, offset + part.length);
     }
 
     /// Returns the bytes of the small chunk at `start`. If a large chunk covers that offset, it is split first.
-    private byte[] smallChunkFrom(int start) {
-        Chunk chunk = chunkAt(start);
+    private byte[] smallChunkStartingAt(int start) {
+        Chunk chunk = chunkContaining(start);
         if (chunk.stored().length() > SMALL_BYTES) {
             putAll(chunk.offset(), chunk.stored().bytes(), SMALL_BYTES);
-            if (chunkFrom(chunk.offset()).stored().length() > SMALL_BYTES) {
+            if (chunkStartingAt(chunk.offset()).stored().length() > SMALL_BYTES) {
                 // The first small chunk has only zeros, so it has not replaced the large one.
                 elements.remove(encode(chunk.offset()));
             }
-            chunk = chunkFrom(start);
+            chunk = chunkStartingAt(start);
         }
         return chunk.stored().bytes();
     }
@@ -140,7 +140,7 @@ final class Chunks {
     ///
     /// @return whether it was stored
     private boolean put(int offset, byte[] bytes, int from, int to) {
-        keys.spend((to - from) / COPIED_BYTES_PER_STEP);
+        workspace.spendSteps((to - from) / COPIED_BYTES_PER_STEP);
         int end = to;
         while (end > from && bytes[end - 1] == 0) {
             end--;
@@ -158,7 +158,7 @@ final class Chunks {
         elements.setAttributes(encode(length));
         elements.save();
         if (expiresAt != Item.NEVER) {
-            keys.setExpiry(elements.key(), expiresAt);
+            workspace.setExpiry(elements.key(), expiresAt);
         }
     }
 }

@@ -9,23 +9,23 @@ import io.murmur.resp.Request;
 /// @param isResp3 whether the connection uses RESP3, in which some replies have a different format
 /// @param userRules the permissions of the user in the format of `ACL LIST`, or empty if there is nothing to check.
 ///     Scripts and `SORT` need them, because they choose keys while they run
-/// @param writer the id of a connection that tracks keys with `NOLOOP`, or 0 for any other connection
-public record Client(int database, boolean isResp3, String userName, String userRules, long writer) {
+/// @param writerId the id of a connection that tracks keys with `NOLOOP`, or 0 for any other connection
+public record Client(int database, boolean isResp3, String userName, String userRules, long writerId) {
 
     /// Creates a client that does not use `NOLOOP`, and is therefore notified of its own writes.
     public Client(int database, boolean isResp3, String userName, String userRules) {
         this(database, isResp3, userName, userRules, 0);
     }
     /// Creates a client that uses RESP2 and has all permissions.
-    public static Client in(int database) {
+    public static Client forDatabase(int database) {
         return new Client(database, false, "", "");
     }
 
     /// Returns the client state for the next command of a transaction or script. Only a successful `SELECT` changes
     /// it.
-    public Client after(Request command, Reply reply) {
+    public Client afterCommand(Request command, Reply reply) {
         return command.is(0, "SELECT") && !(reply instanceof Reply.Failure)
-                ? new Client((int) command.number(1), isResp3, userName, userRules, writer)
+                ? new Client((int) command.number(1), isResp3, userName, userRules, writerId)
                 : this;
     }
 }

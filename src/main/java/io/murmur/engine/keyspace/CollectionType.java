@@ -31,7 +31,7 @@ public enum CollectionType {
         return letter;
     }
 
-    static CollectionType of(int letter) {
+    static CollectionType fromLetter(int letter) {
         for (CollectionType type : values()) {
             if (type.letter == letter) {
                 return type;

@@ -11,7 +11,7 @@ public interface CommandEnvironment {
 
     /// Returns whether a key belongs to this partition. The engine must check this, because scripts and `SORT` can
     /// name keys that the server has not routed.
-    default boolean holds(Key key) {
+    default boolean ownsKey(Key key) {
         return true;
     }
 
@@ -22,7 +22,7 @@ public interface CommandEnvironment {
 
     /// Returns whether a key is in the namespace of this partition, and that namespace supports cross-group
     /// transactions. Used for error messages.
-    default boolean commitsWith(Key key) {
+    default boolean canCommitAcrossGroupsWith(Key key) {
         return false;
     }
 
@@ -38,7 +38,7 @@ public interface CommandEnvironment {
     }
 
     /// Returns whether this partition holds all keys of one namespace whose names begin with `prefix`.
-    default boolean holdsAllWith(Key prefix) {
+    default boolean ownsAllKeysWithPrefix(Key prefix) {
         return true;
     }
 
@@ -53,14 +53,14 @@ public interface CommandEnvironment {
     }
 
     /// Returns whether a class of keyspace events is enabled.
-    default boolean wantsEvents(char kind) {
+    default boolean wantsEvents(char eventClass) {
         return false;
     }
 
     /// Reports that a row has changed, so that clients drop the key from their caches.
     ///
-    /// @param writer the [Client#writer] that was the only cause of the change, or 0
-    default void changed(Key key, long writer) {}
+    /// @param writerId the [Client#writerId] that was the only cause of the change, or 0
+    default void onKeyChanged(Key key, long writerId) {}
 
     /// Returns whether the lookups of a command count as keyspace hits and misses.
     default boolean countsLookups(Request command) {
@@ -68,7 +68,7 @@ public interface CommandEnvironment {
     }
 
     /// Records the [Lookups] of a completed command, transaction or script.
-    default void counted(int hits, int misses, int expired) {}
+    default void recordLookups(int hits, int misses, int expired) {}
 
     /// Returns whether the partition may set its time back. The time normally only moves forward, so it stays too
     /// high after the nodes' clocks were ahead and have been corrected.
@@ -114,7 +114,7 @@ public interface CommandEnvironment {
     }
 
     /// Returns the number of subscribers that would receive a message on a channel.
-    default long receivers(byte[] channel, boolean isSharded) {
+    default long countSubscribers(byte[] channel, boolean isSharded) {
         return 0;
     }
 }

@@ -30,12 +30,13 @@ final class Corrections {
         this.bytes = bytes;
     }
 
-    /// Creates the correction for the leaf at position `at`. Returns null if the change does not fit into one byte.
-    static @Nullable Corrections ofLeaf(int at, long change) {
+    /// Creates the correction for the leaf at position `childIndex`. Returns null if the change does not fit into one
+    /// byte.
+    static @Nullable Corrections ofLeaf(int childIndex, long change) {
         if (change == 0) {
             return NONE;
         }
-        return change == (byte) change ? new Corrections(2, new byte[] {(byte) at, (byte) change}) : null;
+        return change == (byte) change ? new Corrections(2, new byte[] {(byte) childIndex, (byte) change}) : null;
     }
 
     static Corrections readFrom(BytesReader in, int height) {
@@ -67,25 +68,25 @@ final class Corrections {
         if (isEmpty() || other.isEmpty()) {
             return isEmpty() ? other : this;
         }
-        byte[] both = Arrays.copyOf(bytes, bytes.length + other.bytes.length);
-        System.arraycopy(other.bytes, 0, both, bytes.length, other.bytes.length);
-        return new Corrections(width, both);
+        byte[] combined = Arrays.copyOf(bytes, bytes.length + other.bytes.length);
+        System.arraycopy(other.bytes, 0, combined, bytes.length, other.bytes.length);
+        return new Corrections(width, combined);
     }
 
     /// Returns the corrections for the page of one child. A leaf needs no corrections.
-    Corrections ofChild(int at) {
-        return width <= 2 ? NONE : select(child -> child == at, 1);
+    Corrections ofChild(int childIndex) {
+        return width <= 2 ? NONE : select(child -> child == childIndex, 1);
     }
 
     /// Returns the corrections that apply to the selected children.
-    Corrections towards(IntPredicate children) {
+    Corrections filterByChild(IntPredicate children) {
         return select(children, 0);
     }
 
     /// Returns the corrections whose first position satisfies `children`, without their first `skippedLevels`
     /// positions.
     private Corrections select(IntPredicate children, int skippedLevels) {
-        int kept = width - skippedLevels;
+        int newWidth = width - skippedLevels;
         int count = 0;
         for (int from = 0; from < bytes.length; from += width) {
             count += children.test(bytes[from]) ? 1 : 0;
@@ -93,27 +94,27 @@ final class Corrections {
         if (count == 0) {
             return NONE;
         }
-        byte[] selected = new byte[count * kept];
+        byte[] selected = new byte[count * newWidth];
         for (int from = 0, to = 0; to < selected.length; from += width) {
             if (children.test(bytes[from])) {
-                System.arraycopy(bytes, from + skippedLevels, selected, to, kept);
-                to += kept;
+                System.arraycopy(bytes, from + skippedLevels, selected, to, newWidth);
+                to += newWidth;
             }
         }
-        return new Corrections(kept, selected);
+        return new Corrections(newWidth, selected);
     }
 
-    /// Converts these corrections to the form that the parent page stores. `at` is the position of this page in its
-    /// parent.
-    Corrections inParent(int at) {
+    /// Converts these corrections to the form that the parent page stores. `childIndex` is the position of this page
+    /// in its parent.
+    Corrections inParent(int childIndex) {
         if (isEmpty()) {
             return NONE;
         }
-        byte[] longer = new byte[bytes.length + size()];
+        byte[] prefixed = new byte[bytes.length + size()];
         for (int from = 0, to = 0; from < bytes.length; from += width, to += width + 1) {
-            longer[to] = (byte) at;
-            System.arraycopy(bytes, from, longer, to + 1, width);
+            prefixed[to] = (byte) childIndex;
+            System.arraycopy(bytes, from, prefixed, to + 1, width);
         }
-        return new Corrections(width + 1, longer);
+        return new Corrections(width + 1, prefixed);
     }
 }

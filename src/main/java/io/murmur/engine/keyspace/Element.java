@@ -21,11 +21,11 @@ public final class Element {
     }
 
     /// Returns the approximate encoded size of the element in a page.
-    int bytes() {
-        return bytesOf(name.length, value.length);
+    int sizeBytes() {
+        return sizeBytesOf(name.length, value.length);
     }
 
-    static int bytesOf(int nameLength, int valueLength) {
+    static int sizeBytesOf(int nameLength, int valueLength) {
         // Each of the two length prefixes usually takes one byte.
         return nameLength + valueLength + 2;
     }

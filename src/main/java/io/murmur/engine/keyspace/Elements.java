@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Changes reach the [Workspace] only in [#save], so a command may safely fail at any time before that. Only one
 /// instance per key may be modified at a time.
 public final class Elements {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_BYTES = {};
 
     // The cost of each operation in steps, based on what the same work costs in Redis. A step is the unit of work in
     // which Workspace#spendSteps counts: about one Lua instruction.
@@ -30,43 +30,43 @@ public final class Elements {
     private static final int CHANGE_STEPS = 30;
 
     /// A page that is no longer part of the tree. Its row is freed in [#save].
-    private record Freed(long number, boolean withChildren) {}
+    private record FreedPage(long number, boolean withChildren) {}
 
-    private final Workspace keys;
+    private final Workspace workspace;
     private final Key key;
     private final Pages pages;
     private final CollectionType type;
-    private final List<Freed> freed = new ArrayList<>();
+    private final List<FreedPage> freedPages = new ArrayList<>();
 
     private Page root = new Page(0);
-    private byte[] attributes = NOTHING;
+    private byte[] attributes = EMPTY_BYTES;
     private long expiresAt = Item.NEVER;
     private FieldExpiry fieldExpiry = FieldExpiry.NONE;
     private boolean exists;
     /// The most recently read leaf. It is cached because a command often changes the element that it has just
     /// looked up.
-    private Page.@Nullable Child lastRead;
+    private Page.@Nullable Child lastReadLeaf;
 
     /// The approximate size of the changed leaves, which stay in memory until they are saved.
     private long unsavedBytes;
 
-    private Elements(Workspace keys, Key key, CollectionType type) {
-        this.keys = keys;
+    private Elements(Workspace workspace, Key key, CollectionType type) {
+        this.workspace = workspace;
         this.key = key;
-        this.pages = new Pages(keys, key);
+        this.pages = new Pages(workspace, key);
         this.type = type;
     }
 
     /// Opens the collection of a key. The collection is empty if the key does not exist.
     ///
     /// @throws CommandError if the key holds another type
-    public static Elements of(Workspace keys, Key key, CollectionType type) {
-        return of(keys, key, type, keys.find(key));
+    public static Elements of(Workspace workspace, Key key, CollectionType type) {
+        return of(workspace, key, type, workspace.find(key));
     }
 
     /// Opens the collection of a key whose item has already been looked up.
-    static Elements of(Workspace keys, Key key, CollectionType type, @Nullable Item item) {
-        Elements elements = new Elements(keys, key, type);
+    static Elements of(Workspace workspace, Key key, CollectionType type, @Nullable Item item) {
+        Elements elements = new Elements(workspace, key, type);
         if (item != null) {
             if (!(item.content() instanceof Content.Head(var found, var head)) || found != type) {
                 throw CommandError.wrongType();
@@ -75,15 +75,15 @@ public final class Elements {
             elements.root = Page.readFrom(in, head.bytes());
             elements.attributes = in.raw(in.remaining());
             elements.expiresAt = item.expiresAt();
-            elements.fieldExpiry = item.fields();
+            elements.fieldExpiry = item.fieldExpiry();
             elements.exists = true;
         }
         return elements;
     }
 
     /// Creates an empty collection. When it is saved, it replaces the current value of the key.
-    public static Elements replacing(Workspace keys, Key key, CollectionType type) {
-        return new Elements(keys, key, type);
+    public static Elements replacing(Workspace workspace, Key key, CollectionType type) {
+        return new Elements(workspace, key, type);
     }
 
     public Key key() {
@@ -124,10 +124,10 @@ public final class Elements {
 
     /// Returns the value of the element with this name, or null if there is none.
     public byte @Nullable [] get(byte[] name) {
-        keys.spend(LOOKUP_STEPS);
+        workspace.spendSteps(LOOKUP_STEPS);
         Page page = root;
         while (!page.isLeaf()) {
-            page = read(page.children.get(page.childOf(name)));
+            page = read(page.children.get(page.childIndexFor(name)));
         }
         int at = page.indexOf(name);
         return at < 0 ? null : page.elements.get(at).value();
@@ -138,7 +138,7 @@ public final class Elements {
         long rank = 0;
         Page page = root;
         while (!page.isLeaf()) {
-            int at = page.childOf(name);
+            int at = page.childIndexFor(name);
             for (int i = 0; i < at; i++) {
                 rank += page.children.countAt(i);
             }
@@ -153,11 +153,11 @@ public final class Elements {
     }
 
     /// Returns the elements from rank `from` (inclusive) to `to` (exclusive). They count against the memory limit
-    /// of the command; see [Workspace#gather].
+    /// of the command; see [Workspace#reserveMemory].
     public List<Element> slice(long from, long to) {
         List<Element> found = new ArrayList<>();
         visit(from, to, false, (_, element) -> {
-            keys.gather(element.bytes());
+            workspace.reserveMemory(element.sizeBytes());
             return found.add(element);
         });
         return found;
@@ -167,7 +167,7 @@ public final class Elements {
     @FunctionalInterface
     public interface Visitor {
         /// Processes one element, and returns whether the iteration should continue.
-        boolean take(long rank, Element element);
+        boolean visit(long rank, Element element);
     }
 
     /// Passes the elements from rank `from` (inclusive) to `to` (exclusive) to `visitor`, without keeping them in
@@ -183,26 +183,26 @@ public final class Elements {
     /// @param first the rank of the first element of the subtree
     private boolean visit(Page page, long first, long from, long to, boolean isBackward, Visitor visitor) {
         // The rank at which the next child or element begins or, when going backward, ends.
-        long edge = isBackward ? first + page.count() : first;
-        int parts = page.elements.size() + page.children.size();
-        boolean continues = true;
-        for (int i = 0; continues && i < parts; i++) {
-            int at = isBackward ? parts - 1 - i : i;
+        long boundaryRank = isBackward ? first + page.count() : first;
+        int entryCount = page.elements.size() + page.children.size();
+        boolean shouldContinue = true;
+        for (int i = 0; shouldContinue && i < entryCount; i++) {
+            int at = isBackward ? entryCount - 1 - i : i;
             long count = page.isLeaf() ? 1 : page.children.countAt(at);
-            long start = isBackward ? edge - count : edge;
-            edge += isBackward ? -count : count;
+            long start = isBackward ? boundaryRank - count : boundaryRank;
+            boundaryRank += isBackward ? -count : count;
             if (start < to && start + count > from) {
-                continues = page.isLeaf()
+                shouldContinue = page.isLeaf()
                         ? visitElement(start, page.elements.get(at), visitor)
                         : visit(read(page.children.get(at)), start, from, to, isBackward, visitor);
             }
         }
-        return continues;
+        return shouldContinue;
     }
 
     private boolean visitElement(long rank, Element element, Visitor visitor) {
-        keys.spend(VISIT_STEPS + element.bytes() / VISITED_BYTES_PER_STEP);
-        return visitor.take(rank, element);
+        workspace.spendSteps(VISIT_STEPS + element.sizeBytes() / VISITED_BYTES_PER_STEP);
+        return visitor.visit(rank, element);
     }
 
     /// Estimates the size of the elements that are stored outside the row of the key, by reading about `samples`
@@ -231,23 +231,23 @@ public final class Elements {
             return child.page;
         }
         Page page = pages.read(child.number);
-        page.children.correct(child.corrections);
+        page.children.applyCorrections(child.corrections);
         child.page = page;
         if (page.isLeaf()) {
-            if (lastRead != null && !lastRead.isChanged) {
-                lastRead.page = null;
+            if (lastReadLeaf != null && !lastReadLeaf.isChanged) {
+                lastReadLeaf.page = null;
             }
-            lastRead = child;
+            lastReadLeaf = child;
         }
         return page;
     }
 
     /// Loads the page of a child, and marks it as changed so that it is written in [#save].
-    private Page change(Page.Child child) {
-        return change(child, read(child));
+    private Page markChanged(Page.Child child) {
+        return markChanged(child, read(child));
     }
 
-    private Page change(Page.Child child, Page page) {
+    private Page markChanged(Page.Child child, Page page) {
         if (!child.isChanged) {
             unsavedBytes += page.bytes();
         }
@@ -259,22 +259,22 @@ public final class Elements {
     /// Adds an element, or replaces the value of the element with this name.
     public void put(byte[] name, byte[] value) {
         Element element = new Element(name, value);
-        unsavedBytes += element.bytes();
+        unsavedBytes += element.sizeBytes();
         put(root, element);
         finishChange();
     }
 
     private void put(Page page, Element element) {
         if (!page.isLeaf()) {
-            int at = page.childOf(element.name());
-            Page below = read(page.children.get(at));
+            int at = page.childIndexFor(element.name());
+            Page childPage = read(page.children.get(at));
             // A leaf with one oversized element is not rewritten for a new name. The new element gets a leaf of its
             // own: before that leaf if the search result is -1, and otherwise after it.
-            int place = below.hasLongElement() ? below.indexOf(element.name()) : 0;
-            if (place < 0) {
-                page.addLeafBeside(at, below, element, place == -1);
+            int searchResult = childPage.hasLongElement() ? childPage.indexOf(element.name()) : 0;
+            if (searchResult < 0) {
+                page.addLeafBeside(at, childPage, element, searchResult == -1);
             } else {
-                put(change(page.children.get(at), below), element);
+                put(markChanged(page.children.get(at), childPage), element);
                 splitIfOverfull(page, at);
             }
             return;
@@ -283,16 +283,16 @@ public final class Elements {
         if (at < 0) {
             page.elements.add(-1 - at, element);
         } else {
-            long before = page.bytes();
+            long oldBytes = page.bytes();
             page.elements.replace(at, element);
-            unsavedBytes += page.bytes() - before - element.bytes();
+            unsavedBytes += page.bytes() - oldBytes - element.sizeBytes();
         }
     }
 
     /// Inserts an unnamed element before the element at `rank`. If `rank` equals the size, the element is appended.
     public void insert(long rank, byte[] value) {
-        Element element = new Element(NOTHING, value);
-        unsavedBytes += element.bytes();
+        Element element = new Element(EMPTY_BYTES, value);
+        unsavedBytes += element.sizeBytes();
         insert(root, rank, element);
         finishChange();
     }
@@ -303,22 +303,22 @@ public final class Elements {
             return;
         }
         int at = 0;
-        long left = rank;
-        while (left > page.children.countAt(at)) {
-            left -= page.children.countAt(at++);
+        long remainingRank = rank;
+        while (remainingRank > page.children.countAt(at)) {
+            remainingRank -= page.children.countAt(at++);
         }
-        Page below = read(page.children.get(at));
-        if (below.hasLongElement()) {
-            page.addLeafBeside(at, below, element, left == 0);
+        Page childPage = read(page.children.get(at));
+        if (childPage.hasLongElement()) {
+            page.addLeafBeside(at, childPage, element, remainingRank == 0);
         } else {
-            insert(change(page.children.get(at), below), left, element);
+            insert(markChanged(page.children.get(at), childPage), remainingRank, element);
             splitIfOverfull(page, at);
         }
     }
 
     private void splitIfOverfull(Page parent, int at) {
         Page.Child child = parent.children.get(at);
-        Page page = change(child);
+        Page page = markChanged(child);
         while (page.isOverfull()) {
             parent.children.add(at + 1, page.split());
             splitIfOverfull(parent, at + 1);
@@ -349,9 +349,9 @@ public final class Elements {
 
     private void remove(Page page, long from, long to) {
         if (page.isLeaf()) {
-            long before = page.bytes();
+            long oldBytes = page.bytes();
             page.elements.removeRange((int) Math.max(0, from), (int) Math.min(to, page.elements.size()));
-            unsavedBytes -= before - page.bytes();
+            unsavedBytes -= oldBytes - page.bytes();
             return;
         }
         long end = page.count();
@@ -362,13 +362,13 @@ public final class Elements {
                 free(page.children.remove(at), page.height - 1);
             } else if (start < to) {
                 Page.Child child = page.children.get(at);
-                remove(change(child), from - start, to - start);
-                child.count = change(child).count();
+                remove(markChanged(child), from - start, to - start);
+                child.count = markChanged(child).count();
             }
             end = start;
         }
         for (int at = page.children.size() - 1; at > 0; at--) {
-            joinIfSparse(page, at);
+            mergeIfSparse(page, at);
         }
     }
 
@@ -382,7 +382,7 @@ public final class Elements {
     /// Returns whether the page has changed.
     private boolean removeMatching(Page page, long from, Predicate<Element> matches) {
         if (page.isLeaf()) {
-            keys.spend((long) VISIT_STEPS * page.elements.size());
+            workspace.spendSteps((long) VISIT_STEPS * page.elements.size());
             return page.elements
                     .subList((int) Math.max(0, from), page.elements.size())
                     .removeIf(matches);
@@ -392,29 +392,29 @@ public final class Elements {
         for (int at = page.children.size() - 1; at >= 0 && end > from; at--) {
             Page.Child child = page.children.get(at);
             end -= child.count;
-            Page below = read(child);
-            long counted = child.isChanged ? below.bytes() : 0;
-            if (removeMatching(below, from - end, matches)) {
+            Page childPage = read(child);
+            long accountedBytes = child.isChanged ? childPage.bytes() : 0;
+            if (removeMatching(childPage, from - end, matches)) {
                 hasChanged = true;
-                unsavedBytes += below.bytes() - counted;
-                child.page = below;
+                unsavedBytes += childPage.bytes() - accountedBytes;
+                child.page = childPage;
                 child.isChanged = true;
-                child.count = below.count();
+                child.count = childPage.count();
                 if (child.count == 0) {
                     free(page.children.remove(at), page.height - 1);
                 }
-                keys.checkChangeLimit(unsavedBytes);
+                workspace.checkChangeLimit(unsavedBytes);
             }
         }
         for (int at = page.children.size() - 1; hasChanged && at > 0; at--) {
-            joinIfSparse(page, at);
+            mergeIfSparse(page, at);
         }
         return hasChanged;
     }
 
     /// Merges a child into its left neighbour if one of the two has changed and is sparse, and both fit into one
     /// page.
-    private void joinIfSparse(Page parent, int at) {
+    private void mergeIfSparse(Page parent, int at) {
         if (!parent.children.isChanged(at - 1) && !parent.children.isChanged(at)) {
             return;
         }
@@ -423,37 +423,37 @@ public final class Elements {
         boolean isSparse = (first.isChanged && read(first).isSparse())
                 || (second.isChanged && read(second).isSparse());
         if (isSparse && read(first).canMergeWith(read(second))) {
-            change(first).join(second.from, change(second));
+            markChanged(first).mergeWith(second.from, markChanged(second));
             first.count += second.count;
-            freed.add(new Freed(parent.children.remove(at).number, false));
+            freedPages.add(new FreedPage(parent.children.remove(at).number, false));
         }
     }
 
     /// Frees a page and its subtree. The stored row of a changed page lists outdated children, so its current
     /// children are freed one by one.
     private void free(Page.Child child, int height) {
-        freed.add(new Freed(child.number, height > 0 && !child.isChanged));
+        freedPages.add(new FreedPage(child.number, height > 0 && !child.isChanged));
         if (child.isChanged) {
             unsavedBytes -= read(child).bytes();
-            read(child).children.all().forEach(below -> free(below, height - 1));
+            read(child).children.all().forEach(childPage -> free(childPage, height - 1));
         }
     }
 
     /// Accounts for a change and rebalances the root: the tree gains a level if the root is overfull, and loses one
     /// if the root has a single child.
     private void finishChange() {
-        keys.spend(CHANGE_STEPS);
-        keys.checkChangeLimit(unsavedBytes);
+        workspace.spendSteps(CHANGE_STEPS);
+        workspace.checkChangeLimit(unsavedBytes);
         while (root.isOverfullRoot()) {
-            Page above = new Page(root.height + 1);
-            above.children.add(0, new Page.Child(NOTHING, root));
-            root = above;
-            splitIfOverfull(above, 0);
+            Page newRoot = new Page(root.height + 1);
+            newRoot.children.add(0, new Page.Child(EMPTY_BYTES, root));
+            root = newRoot;
+            splitIfOverfull(newRoot, 0);
         }
         while (root.children.size() == 1) {
-            Page.Child only = root.children.get(0);
-            root = read(only);
-            freed.add(new Freed(only.number, false));
+            Page.Child onlyChild = root.children.get(0);
+            root = read(onlyChild);
+            freedPages.add(new FreedPage(onlyChild.number, false));
         }
         if (!root.isLeaf() && root.children.size() == 0) {
             root = new Page(0);
@@ -464,32 +464,32 @@ public final class Elements {
     ///
     /// @param events the keyspace events to publish
     public void save(String... events) {
-        for (Freed page : freed) {
+        for (FreedPage page : freedPages) {
             // A page with number 0 was never written, so it has no row to free.
             if (page.number() != 0) {
                 pages.free(page.number(), page.withChildren());
             }
         }
-        freed.clear();
+        freedPages.clear();
         unsavedBytes = 0;
         boolean keepsKey = size() > 0 || type == CollectionType.STREAM || type == CollectionType.STRING;
         // A collection that has become empty is written too. The deletion below then sees the empty root, and does
         // not free the old pages again.
         if (keepsKey || exists) {
-            pages.writeBelow(root);
+            pages.writeDescendants(root);
             Item item =
                     new Item(new Content.Head(type, Value.ofOwned(root.encoded(attributes))), expiresAt, fieldExpiry);
             if (exists) {
-                keys.write(key, item);
+                workspace.write(key, item);
             } else {
-                keys.put(key, item);
+                workspace.put(key, item);
             }
             for (String event : events) {
-                keys.emitEvent(type.letter(), event, key);
+                workspace.emitEvent(type.letter(), event, key);
             }
         }
-        if (!keepsKey && keys.delete(key)) {
-            keys.emitEvent(Notice.GENERIC, "del", key);
+        if (!keepsKey && workspace.delete(key)) {
+            workspace.emitEvent(Notice.GENERIC, "del", key);
         }
         exists = keepsKey;
     }

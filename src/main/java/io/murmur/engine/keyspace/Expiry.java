@@ -20,11 +20,11 @@ public enum Expiry {
     /// The latest expiry time that Redis accepts for a field.
     private static final long FIELD_MILLIS_MAX = (1L << 46) - 1;
 
-    private final long millis;
+    private final long unitMillis;
     private final boolean isFromNow;
 
-    Expiry(long millis, boolean isFromNow) {
-        this.millis = millis;
+    Expiry(long unitMillis, boolean isFromNow) {
+        this.unitMillis = unitMillis;
         this.isFromNow = isFromNow;
     }
 
@@ -33,7 +33,7 @@ public enum Expiry {
     }
 
     /// Returns the option in argument `index`, or null if the argument is not an expiry option.
-    public static @Nullable Expiry optionAt(Request request, int index) {
+    public static @Nullable Expiry parseOption(Request request, int index) {
         for (Expiry option : values()) {
             if (request.is(index, option.name())) {
                 return option;
@@ -44,40 +44,40 @@ public enum Expiry {
 
     /// Converts the number in argument `index` to an expiry time in wall-clock milliseconds. The result may be in
     /// the past.
-    public long timeAt(Invocation call, int index) {
+    public long parseTime(Invocation call, int index) {
         long number = call.request().number(index);
-        long from = isFromNow ? call.keys().wallMillis() : 0;
+        long baseMillis = isFromNow ? call.workspace().wallMillis() : 0;
         // Reject a number for which the multiplication or the addition would overflow.
-        if (number > Long.MAX_VALUE / millis
-                || number < Long.MIN_VALUE / millis
-                || number * millis > Long.MAX_VALUE - from) {
-            throw invalid(call);
+        if (number > Long.MAX_VALUE / unitMillis
+                || number < Long.MIN_VALUE / unitMillis
+                || number * unitMillis > Long.MAX_VALUE - baseMillis) {
+            throw invalidTimeError(call);
         }
         // The largest number is reserved for keys that do not expire.
-        return Math.min(from + number * millis, Item.NEVER - 1);
+        return Math.min(baseMillis + number * unitMillis, Item.NEVER - 1);
     }
 
-    /// Parses an expiry time like [#timeAt], for a command that writes a value. The number must be positive.
-    public long valueExpiryAt(Invocation call, int index) {
+    /// Parses an expiry time like [#parseTime], for a command that writes a value. The number must be positive.
+    public long parseValueExpiry(Invocation call, int index) {
         if (call.request().number(index) <= 0) {
-            throw invalid(call);
+            throw invalidTimeError(call);
         }
-        return timeAt(call, index);
+        return parseTime(call, index);
     }
 
-    /// Parses an expiry time like [#timeAt], for a hash field. The number must not be negative.
-    public long fieldExpiryAt(Invocation call, int index) {
+    /// Parses an expiry time like [#parseTime], for a hash field. The number must not be negative.
+    public long parseFieldExpiry(Invocation call, int index) {
         if (call.request().number(index) < 0) {
             throw new CommandError("invalid expire time, must be >= 0");
         }
-        long expiresAt = timeAt(call, index);
+        long expiresAt = parseTime(call, index);
         if (expiresAt > FIELD_MILLIS_MAX) {
-            throw invalid(call);
+            throw invalidTimeError(call);
         }
         return expiresAt;
     }
 
-    private static CommandError invalid(Invocation call) {
+    private static CommandError invalidTimeError(Invocation call) {
         String command = call.request().text(0).toLowerCase(Locale.ROOT);
         return new CommandError("invalid expire time in '" + command + "' command");
     }

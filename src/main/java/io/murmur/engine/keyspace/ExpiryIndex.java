@@ -13,9 +13,9 @@ import java.util.Objects;
 /// of a zero byte, the expiry time, and the name of the field's element. The tree counts its elements, so expired
 /// fields can be counted without reading them.
 public final class ExpiryIndex {
-    private static final int NAME_AT = 1 + Long.BYTES;
-    private static final byte[] AFTER_ALL = {1};
-    private static final byte[] NOTHING = {};
+    private static final int NAME_OFFSET = 1 + Long.BYTES;
+    private static final byte[] AFTER_ALL_ENTRIES = {1};
+    private static final byte[] EMPTY_BYTES = {};
 
     /// The maximum number of fields that one call of [#removeExpired] removes.
     private static final int REMOVED_MAX = 1_000;
@@ -31,7 +31,7 @@ public final class ExpiryIndex {
     }
 
     private static byte[] entry(long millis, byte[] name) {
-        return new BytesWriter(NAME_AT + name.length)
+        return new BytesWriter(NAME_OFFSET + name.length)
                 .u8(0)
                 .i64(millis)
                 .raw(name)
@@ -39,25 +39,25 @@ public final class ExpiryIndex {
     }
 
     /// Changes the expiry time of an element. [Item#NEVER] means that the element has no entry.
-    public void change(byte[] name, long fromMillis, long toMillis) {
-        if (fromMillis != toMillis && fromMillis != Item.NEVER) {
-            elements.remove(entry(fromMillis, name));
+    public void update(byte[] name, long oldExpiresAt, long newExpiresAt) {
+        if (oldExpiresAt != newExpiresAt && oldExpiresAt != Item.NEVER) {
+            elements.remove(entry(oldExpiresAt, name));
         }
-        if (fromMillis != toMillis && toMillis != Item.NEVER) {
-            elements.put(entry(toMillis, name), NOTHING);
+        if (oldExpiresAt != newExpiresAt && newExpiresAt != Item.NEVER) {
+            elements.put(entry(newExpiresAt, name), EMPTY_BYTES);
             mayHaveEntries = true;
         }
     }
 
     /// Returns the number of entries, which is also the rank of the first field.
     public long size() {
-        return mayHaveEntries ? elements.rankOf(AFTER_ALL) : 0;
+        return mayHaveEntries ? elements.rankOf(AFTER_ALL_ENTRIES) : 0;
     }
 
     /// Returns the number of stored fields that have expired.
     public long countExpired(long wallMillis) {
         // New entries always expire in the future, so only entries that existed at the last save can have expired.
-        return elements.fieldExpiry().first() > wallMillis ? 0 : elements.rankOf(entry(wallMillis + 1, NOTHING));
+        return elements.fieldExpiry().earliest() > wallMillis ? 0 : elements.rankOf(entry(wallMillis + 1, EMPTY_BYTES));
     }
 
     /// Stores the changes of the hash; see [Elements#save].
@@ -67,11 +67,11 @@ public final class ExpiryIndex {
         elements.setFieldExpiry(
                 size == 0
                         ? FieldExpiry.NONE
-                        : new FieldExpiry(millisAt(0), 2 * size == elements.size() ? millisAt(size - 1) : Item.NEVER));
+                        : new FieldExpiry(expiryAtRank(0), 2 * size == elements.size() ? expiryAtRank(size - 1) : Item.NEVER));
         elements.save(events);
     }
 
-    private long millisAt(long rank) {
+    private long expiryAtRank(long rank) {
         return new BytesReader(namesOf(rank, rank + 1, 0).getFirst()).skip(1).i64();
     }
 
@@ -82,7 +82,7 @@ public final class ExpiryIndex {
         long[] bytes = {0};
         elements.visit(from, to, false, (_, entry) -> {
             names.add(entry.name());
-            bytes[0] += entry.bytes();
+            bytes[0] += entry.sizeBytes();
             return bytes[0] <= bytesMax;
         });
         return names;
@@ -98,7 +98,7 @@ public final class ExpiryIndex {
         long bytes = 0;
         do {
             byte[] entry = entries.get(removed++);
-            byte[] name = Arrays.copyOfRange(entry, NAME_AT, entry.length);
+            byte[] name = Arrays.copyOfRange(entry, NAME_OFFSET, entry.length);
             bytes += entry.length + Objects.requireNonNull(elements.get(name)).length;
             elements.remove(name);
         } while (removed < entries.size() && bytes + elements.unsavedBytes() < bytesMax);

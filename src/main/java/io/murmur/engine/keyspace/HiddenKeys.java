@@ -9,23 +9,23 @@ import io.murmur.machine.Key;
 public final class HiddenKeys {
     // The numbers of the hidden databases. They follow those of the client databases, and are part of the stored
     // keys.
-    private static final int ANSWERS = Key.DATABASES;
-    private static final int SCRIPTS = ANSWERS + 1;
-    private static final int PAGES = ANSWERS + 2;
-    private static final int GARBAGE = ANSWERS + 3;
-    private static final int TOKENS = ANSWERS + 7;
-    private static final int FENCES = ANSWERS + 8;
-    private static final int TRANSACTIONS = ANSWERS + 4;
-    private static final int REFUSED_TRANSACTIONS = ANSWERS + 5;
-    private static final int FOREIGN = ANSWERS + 6;
-    private static final int LAST_OPERATIONS = ANSWERS + 9;
-    private static final int REGISTERS = ANSWERS + 10;
+    private static final int STORED_REPLIES = Key.DATABASES;
+    private static final int SCRIPTS = STORED_REPLIES + 1;
+    private static final int PAGES = STORED_REPLIES + 2;
+    private static final int GARBAGE = STORED_REPLIES + 3;
+    private static final int TOKENS = STORED_REPLIES + 7;
+    private static final int FENCES = STORED_REPLIES + 8;
+    private static final int TRANSACTIONS = STORED_REPLIES + 4;
+    private static final int REFUSED_TRANSACTIONS = STORED_REPLIES + 5;
+    private static final int FOREIGN = STORED_REPLIES + 6;
+    private static final int LAST_OPERATIONS = STORED_REPLIES + 9;
+    private static final int REGISTERS = STORED_REPLIES + 10;
 
     /// The bit mask of the databases that contain the rows of [#transaction] and [#refusedTransactions].
-    public static final int OF_TRANSACTIONS = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
+    public static final int TRANSACTION_DATABASES = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
 
     /// The bit mask of the databases that contain the rows of [#fence].
-    public static final int OF_FENCES = 1 << FENCES;
+    public static final int FENCE_DATABASES = 1 << FENCES;
 
     /// The row that stores the last page number that was allocated. It does not exist until the first page is
     /// created.
@@ -33,10 +33,10 @@ public final class HiddenKeys {
 
     /// The row that stores the last fencing token that was issued, as a varint in an [Item#text]. It does not exist
     /// until the first token is issued.
-    public static final Key LAST_TOKEN = numbered(TOKENS, 0);
+    public static final Key LAST_TOKEN = numberedKey(TOKENS, 0);
 
     /// The Paxos register for commands without a key. It stores the scripts of `SCRIPT LOAD`.
-    public static final Key KEYLESS = Key.in(REGISTERS, new byte[0]);
+    public static final Key KEYLESS = Key.inDatabase(REGISTERS, new byte[0]);
 
     private HiddenKeys() {}
 
@@ -45,28 +45,28 @@ public final class HiddenKeys {
     }
 
     /// Returns the row that stores the reply to a `KV.ONCE`.
-    public static Key answer(byte[] operationId) {
-        return Key.in(ANSWERS, operationId);
+    public static Key storedReply(byte[] operationId) {
+        return Key.inDatabase(STORED_REPLIES, operationId);
     }
 
     /// Returns the row that stores the number and the reply of the last operation of an id, for `KV.ONCE id SEQ n`.
     public static Key lastOperation(byte[] id) {
-        return Key.in(LAST_OPERATIONS, id);
+        return Key.inDatabase(LAST_OPERATIONS, id);
     }
 
     /// Returns the row that stores the source code of a script.
     public static Key script(byte[] name) {
-        return Key.in(SCRIPTS, name);
+        return Key.inDatabase(SCRIPTS, name);
     }
 
     /// Returns the row that stores the highest fencing token that a key has seen, in the format of [#LAST_TOKEN].
     /// The row remains when the key is deleted.
     public static Key fence(Key key) {
-        return Key.in(FENCES, key.bytes());
+        return Key.inDatabase(FENCES, key.bytes());
     }
 
     /// Returns the key that a row of [#fence] protects.
-    public static Key fencedBy(Key fence) {
+    public static Key keyOfFence(Key fence) {
         return Key.ofOwned(fence.name());
     }
 
@@ -74,7 +74,7 @@ public final class HiddenKeys {
     /// row, and is unrelated to hash slots. These numbers are reused, so that a scan does not have to skip many
     /// deleted rows.
     public static Key transaction(int slot) {
-        return numbered(TRANSACTIONS, slot);
+        return numberedKey(TRANSACTIONS, slot);
     }
 
     /// Returns the slot of a key of [#transaction], or -1 for any other key.
@@ -85,13 +85,13 @@ public final class HiddenKeys {
     /// Returns the row that stores the number up to which this group rejects the transactions of one coordinator
     /// process.
     public static Key refusedTransactions(byte[] process) {
-        return Key.in(REFUSED_TRANSACTIONS, process);
+        return Key.inDatabase(REFUSED_TRANSACTIONS, process);
     }
 
     /// Returns a name for a hidden row that includes its group, so that rows of different groups do not collide.
     /// Such names exist only in the memory of a transaction coordinator.
     public static Key foreign(int group, Key hidden) {
-        return Key.in(
+        return Key.inDatabase(
                 FOREIGN, new BytesWriter(0).varint(group).raw(hidden.bytes()).toByteArray());
     }
 
@@ -107,8 +107,8 @@ public final class HiddenKeys {
         return isScript(key) || key.equals(LAST_PAGE) || key.equals(LAST_TOKEN);
     }
 
-    public static boolean isAnswer(Key key) {
-        return key.database() == ANSWERS;
+    public static boolean isStoredReply(Key key) {
+        return key.database() == STORED_REPLIES;
     }
 
     public static boolean isScript(Key key) {
@@ -116,12 +116,12 @@ public final class HiddenKeys {
     }
 
     static Key page(long number) {
-        return numbered(PAGES, number);
+        return numberedKey(PAGES, number);
     }
 
     /// Returns the row that marks a page and its subtree as garbage, because they no longer belong to a collection.
     static Key garbage(long page) {
-        return numbered(GARBAGE, page);
+        return numberedKey(GARBAGE, page);
     }
 
     /// Returns the page number in a key of [#garbage], or 0 for any other key.
@@ -129,7 +129,7 @@ public final class HiddenKeys {
         return key.database() == GARBAGE ? new BytesReader(key.name()).varint() : 0;
     }
 
-    private static Key numbered(int database, long number) {
-        return Key.in(database, new BytesWriter(Long.BYTES).varint(number).toByteArray());
+    private static Key numberedKey(int database, long number) {
+        return Key.inDatabase(database, new BytesWriter(Long.BYTES).varint(number).toByteArray());
     }
 }

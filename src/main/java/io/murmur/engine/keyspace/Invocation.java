@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// methods that most commands need.
 ///
 /// @param valueBytesMax the maximum length of a value, and of a string that is not split into chunks
-public record Invocation(Request request, Workspace keys, Client client, int valueBytesMax) {
+public record Invocation(Request request, Workspace workspace, Client client, int valueBytesMax) {
     private static final int QUOTED_BYTES_MAX = 128;
 
     /// The highest key length limit that a server can be configured with. The engine checks it too, because scripts
     /// can build keys that the server has not checked.
     public static final int KEY_BYTES_MAX = 64 << 10;
 
-    private static final int SHOWN_BYTES = 64;
+    private static final int QUOTED_KEY_BYTES_MAX = 64;
 
     /// Returns the database that the client has selected.
     public int database() {
@@ -29,7 +29,7 @@ public record Invocation(Request request, Workspace keys, Client client, int val
 
     /// Returns the key in argument `index`.
     public Key key(int index) {
-        return key(database(), request.at(index));
+        return key(database(), request.bytesAt(index));
     }
 
     /// Validates a key name and returns the key. The key must belong to this partition.
@@ -40,24 +40,24 @@ public record Invocation(Request request, Workspace keys, Client client, int val
         if (database == 0 && Key.isReserved(name)) {
             throw new CommandError("the key begins with bytes that are reserved");
         }
-        Key key = Key.in(database, name);
-        if (!keys.holds(key)) {
-            if (keys.environment().isReserved(key)) {
+        Key key = Key.inDatabase(database, name);
+        if (!workspace.mayAccess(key)) {
+            if (workspace.environment().isReserved(key)) {
                 throw new Aborted(
                         "TRYAGAIN",
                         "the namespace of a key is being added or changed; nothing was done, try again in a moment");
             }
-            String reason = "the key '" + Request.ofBytes(name).text(0, SHOWN_BYTES) + "' " + whyNotHeld(key);
+            String reason = "the key '" + Request.ofBytes(name).text(0, QUOTED_KEY_BYTES_MAX) + "' " + describeForeignKey(key);
             // The error below fails only this command. An enclosing transaction must be aborted as a whole.
-            keys.refuseTransaction(new Aborted("CROSSSLOT", reason + "; nothing was done"));
+            workspace.refuseTransaction(new Aborted("CROSSSLOT", reason + "; nothing was done"));
             throw new CommandError("CROSSSLOT", reason);
         }
         return key;
     }
 
-    private String whyNotHeld(Key key) {
-        String namespace = keys.environment().namespaceOf(key);
-        if (!keys.environment().commitsWith(key)) {
+    private String describeForeignKey(Key key) {
+        String namespace = workspace.environment().namespaceOf(key);
+        if (!workspace.environment().canCommitAcrossGroupsWith(key)) {
             return "is in another namespace or slot than the command runs in; its namespace is " + namespace;
         } else if (name().startsWith("sort")) {
             return "is in another slot; in the namespace " + namespace + " SORT cannot read such keys with BY or GET";
@@ -73,20 +73,20 @@ public record Invocation(Request request, Workspace keys, Client client, int val
 
     /// Looks up a key, and counts its item against the memory limit. Use this method when a command keeps many
     /// items in memory at once. Returns null if the key does not exist.
-    public @Nullable Item gather(Key key) {
-        Item item = keys.find(key);
-        keys.gather(item == null ? 0 : item.content().value().length());
+    public @Nullable Item findAndReserve(Key key) {
+        Item item = workspace.find(key);
+        workspace.reserveMemory(item == null ? 0 : item.content().value().length());
         return item;
     }
 
     /// Opens the string of a key, to read or change parts of it.
     public StoredString string(Key key) {
-        return new StoredString(keys, key, valueBytesMax);
+        return new StoredString(workspace, key, valueBytesMax);
     }
 
     /// Returns the whole string of a key, or null if the key does not exist.
     public @Nullable Value text(Key key) {
-        Item item = keys.find(key);
+        Item item = workspace.find(key);
         return item == null ? null : text(key, item);
     }
 
@@ -100,18 +100,18 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     }
 
     /// Replaces a string and publishes `event`. The key keeps its expiry time.
-    public void change(Key key, byte[] text, String event) {
-        Item before = keys.find(key);
-        StoredString.put(keys, key, text, before == null ? Item.NEVER : before.expiresAt());
-        keys.emitEvent(Notice.TEXT, event, key);
+    public void replaceKeepingExpiry(Key key, byte[] text, String event) {
+        Item oldItem = workspace.find(key);
+        StoredString.put(workspace, key, text, oldItem == null ? Item.NEVER : oldItem.expiresAt());
+        workspace.emitEvent(Notice.TEXT, event, key);
     }
 
     /// Sets a key to a string with the given expiry time, whatever type the key held before.
     public void set(Key key, byte[] text, long expiresAt) {
-        StoredString.put(keys, key, text, expiresAt);
-        keys.emitEvent(Notice.TEXT, "set", key);
+        StoredString.put(workspace, key, text, expiresAt);
+        workspace.emitEvent(Notice.TEXT, "set", key);
         if (expiresAt != Item.NEVER) {
-            keys.emitEvent(Notice.GENERIC, "expire", key);
+            workspace.emitEvent(Notice.GENERIC, "expire", key);
         }
     }
 
@@ -119,9 +119,9 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     ///
     /// @return whether the key existed
     public boolean delete(Key key) {
-        boolean existed = keys.delete(key);
+        boolean existed = workspace.delete(key);
         if (existed) {
-            keys.emitEvent(Notice.GENERIC, "del", key);
+            workspace.emitEvent(Notice.GENERIC, "del", key);
         }
         return existed;
     }
@@ -129,12 +129,12 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     /// Changes the expiry time of an existing key, and publishes the keyspace event. A time in the past deletes the
     /// key.
     public void setExpiry(Key key, long expiresAt) {
-        if (keys.hasReached(expiresAt)) {
+        if (workspace.hasReached(expiresAt)) {
             delete(key);
         } else {
-            StoredString.splitIfLarge(keys, key);
-            keys.setExpiry(key, expiresAt);
-            keys.emitEvent(Notice.GENERIC, expiresAt == Item.NEVER ? "persist" : "expire", key);
+            StoredString.splitIfLarge(workspace, key);
+            workspace.setExpiry(key, expiresAt);
+            workspace.emitEvent(Notice.GENERIC, expiresAt == Item.NEVER ? "persist" : "expire", key);
         }
     }
 
@@ -151,7 +151,7 @@ public record Invocation(Request request, Workspace keys, Client client, int val
 
     /// Parses the integer in argument `index`. Throws an error with the message `errorMessage` if it is invalid or
     /// less than `min`.
-    public long atLeast(long min, int index, String errorMessage) {
+    public long parseAtLeast(long min, int index, String errorMessage) {
         long number = request.number(index, errorMessage);
         if (number < min) {
             throw new CommandError(errorMessage);
@@ -160,8 +160,8 @@ public record Invocation(Request request, Workspace keys, Client client, int val
     }
 
     /// Parses the element count in argument `index`, which must not be negative.
-    public long count(int index) {
-        return atLeast(0, index, "value is out of range, must be positive");
+    public long parseCount(int index) {
+        return parseAtLeast(0, index, "value is out of range, must be positive");
     }
 
     /// Returns whether argument `index` is the word `option`, and is followed by at least `arguments` more

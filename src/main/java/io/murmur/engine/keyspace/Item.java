@@ -8,8 +8,8 @@ import io.murmur.machine.Value;
 /// The stored row of a key: its content and its expiry time.
 ///
 /// @param expiresAt the expiry time in wall-clock milliseconds, or [#NEVER]
-/// @param fields a summary of the expiry times of the fields, if the key is a hash
-public record Item(Content content, long expiresAt, FieldExpiry fields) {
+/// @param fieldExpiry a summary of the expiry times of the fields, if the key is a hash
+public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
 
     public static final long NEVER = Long.MAX_VALUE;
 
@@ -43,13 +43,13 @@ public record Item(Content content, long expiresAt, FieldExpiry fields) {
     /// Returns the time at which the key ceases to exist: its own expiry time or that of its last field, whichever
     /// is earlier.
     public long endsAt() {
-        return Math.min(expiresAt, fields.last());
+        return Math.min(expiresAt, fieldExpiry.latest());
     }
 
     /// Returns the time at which the key or its first field expires. At that time the row must be deleted or
     /// changed.
     public long dueAt() {
-        return Math.min(expiresAt, fields.first());
+        return Math.min(expiresAt, fieldExpiry.earliest());
     }
 
     public boolean hasEndedAt(long wallMillis) {
@@ -57,8 +57,8 @@ public record Item(Content content, long expiresAt, FieldExpiry fields) {
     }
 
     /// Returns a copy of this item with a different expiry time.
-    public Item until(long end) {
-        return new Item(content, end, fields);
+    public Item withExpiry(long expiryMillis) {
+        return new Item(content, expiryMillis, fieldExpiry);
     }
 
     public void writeTo(BytesWriter out) {
@@ -71,29 +71,29 @@ public record Item(Content content, long expiresAt, FieldExpiry fields) {
                 out.shared(value.bytes());
             }
             case Content.Head(var type, var value) -> {
-                out.u8(fields.hasAny() ? HEAD_WITH_FIELD_EXPIRY : HEAD);
+                out.u8(fieldExpiry.hasAny() ? HEAD_WITH_FIELD_EXPIRY : HEAD);
                 out.u8(type.letter()).shared(value.bytes()).i64(expiresAt);
-                if (fields.hasAny()) {
-                    out.i64(fields.first()).i64(fields.last());
+                if (fieldExpiry.hasAny()) {
+                    out.i64(fieldExpiry.earliest()).i64(fieldExpiry.latest());
                 }
             }
         }
     }
 
     public static Item readFrom(BytesReader in) {
-        int kind = in.u8();
-        return switch (kind) {
+        int tag = in.u8();
+        return switch (tag) {
             case TEXT -> text(in.bytes());
             case EXPIRING_TEXT -> {
-                long end = in.i64();
-                yield text(in.bytes()).until(end);
+                long expiryMillis = in.i64();
+                yield text(in.bytes()).withExpiry(expiryMillis);
             }
             case HEAD, HEAD_WITH_FIELD_EXPIRY ->
                 new Item(
-                        new Content.Head(CollectionType.of(in.u8()), Value.ofOwned(in.bytes())),
+                        new Content.Head(CollectionType.fromLetter(in.u8()), Value.ofOwned(in.bytes())),
                         in.i64(),
-                        kind == HEAD ? FieldExpiry.NONE : new FieldExpiry(in.i64(), in.i64()));
-            default -> throw new MalformedBytes("no item has the number " + kind);
+                        tag == HEAD ? FieldExpiry.NONE : new FieldExpiry(in.i64(), in.i64()));
+            default -> throw new MalformedBytes("no item has the number " + tag);
         };
     }
 }

@@ -25,9 +25,9 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
     /// The stored row from which the elements were read.
     private byte[] row = Value.EMPTY.bytes();
     /// The offset of each element in the row. The offset is not used for an element that is in [#decoded].
-    private int[] starts = NO_OFFSETS;
+    private int[] startOffsets = NO_OFFSETS;
 
-    private int[] ends = NO_OFFSETS;
+    private int[] endOffsets = NO_OFFSETS;
     /// The decoded elements. An entry is null if the element exists only in the row.
     private @Nullable Element[] decoded = NO_ELEMENTS;
 
@@ -40,28 +40,28 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
         // The spare entry lets a command add one element without another resize.
         resize(count + 1);
         size = count;
-        for (int at = 0; at < count; at++) {
-            starts[at] = in.position();
+        for (int index = 0; index < count; index++) {
+            startOffsets[index] = in.position();
             int length = skipElement(in);
-            ends[at] = in.position();
+            endOffsets[index] = in.position();
             bytes += length;
             if (length > UNDECODED_BYTES_MAX) {
-                decoded[at] = get(at);
+                decoded[index] = get(index);
             }
         }
     }
 
-    /// Skips one encoded element, and returns its size as defined by [Element#bytes].
+    /// Skips one encoded element, and returns its size as defined by [Element#sizeBytes].
     private static int skipElement(BytesReader in) {
         int name = in.count(in.remaining());
         int value = in.skip(name).count(in.remaining());
         in.skip(value);
-        return Element.bytesOf(name, value);
+        return Element.sizeBytesOf(name, value);
     }
 
     private void resize(int capacity) {
-        starts = Arrays.copyOf(starts, capacity);
-        ends = Arrays.copyOf(ends, capacity);
+        startOffsets = Arrays.copyOf(startOffsets, capacity);
+        endOffsets = Arrays.copyOf(endOffsets, capacity);
         decoded = Arrays.copyOf(decoded, capacity);
     }
 
@@ -70,97 +70,97 @@ final class LeafElements extends AbstractList<Element> implements RandomAccess {
         return size;
     }
 
-    /// Returns the sum of [Element#bytes] over all elements.
+    /// Returns the sum of [Element#sizeBytes] over all elements.
     long bytes() {
         return bytes;
     }
 
     @Override
-    public Element get(int at) {
-        Element element = decoded[Objects.checkIndex(at, size)];
+    public Element get(int index) {
+        Element element = decoded[Objects.checkIndex(index, size)];
         if (element != null) {
             return element;
         }
-        BytesReader in = readerAt(at);
+        BytesReader in = readerAt(index);
         int nameLength = in.count(in.remaining());
         // The elements of a list share one empty name.
         return new Element(nameLength == 0 ? Value.EMPTY.bytes() : in.raw(nameLength), in.bytes());
     }
 
-    private BytesReader readerAt(int at) {
-        return new BytesReader(row, starts[at], ends[at] - starts[at]);
+    private BytesReader readerAt(int index) {
+        return new BytesReader(row, startOffsets[index], endOffsets[index] - startOffsets[index]);
     }
 
-    private int bytesAt(int at) {
-        Element element = decoded[at];
-        return element == null ? skipElement(readerAt(at)) : element.bytes();
+    private int bytesAt(int index) {
+        Element element = decoded[index];
+        return element == null ? skipElement(readerAt(index)) : element.sizeBytes();
     }
 
     /// Compares the name of an element with another name.
-    int compare(int at, byte[] name) {
-        Element element = decoded[at];
+    int compare(int index, byte[] name) {
+        Element element = decoded[index];
         if (element != null) {
             return Arrays.compareUnsigned(element.name(), name);
         }
-        BytesReader in = readerAt(at);
+        BytesReader in = readerAt(index);
         int length = in.count(in.remaining());
         return Arrays.compareUnsigned(row, in.position(), in.position() + length, name, 0, name.length);
     }
 
     @Override
-    public void add(int at, Element element) {
-        Objects.checkIndex(at, size + 1);
+    public void add(int index, Element element) {
+        Objects.checkIndex(index, size + 1);
         if (size == decoded.length) {
             resize(2 * size + 1);
         }
-        shift(at, at + 1);
-        decoded[at] = element;
-        bytes += element.bytes();
+        shift(index, index + 1);
+        decoded[index] = element;
+        bytes += element.sizeBytes();
     }
 
-    void replace(int at, Element element) {
-        bytes += element.bytes() - bytesAt(Objects.checkIndex(at, size));
-        decoded[at] = element;
+    void replace(int index, Element element) {
+        bytes += element.sizeBytes() - bytesAt(Objects.checkIndex(index, size));
+        decoded[index] = element;
     }
 
     @Override
-    public Element remove(int at) {
-        Element removed = get(at);
-        removeRange(at, at + 1);
+    public Element remove(int index) {
+        Element removed = get(index);
+        removeRange(index, index + 1);
         return removed;
     }
 
     @Override
     protected void removeRange(int from, int to) {
         Objects.checkFromToIndex(from, to, size);
-        for (int at = from; at < to; at++) {
-            bytes -= bytesAt(at);
+        for (int index = from; index < to; index++) {
+            bytes -= bytesAt(index);
         }
         shift(to, from);
     }
 
     /// Shifts all elements from index `from` onwards, so that they start at index `to`.
     private void shift(int from, int to) {
-        System.arraycopy(starts, from, starts, to, size - from);
-        System.arraycopy(ends, from, ends, to, size - from);
+        System.arraycopy(startOffsets, from, startOffsets, to, size - from);
+        System.arraycopy(endOffsets, from, endOffsets, to, size - from);
         System.arraycopy(decoded, from, decoded, to, size - from);
         size += to - from;
     }
 
     void writeTo(BytesWriter out) {
-        int at = 0;
-        while (at < size) {
-            Element element = decoded[at];
+        int index = 0;
+        while (index < size) {
+            Element element = decoded[index];
             if (element != null) {
                 out.bytes(element.name()).shared(element.value());
-                at++;
+                index++;
             } else {
                 // Copy a run of undecoded elements in one step, as long as they are adjacent in the stored row.
-                int from = starts[at];
+                int from = startOffsets[index];
                 do {
-                    at++;
-                } while (at < size && decoded[at] == null && starts[at] == ends[at - 1]);
-                out.raw(row, from, ends[at - 1] - from);
+                    index++;
+                } while (index < size && decoded[index] == null && startOffsets[index] == endOffsets[index - 1]);
+                out.raw(row, from, endOffsets[index - 1] - from);
             }
         }
     }

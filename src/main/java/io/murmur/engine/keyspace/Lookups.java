@@ -14,11 +14,11 @@ public final class Lookups {
     /// The last command of a transaction that a node sends for its own purposes, such as sampling for `INFO
     /// keyspace`. It excludes the lookups of that transaction from the statistics. It is an ordinary `ECHO`, so
     /// that leaders of earlier versions accept it.
-    public static final Request UNCOUNTED = Request.of("ECHO", "KV.UNCOUNTED");
+    public static final Request UNCOUNTED_MARKER = Request.of("ECHO", "KV.UNCOUNTED");
 
     private final CommandEnvironment environment;
     private boolean isCounting;
-    private @Nullable Key last;
+    private @Nullable Key lastKey;
     private int hits;
     private int misses;
     private int expired;
@@ -41,13 +41,13 @@ public final class Lookups {
     /// Records the end of the command.
     public void end() {
         isCounting = false;
-        last = null;
+        lastKey = null;
     }
 
     /// Records a lookup. Consecutive lookups of the same key by one command count once.
-    void lookedUp(Key key, boolean exists) {
-        if (isCounting && !Objects.equals(key, last) && !HiddenKeys.isHidden(key)) {
-            last = key;
+    void recordLookup(Key key, boolean exists) {
+        if (isCounting && !Objects.equals(key, lastKey) && !HiddenKeys.isHidden(key)) {
+            lastKey = key;
             hits += exists ? 1 : 0;
             misses += exists ? 0 : 1;
         }
@@ -57,7 +57,7 @@ public final class Lookups {
         expired += HiddenKeys.isHidden(key) ? 0 : 1;
     }
 
-    void fieldsExpired() {
+    void recordExpiredFields() {
         hasExpiredFields = true;
     }
 
@@ -69,7 +69,7 @@ public final class Lookups {
     /// Adds the counts to the statistics of the node. Call it at most once.
     public void report() {
         if (hits + misses + expired > 0) {
-            environment.counted(hits, misses, expired);
+            environment.recordLookups(hits, misses, expired);
         }
     }
 }

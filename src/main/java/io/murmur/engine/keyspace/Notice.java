@@ -40,13 +40,13 @@ public sealed interface Notice {
 
     static List<Notice> read(BytesReader in) {
         List<Notice> notices = new ArrayList<>();
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
             int kind = in.u8();
-            Value first = Value.ofOwned(in.bytes());
+            Value channelOrEvent = Value.ofOwned(in.bytes());
             notices.add(
                     kind <= 1
-                            ? new Published(first, Value.ofOwned(in.bytes()), kind == 1)
-                            : new KeyEvent((char) kind, first.toString(), Key.ofOwned(in.bytes())));
+                            ? new Published(channelOrEvent, Value.ofOwned(in.bytes()), kind == 1)
+                            : new KeyEvent((char) kind, channelOrEvent.toString(), Key.ofOwned(in.bytes())));
         }
         return notices;
     }

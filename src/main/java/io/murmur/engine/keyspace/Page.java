@@ -15,7 +15,7 @@ final class Page {
     private static final int LEAF_BYTES_MAX = 512;
     private static final int LEAF_ELEMENTS_MAX = 32;
     /// A collection stays in the row of its key until it exceeds the limits of a leaf by this factor.
-    private static final int ROOT_LEAVES = 2;
+    private static final int ROOT_SIZE_FACTOR = 2;
     private static final int CHILDREN_MAX = 32;
     /// The extra buffer capacity for the bytes that a change usually adds to a page.
     private static final int GROWTH_BYTES = 64;
@@ -79,8 +79,8 @@ final class Page {
 
     long count() {
         long count = elements.size();
-        for (int at = 0; at < children.size(); at++) {
-            count += children.countAt(at);
+        for (int index = 0; index < children.size(); index++) {
+            count += children.countAt(index);
         }
         return count;
     }
@@ -92,17 +92,17 @@ final class Page {
     /// Returns whether the page must be split. A leaf with a single element is never split, however long the
     /// element is.
     boolean isOverfull() {
-        return exceeds(1);
+        return exceedsLimits(1);
     }
 
     boolean isOverfullRoot() {
-        return exceeds(ROOT_LEAVES);
+        return exceedsLimits(ROOT_SIZE_FACTOR);
     }
 
-    private boolean exceeds(int leaves) {
+    private boolean exceedsLimits(int sizeFactor) {
         return children.size() > CHILDREN_MAX
-                || elements.size() > leaves * LEAF_ELEMENTS_MAX
-                || (elements.size() > 1 && bytes() > (long) leaves * LEAF_BYTES_MAX);
+                || elements.size() > sizeFactor * LEAF_ELEMENTS_MAX
+                || (elements.size() > 1 && bytes() > (long) sizeFactor * LEAF_BYTES_MAX);
     }
 
     boolean isSparse() {
@@ -134,7 +134,7 @@ final class Page {
     }
 
     /// Returns the index of the child whose subtree contains the name, or would contain it.
-    int childOf(byte[] name) {
+    int childIndexFor(byte[] name) {
         int first = 0;
         int last = children.size() - 1;
         while (first < last) {
@@ -158,9 +158,9 @@ final class Page {
             second.children.set(all.subList(all.size() / 2, all.size()));
             return new Child(second.children.get(0).from, second);
         }
-        List<Element> half = elements.subList(elements.size() / 2, elements.size());
-        second.elements.addAll(half);
-        half.clear();
+        List<Element> secondHalf = elements.subList(elements.size() / 2, elements.size());
+        second.elements.addAll(secondHalf);
+        secondHalf.clear();
         return new Child(boundBetween(elements.getLast(), second.elements.getFirst()), second);
     }
 
@@ -176,22 +176,22 @@ final class Page {
     /// Puts an element into a new leaf next to a leaf that contains one long element. This avoids rewriting the
     /// long element.
     ///
-    /// @param full the leaf with the long element, which is child `at`
-    void addLeafBeside(int at, Page full, Element element, boolean isBefore) {
+    /// @param longLeaf the leaf with the long element, which is child `index`
+    void addLeafBeside(int index, Page longLeaf, Element element, boolean isBefore) {
         Page leaf = new Page(0);
         leaf.elements.add(element);
         if (isBefore) {
-            children.add(at, new Child(children.get(at).from, leaf));
-            children.get(at + 1).from = boundBetween(element, full.elements.getFirst());
+            children.add(index, new Child(children.get(index).from, leaf));
+            children.get(index + 1).from = boundBetween(element, longLeaf.elements.getFirst());
         } else {
-            children.add(at + 1, new Child(boundBetween(full.elements.getFirst(), element), leaf));
+            children.add(index + 1, new Child(boundBetween(longLeaf.elements.getFirst(), element), leaf));
         }
     }
 
     /// Appends all elements or children of the next page to this page.
     ///
     /// @param from the lower bound of the names in the next page
-    void join(byte[] from, Page next) {
+    void mergeWith(byte[] from, Page next) {
         if (!isLeaf()) {
             // The bound of a first child is not kept up to date. It is needed once other children precede that child.
             next.children.get(0).from = from;
@@ -202,8 +202,8 @@ final class Page {
         elements.addAll(next.elements);
     }
 
-    /// Encodes this page, and appends `rest`.
-    byte[] encoded(byte[] rest) {
+    /// Encodes this page, and appends `suffix`.
+    byte[] encoded(byte[] suffix) {
         Corrections pending = children.pending();
         BytesWriter out = new BytesWriter(
                         stored == null ? LEAF_BYTES_MAX : Math.min(stored.length, 2 * LEAF_BYTES_MAX) + GROWTH_BYTES)
@@ -214,7 +214,7 @@ final class Page {
         if (!pending.isEmpty()) {
             pending.writeTo(out);
         }
-        return out.raw(rest).toByteArray();
+        return out.raw(suffix).toByteArray();
     }
 
     /// Returns whether the encoded page is a leaf.
@@ -226,13 +226,13 @@ final class Page {
     ///
     /// @param in a reader of the row. Afterwards it is positioned at the first byte after the page
     static Page readFrom(BytesReader in, byte[] row) {
-        int kind = in.u8();
-        Page page = new Page(kind & ~HAS_CORRECTIONS);
+        int heightAndFlags = in.u8();
+        Page page = new Page(heightAndFlags & ~HAS_CORRECTIONS);
         page.stored = row;
         int count = in.count(in.remaining());
         if (!page.isLeaf()) {
             page.children.readFrom(in, row, count);
-            if ((kind & HAS_CORRECTIONS) != 0) {
+            if ((heightAndFlags & HAS_CORRECTIONS) != 0) {
                 page.children.setPending(Corrections.readFrom(in, page.height));
             }
             return page;

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
 /// row, it deletes the page and marks the next level.
 ///
 /// @param owner the key of the collection
-public record Pages(Workspace keys, Key owner) {
+public record Pages(Workspace workspace, Key owner) {
 
-    private static final Item GARBAGE = Item.text(Value.EMPTY.bytes()).until(0);
+    private static final Item GARBAGE = Item.text(Value.EMPTY.bytes()).withExpiry(0);
 
     /// The maximum number of corrections for one page. With a higher limit, inner pages are written less often, but
     /// the root becomes larger.
     private static final int CORRECTIONS_MAX = 6;
 
     private Key rowOf(long number) {
-        return keys.inGroupOf(owner, HiddenKeys.page(number));
+        return workspace.inGroupOf(owner, HiddenKeys.page(number));
     }
 
     Page read(long number) {
@@ -36,7 +36,7 @@ public record Pages(Workspace keys, Key owner) {
     }
 
     private Item itemOf(long number) {
-        Item row = keys.find(rowOf(number));
+        Item row = workspace.find(rowOf(number));
         if (row == null) {
             throw new IllegalArgumentException("page " + number + " of a collection is missing");
         }
@@ -48,33 +48,33 @@ public record Pages(Workspace keys, Key owner) {
     ///
     /// @return the additional corrections that the row of `parent` needs, or null if that row must be rewritten
     @Nullable
-    Corrections writeBelow(Page parent) {
-        Corrections needed = parent.children.hasStoredOrder() ? Corrections.NONE : null;
-        for (int at = 0; at < parent.children.size(); at++) {
-            if (parent.children.isChanged(at)) {
+    Corrections writeDescendants(Page parent) {
+        Corrections parentCorrections = parent.children.hasStoredOrder() ? Corrections.NONE : null;
+        for (int index = 0; index < parent.children.size(); index++) {
+            if (parent.children.isChanged(index)) {
                 Corrections added =
-                        parent.height == 1 ? writeLeaf(parent.children, at) : writeInner(parent.children, at);
+                        parent.height == 1 ? writeLeaf(parent.children, index) : writeInner(parent.children, index);
                 // Null means that the row of the parent must be rewritten. One child that requires this decides for
                 // all.
-                needed = needed == null || added == null ? null : needed.plus(added);
-                parent.children.get(at).isChanged = false;
+                parentCorrections = parentCorrections == null || added == null ? null : parentCorrections.plus(added);
+                parent.children.get(index).isChanged = false;
             }
         }
-        return needed;
+        return parentCorrections;
     }
 
-    private @Nullable Corrections writeLeaf(Children siblings, int at) {
-        write(siblings.get(at));
-        return siblings.hasStoredOrder() ? Corrections.ofLeaf(at, siblings.takeCountChange(at)) : null;
+    private @Nullable Corrections writeLeaf(Children siblings, int index) {
+        write(siblings.get(index));
+        return siblings.hasStoredOrder() ? Corrections.ofLeaf(index, siblings.takeCountChange(index)) : null;
     }
 
-    private @Nullable Corrections writeInner(Children siblings, int at) {
-        Page.Child child = siblings.get(at);
-        Corrections added = writeBelow(Objects.requireNonNull(child.page));
-        int limit = keys.environment().mayCorrectCounts() ? CORRECTIONS_MAX : 0;
+    private @Nullable Corrections writeInner(Children siblings, int index) {
+        Page.Child child = siblings.get(index);
+        Corrections added = writeDescendants(Objects.requireNonNull(child.page));
+        int limit = workspace.environment().mayCorrectCounts() ? CORRECTIONS_MAX : 0;
         if (added != null && child.corrections.size() + added.size() <= limit) {
             child.corrections = child.corrections.plus(added);
-            return added.inParent(at);
+            return added.inParent(index);
         }
         write(child);
         // The parent's row must drop the corrections. Otherwise readers would apply them a second time.
@@ -88,33 +88,33 @@ public record Pages(Workspace keys, Key owner) {
         // A page whose bytes have not changed is not written again.
         if (child.number == 0 || !Arrays.equals(bytes, page.stored)) {
             child.number = child.number == 0 ? allocateNumbers(1) + 1 : child.number;
-            keys.write(rowOf(child.number), Item.text(bytes));
+            workspace.write(rowOf(child.number), Item.text(bytes));
             page.stored = bytes;
         }
     }
 
     /// Allocates `count` page numbers, and returns the number before the first of them.
     public long allocateNumbers(long count) {
-        Key counter = keys.inGroupOf(owner, HiddenKeys.LAST_PAGE);
-        long last = numberIn(keys.find(counter));
-        keys.write(counter, counterAt(last + count));
+        Key counter = workspace.inGroupOf(owner, HiddenKeys.LAST_PAGE);
+        long last = decodeCounter(workspace.find(counter));
+        workspace.write(counter, encodeCounter(last + count));
         return last;
     }
 
     /// Decodes the number in a counter row such as [HiddenKeys#LAST_PAGE]. A missing row counts as 0.
-    public static long numberIn(@Nullable Item counter) {
+    public static long decodeCounter(@Nullable Item counter) {
         return counter == null ? 0 : new BytesReader(counter.content().value().bytes()).varint();
     }
 
-    /// Encodes a number as a counter row. This is the inverse of [#numberIn].
-    public static Item counterAt(long number) {
+    /// Encodes a number as a counter row. This is the inverse of [#decodeCounter].
+    public static Item encodeCounter(long number) {
         return Item.text(new BytesWriter(Long.BYTES).varint(number).toByteArray());
     }
 
     /// Frees the pages of an item that has been deleted or replaced.
     void free(Item item) {
         if (item.content().hasPages()) {
-            freeBelow(Page.of(item.content().value()));
+            freeChildren(Page.of(item.content().value()));
         }
     }
 
@@ -123,26 +123,26 @@ public record Pages(Workspace keys, Key owner) {
     /// @param withChildren whether to also free the pages that its row refers to
     void free(long number, boolean withChildren) {
         if (!withChildren) {
-            keys.write(rowOf(number), null);
-        } else if (keys.hasChanged(rowOf(number))) {
+            workspace.write(rowOf(number), null);
+        } else if (workspace.hasChanged(rowOf(number))) {
             // Free a page that this workspace has written immediately. Otherwise a script that replaces a large value
             // repeatedly would log every version of it.
-            freeBelow(read(number));
+            freeChildren(read(number));
             free(number, false);
         } else {
-            keys.write(keys.inGroupOf(owner, HiddenKeys.garbage(number)), GARBAGE);
+            workspace.write(workspace.inGroupOf(owner, HiddenKeys.garbage(number)), GARBAGE);
         }
     }
 
-    private void freeBelow(Page parent) {
+    private void freeChildren(Page parent) {
         parent.children.all().forEach(child -> free(child.number, parent.height > 1));
     }
 
     /// Deletes a garbage page and frees its children. Does nothing unless `owner` is a row of [HiddenKeys#garbage].
-    void collect() {
+    void collectGarbage() {
         long number = HiddenKeys.pageOfGarbage(owner);
-        if (number != 0 && keys.has(rowOf(number))) {
-            freeBelow(read(number));
+        if (number != 0 && workspace.has(rowOf(number))) {
+            freeChildren(read(number));
             free(number, false);
         }
     }
@@ -163,7 +163,7 @@ public record Pages(Workspace keys, Key owner) {
         return new Item(
                 new Content.Head(type, Value.ofOwned(root.encoded(in.raw(in.remaining())))),
                 item.expiresAt(),
-                item.fields());
+                item.fieldExpiry());
     }
 
     private void copyBelow(Page parent, Pages target) {
@@ -171,7 +171,7 @@ public record Pages(Workspace keys, Key owner) {
             Page page = read(child.number);
             copyBelow(page, target);
             child.number = target.allocateNumbers(1) + 1;
-            keys.write(target.rowOf(child.number), Item.text(page.encoded(Value.EMPTY.bytes())));
+            workspace.write(target.rowOf(child.number), Item.text(page.encoded(Value.EMPTY.bytes())));
         }
     }
 
@@ -182,7 +182,7 @@ public record Pages(Workspace keys, Key owner) {
         Map<Key, Item> rows = new LinkedHashMap<>();
         if (item.content().hasPages()) {
             Page root = Page.of(item.content().value());
-            if (root.height > levelsMax || gatherBelow(root, bytesMax, rows) < 0) {
+            if (root.height > levelsMax || collectRowsBelow(root, bytesMax, rows) < 0) {
                 rows.clear();
             }
         }
@@ -199,21 +199,21 @@ public record Pages(Workspace keys, Key owner) {
     public static List<Key> rowsBelow(Item parent) {
         Page page = Page.of(parent.content().value());
         return IntStream.range(0, page.children.size())
-                .mapToObj(at -> HiddenKeys.page(page.children.get(at).number))
+                .mapToObj(index -> HiddenKeys.page(page.children.get(index).number))
                 .toList();
     }
 
-    /// Adds the rows below `parent` to `rows`. Returns the unused part of `bytesLeft`, which is negative if the rows
+    /// Adds the rows below `parent` to `rows`. Returns the unused part of `budgetBytes`, which is negative if the rows
     /// did not fit.
-    private long gatherBelow(Page parent, long bytesLeft, Map<Key, Item> rows) {
-        long left = bytesLeft;
-        for (int at = 0; at < parent.children.size() && left >= 0; at++) {
-            long number = parent.children.get(at).number;
+    private long collectRowsBelow(Page parent, long budgetBytes, Map<Key, Item> rows) {
+        long remainingBytes = budgetBytes;
+        for (int index = 0; index < parent.children.size() && remainingBytes >= 0; index++) {
+            long number = parent.children.get(index).number;
             Item row = itemOf(number);
             rows.put(rowOf(number), row);
-            left -= row.weight();
-            left = parent.height > 1 ? gatherBelow(Page.of(row.content().value()), left, rows) : left;
+            remainingBytes -= row.weight();
+            remainingBytes = parent.height > 1 ? collectRowsBelow(Page.of(row.content().value()), remainingBytes, rows) : remainingBytes;
         }
-        return left;
+        return remainingBytes;
     }
 }

@@ -19,9 +19,9 @@ public interface StoredKeys {
     /// Returns the next page of keys after `key`, without gaps. The page may contain deleted keys, whose item is
     /// null. An empty page marks the end.
     ///
-    /// @param databases the bit mask of the databases to list; see [Key#isIn]
+    /// @param databaseMask the bit mask of the databases to list; see [Key#isInAnyOf]
     /// @param rows the approximate size of the page
-    default NavigableMap<Key, @Nullable Item> pageAfter(int databases, Key key, int rows) {
+    default NavigableMap<Key, @Nullable Item> pageAfter(int databaseMask, Key key, int rows) {
         throw new Aborted("NOTSUPPORTED", "keys cannot be listed here; nothing was done");
     }
 
@@ -48,8 +48,8 @@ public interface StoredKeys {
     }
 
     /// Returns whether a command may access a key.
-    default boolean holds(Key key, CommandEnvironment environment) {
-        return environment.holds(key);
+    default boolean mayAccess(Key key, CommandEnvironment environment) {
+        return environment.ownsKey(key);
     }
 
     /// Returns whether the command is part of a cross-group transaction, which has lower limits.

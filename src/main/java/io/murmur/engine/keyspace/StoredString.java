@@ -25,7 +25,7 @@ public final class StoredString {
     /// have accepted the value.
     private static final int READABLE_BYTES = 16 << 20;
 
-    /// The number of scanned bytes that count as one step of work; see [Workspace#spend].
+    /// The number of scanned bytes that count as one step of work; see [Workspace#spendSteps].
     private static final int SCANNED_BYTES_PER_STEP = 16;
 
     /// Receives the stored pieces of a string in ascending order, and must not modify them. All bytes between the
@@ -33,17 +33,17 @@ public final class StoredString {
     @FunctionalInterface
     public interface Visitor {
         /// Returns whether to continue.
-        boolean take(int offset, byte[] piece);
+        boolean visit(int offset, byte[] piece);
     }
 
-    private final Workspace keys;
+    private final Workspace workspace;
     private final Key key;
     private final int valueBytesMax;
     private final boolean exists;
     private final long expiresAt;
 
     /// The bytes of the string, unless it is split into chunks.
-    private byte[] whole = Value.EMPTY.bytes();
+    private byte[] unsplitBytes = Value.EMPTY.bytes();
 
     private @Nullable Chunks chunks;
     private boolean isChanged;
@@ -52,17 +52,17 @@ public final class StoredString {
     ///
     /// @param valueBytesMax the maximum length of a value; see [Invocation]
     /// @throws CommandError if the key holds another type
-    public StoredString(Workspace keys, Key key, int valueBytesMax) {
-        Item item = keys.find(key);
-        this.keys = keys;
+    public StoredString(Workspace workspace, Key key, int valueBytesMax) {
+        Item item = workspace.find(key);
+        this.workspace = workspace;
         this.key = key;
         this.valueBytesMax = valueBytesMax;
         this.exists = item != null;
         this.expiresAt = item == null ? Item.NEVER : item.expiresAt();
         if (item != null) {
             switch (item.content()) {
-                case Content.Text(var value) -> whole = value.bytes();
-                case Content.Head _ -> chunks = Chunks.of(keys, key);
+                case Content.Text(var value) -> unsplitBytes = value.bytes();
+                case Content.Head _ -> chunks = Chunks.of(workspace, key);
             }
         }
     }
@@ -70,35 +70,35 @@ public final class StoredString {
     /// Sets a key to a string, whatever type the key held before. The caller publishes the keyspace event.
     ///
     /// @param expiresAt the expiry time of the key, or [Item#NEVER]
-    public static void put(Workspace keys, Key key, byte[] text, long expiresAt) {
-        if (needsChunks(keys, text)) {
+    public static void put(Workspace workspace, Key key, byte[] text, long expiresAt) {
+        if (needsChunks(workspace, text)) {
             // First drop a value that this command wrote earlier, so that it does not count against the size limit.
-            if (keys.hasChanged(key)) {
-                keys.put(key, Item.text(Value.EMPTY.bytes()));
+            if (workspace.hasChanged(key)) {
+                workspace.put(key, Item.text(Value.EMPTY.bytes()));
             }
-            Chunks.replacing(keys, key, text).save(expiresAt);
+            Chunks.replacing(workspace, key, text).save(expiresAt);
         } else {
-            keys.put(key, Item.text(text).until(expiresAt));
+            workspace.put(key, Item.text(text).withExpiry(expiresAt));
         }
     }
 
-    private static boolean needsChunks(Workspace keys, byte[] text) {
-        return text.length > WHOLE_ROW_BYTES_MAX && keys.environment().maySplitStrings();
+    private static boolean needsChunks(Workspace workspace, byte[] text) {
+        return text.length > WHOLE_ROW_BYTES_MAX && workspace.environment().maySplitStrings();
     }
 
     /// Splits a large string that an earlier release has stored in one row. Call this method when that row is about
     /// to be written anyway.
-    public static void splitIfLarge(Workspace keys, Key key) {
-        if (keys.find(key) instanceof Item(Content.Text(var value), var end, _)
-                && needsChunks(keys, value.bytes())) {
-            put(keys, key, value.bytes(), end);
+    public static void splitIfLarge(Workspace workspace, Key key) {
+        if (workspace.find(key) instanceof Item(Content.Text(var value), var end, _)
+                && needsChunks(workspace, value.bytes())) {
+            put(workspace, key, value.bytes(), end);
         }
     }
 
     /// Returns the length of a string. For a collection, returns the length of its head.
     public static int lengthOf(Content content) {
         return content instanceof Content.Head(var type, var head) && type == CollectionType.STRING
-                ? Chunks.lengthIn(head)
+                ? Chunks.lengthFromHead(head)
                 : content.value().length();
     }
 
@@ -108,7 +108,7 @@ public final class StoredString {
     }
 
     public int length() {
-        return chunks == null ? whole.length : chunks.length();
+        return chunks == null ? unsplitBytes.length : chunks.length();
     }
 
     /// Returns a copy of the bytes from `from` (inclusive) to `to` (exclusive). Bytes after the end of the string
@@ -116,14 +116,14 @@ public final class StoredString {
     ///
     /// @throws Aborted if the range is too large to hold in memory
     public byte[] read(int from, int to) {
-        long readable = Math.min(Math.max(valueBytesMax, READABLE_BYTES), keys.bytesMax());
-        if (chunks != null && to - from > readable) {
-            if (keys.isAcrossGroups()) {
-                throw keys.tooLarge();
+        long readLimitBytes = Math.min(Math.max(valueBytesMax, READABLE_BYTES), workspace.bytesMax());
+        if (chunks != null && to - from > readLimitBytes) {
+            if (workspace.isAcrossGroups()) {
+                throw workspace.tooLargeError();
             }
             throw new Aborted(
                     "TOOLARGE",
-                    "the command needs " + (to - from) + " bytes of a string at once, and the limit is " + readable
+                    "the command needs " + (to - from) + " bytes of a string at once, and the limit is " + readLimitBytes
                             + " (murmur.redis.value-bytes-max); nothing was done. Read it in parts with GETRANGE");
         }
         byte[] bytes = new byte[to - from];
@@ -144,14 +144,14 @@ public final class StoredString {
     public void scan(int from, int to, Visitor visitor) {
         visit(from, to, (offset, piece) -> {
             // For a string in one row, the script package estimates the cost itself.
-            keys.spend(chunks == null ? 0 : piece.length / SCANNED_BYTES_PER_STEP);
-            return visitor.take(offset, piece);
+            workspace.spendSteps(chunks == null ? 0 : piece.length / SCANNED_BYTES_PER_STEP);
+            return visitor.visit(offset, piece);
         });
     }
 
     private void visit(int from, int to, Visitor visitor) {
         if (chunks == null) {
-            visitor.take(0, whole);
+            visitor.visit(0, unsplitBytes);
         } else if (from < to) {
             chunks.visit(from, to, visitor);
         }
@@ -161,18 +161,18 @@ public final class StoredString {
     ///
     /// @throws CommandError if the string would become too long
     public void write(long offset, byte[] part) {
-        boolean maySplit = chunks != null || keys.environment().maySplitStrings();
+        boolean maySplit = chunks != null || workspace.environment().maySplitStrings();
         if (offset > (maySplit ? LENGTH_MAX : valueBytesMax) - part.length) {
             throw Invocation.tooLongError();
         }
         int newLength = Math.max(length(), (int) offset + part.length);
         if (chunks == null && maySplit && newLength > EDITED_ROW_BYTES_MAX) {
-            chunks = Chunks.replacing(keys, key, whole);
+            chunks = Chunks.replacing(workspace, key, unsplitBytes);
         }
         if (chunks == null) {
             // Copy before the first change, because the array of the stored row must not be modified.
-            whole = isChanged && newLength == whole.length ? whole : Arrays.copyOf(whole, newLength);
-            System.arraycopy(part, 0, whole, (int) offset, part.length);
+            unsplitBytes = isChanged && newLength == unsplitBytes.length ? unsplitBytes : Arrays.copyOf(unsplitBytes, newLength);
+            System.arraycopy(part, 0, unsplitBytes, (int) offset, part.length);
         } else {
             chunks.write((int) offset, part);
         }
@@ -186,10 +186,10 @@ public final class StoredString {
             return;
         }
         if (chunks == null) {
-            keys.put(key, Item.text(whole).until(expiresAt));
+            workspace.put(key, Item.text(unsplitBytes).withExpiry(expiresAt));
         } else {
             chunks.save(expiresAt);
         }
-        keys.emitEvent(Notice.TEXT, event, key);
+        workspace.emitEvent(Notice.TEXT, event, key);
     }
 }

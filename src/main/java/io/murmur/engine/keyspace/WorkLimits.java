@@ -4,7 +4,7 @@ package io.murmur.engine.keyspace;
 ///
 /// @param millis the maximum execution time
 /// @param scriptSteps the maximum work of all its scripts together. One step is about one Lua instruction; see
-///     [Workspace#spend]
+///     [Workspace#spendSteps]
 /// @param scriptBytes the maximum memory that a script may hold
 public record WorkLimits(int millis, long scriptSteps, long scriptBytes) {
 

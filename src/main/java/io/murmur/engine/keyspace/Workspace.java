@@ -25,7 +25,7 @@ public final class Workspace {
     // Work is counted in steps. One step is about one Lua instruction; see #spendSteps.
     private static final int STEPS_PER_CHECK = 1 << 16;
     private static final int KEY_STEPS = 10;
-    private static final int GATHER_STEPS = 4;
+    private static final int RESERVE_STEPS = 4;
     private static final int LISTED_ROW_STEPS = 40;
 
     private static final int LAST_PAGE_ROWS = 500;
@@ -46,13 +46,13 @@ public final class Workspace {
     private final List<Notice> notices = new ArrayList<>();
     private final Lookups lookups;
     private long changedBytes;
-    private long gatheredBytes;
+    private long reservedBytes;
     private long fieldRemovalBytes;
     private long steps;
-    private long checkedSteps;
+    private long stepsAtLastCheck;
     private long validUntilMillis = Item.NEVER;
     /// The bit mask of the databases that may be flushed; see [FlushPermit].
-    private int flushable;
+    private int flushableDatabases;
     private @Nullable Blocked blocked;
     private @Nullable Aborted refusal;
 
@@ -66,7 +66,7 @@ public final class Workspace {
     ///
     /// @param wallMillis the time that decides what has expired. It is the same for all commands in this workspace
     /// @param bytesMax the limit on the changed bytes, and separately on the bytes that are read into memory (see
-    ///     [#gather])
+    ///     [#reserveMemory])
     public Workspace(
             StoredKeys stored, long wallMillis, CommandEnvironment environment, RandomGenerator random, long bytesMax) {
         this.stored = stored;
@@ -123,7 +123,7 @@ public final class Workspace {
 
     /// Returns the item of `key`, or null if the key does not exist. An expired key is deleted.
     public @Nullable Item find(Key key) {
-        spend(KEY_STEPS);
+        spendSteps(KEY_STEPS);
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
         if (found != null && stored.isFlushed(key) && !changes.containsKey(key)) {
             // A flush is in progress and has not reached this key yet. Clients must already see the key as deleted.
@@ -131,7 +131,7 @@ public final class Workspace {
             found = null;
         }
         boolean hasEnded = found != null && found.hasEndedAt(wallMillis);
-        lookups.lookedUp(key, found != null && !hasEnded);
+        lookups.recordLookup(key, found != null && !hasEnded);
         if (found == null) {
             return null;
         } else if (!hasEnded) {
@@ -140,13 +140,13 @@ public final class Workspace {
         }
         discard(key, found);
         // The events depend on what came first: the expiry of the key itself, or that of the last field of a hash.
-        if (found.expiresAt() <= found.fields().last()) {
+        if (found.expiresAt() <= found.fieldExpiry().latest()) {
             lookups.expired(key);
             // If this is the expired marker of a garbage page, free that page. For other keys the call does nothing.
-            new Pages(this, key).collect();
+            new Pages(this, key).collectGarbage();
             emitEvent(Notice.EXPIRED, "expired", key);
         } else {
-            lookups.fieldsExpired();
+            lookups.recordExpiredFields();
             emitEvent(CollectionType.HASH.letter(), "hexpired", key);
             emitEvent(Notice.GENERIC, "del", key);
         }
@@ -156,13 +156,13 @@ public final class Workspace {
     /// Removes some expired fields of a hash. Only the first lookup of a key may do this, because afterwards a
     /// command may hold the key's [Elements].
     private @Nullable Item removeExpiredFields(Key key, Item item) {
-        long bytesLeft = Math.min(FIELD_REMOVAL_BYTES_MAX, bytesMax / FIELD_REMOVAL_DIVISOR) - fieldRemovalBytes;
-        if (bytesLeft <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
+        long remainingBytes = Math.min(FIELD_REMOVAL_BYTES_MAX, bytesMax / FIELD_REMOVAL_DIVISOR) - fieldRemovalBytes;
+        if (remainingBytes <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
             return item;
         }
         fieldRemovalBytes +=
-                new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item)).removeExpired(wallMillis, bytesLeft);
-        lookups.fieldsExpired();
+                new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item)).removeExpired(wallMillis, remainingBytes);
+        lookups.recordExpiredFields();
         return changes.get(key);
     }
 
@@ -173,23 +173,23 @@ public final class Workspace {
 
     /// Returns whether a key from [#pageAfter] exists. An expired key is deleted, so that it does not reappear if
     /// the time moves back.
-    public boolean hasListed(Key key, Item item) {
+    public boolean listedKeyExists(Key key, Item item) {
         return !(item.hasEndedAt(wallMillis) || stored.isFlushed(key)) || has(key);
     }
 
     /// Returns the next page of keys, like [StoredKeys#pageAfter], with the changes applied. The items may have
     /// expired.
-    public NavigableMap<Key, @Nullable Item> pageAfter(int databases, Key key, int rows) {
-        NavigableMap<Key, @Nullable Item> page = stored.pageAfter(databases, key, rows);
+    public NavigableMap<Key, @Nullable Item> pageAfter(int databaseMask, Key key, int rows) {
+        NavigableMap<Key, @Nullable Item> page = stored.pageAfter(databaseMask, key, rows);
         (page.isEmpty() ? changes.tailMap(key, false) : changes.subMap(key, false, page.lastKey(), true))
                 .forEach((changed, item) -> {
-                    if (changed.isIn(databases)) {
+                    if (changed.isInAnyOf(databaseMask)) {
                         page.put(changed, item);
                     }
                 });
         // The storage engine skips deleted rows without reporting them, mostly on the last page. Charge that page
         // extra.
-        spend((long) LISTED_ROW_STEPS * (page.isEmpty() ? LAST_PAGE_ROWS : page.size()));
+        spendSteps((long) LISTED_ROW_STEPS * (page.isEmpty() ? LAST_PAGE_ROWS : page.size()));
         // Check the time after each page, because values are read together with their keys and may be large.
         checkTime();
         return page;
@@ -199,9 +199,9 @@ public final class Workspace {
     /// Lua instruction in Redis, about 2.5 ns.
     ///
     /// @throws Aborted if the command has exceeded its time limit
-    public void spend(long count) {
+    public void spendSteps(long count) {
         steps += count;
-        if (steps >= checkedSteps + STEPS_PER_CHECK) {
+        if (steps >= stepsAtLastCheck + STEPS_PER_CHECK) {
             checkTime();
         }
     }
@@ -213,18 +213,18 @@ public final class Workspace {
 
     /// Checks the time limit; see [StoredKeys#checkTime].
     public void checkTime() {
-        checkedSteps = steps;
+        stepsAtLastCheck = steps;
         stored.checkTime();
     }
 
     /// Replaces the item of a key. If the new item has already expired, the next lookup deletes it.
     public void put(Key key, Item item) {
         // Reading the old item may cost a disk access. It is needed only to free its pages or to publish an event.
-        boolean mustLook = stored.mayHavePages(key)
+        boolean needsOldItem = stored.mayHavePages(key)
                 || changes.containsKey(key)
                 || environment.wantsEvents(Notice.EXPIRED)
                 || environment.wantsEvents(Notice.NEW);
-        if (mustLook && !delete(key)) {
+        if (needsOldItem && !delete(key)) {
             emitEvent(Notice.NEW, "new", key);
         }
         write(key, item);
@@ -232,7 +232,7 @@ public final class Workspace {
 
     /// Changes the expiry time of an existing key.
     public void setExpiry(Key key, long expiresAt) {
-        write(key, Objects.requireNonNull(find(key)).until(expiresAt));
+        write(key, Objects.requireNonNull(find(key)).withExpiry(expiresAt));
     }
 
     /// Renames an existing key, and replaces any key that has the new name.
@@ -277,9 +277,9 @@ public final class Workspace {
         new Pages(this, key).free(item);
     }
 
-    /// Returns whether a command may access a key; see [StoredKeys#holds].
-    boolean holds(Key key) {
-        return stored.holds(key, environment);
+    /// Returns whether a command may access a key; see [StoredKeys#mayAccess].
+    boolean mayAccess(Key key) {
+        return stored.mayAccess(key, environment);
     }
 
     /// Returns the key of a hidden row in the same group as `owner`.
@@ -288,7 +288,7 @@ public final class Workspace {
     }
 
     /// Adds the changes and notices of another workspace, without reading any key.
-    public void adopt(Map<Key, @Nullable Item> rows, List<Notice> otherNotices) {
+    public void addChanges(Map<Key, @Nullable Item> rows, List<Notice> otherNotices) {
         rows.forEach(this::write);
         notices.addAll(otherNotices);
         changedBytes += (long) OVERHEAD_BYTES * otherNotices.size();
@@ -297,18 +297,18 @@ public final class Workspace {
     /// Writes or deletes a single row. Unlike [#put], this method neither frees pages nor publishes events.
     public void write(Key key, @Nullable Item item) {
         int count = changes.size();
-        Item before = changes.put(key, item);
+        Item oldItem = changes.put(key, item);
         // The key is counted only for the first change of a row.
         changedBytes += (changes.size() == count ? 0 : 1 + key.length())
                 + (item == null ? 0 : item.weight())
-                - (before == null ? 0 : before.weight());
+                - (oldItem == null ? 0 : oldItem.weight());
         checkChangeLimit(0);
     }
 
     /// Records a keyspace event, if its class is enabled.
-    public void emitEvent(char kind, String event, Key key) {
-        if (environment.wantsEvents(kind) && !HiddenKeys.isHidden(key)) {
-            addNotice(new Notice.KeyEvent(kind, event, key), key.length());
+    public void emitEvent(char eventClass, String event, Key key) {
+        if (environment.wantsEvents(eventClass) && !HiddenKeys.isHidden(key)) {
+            addNotice(new Notice.KeyEvent(eventClass, event, key), key.length());
         }
     }
 
@@ -326,27 +326,27 @@ public final class Workspace {
     /// collection may be larger than the heap.
     ///
     /// @throws Aborted if the limit is exceeded
-    public void gather(long bytes) {
-        spend(GATHER_STEPS);
-        gatheredBytes += OVERHEAD_BYTES + bytes;
-        if (gatheredBytes > bytesMax) {
-            throw tooLarge();
+    public void reserveMemory(long bytes) {
+        spendSteps(RESERVE_STEPS);
+        reservedBytes += OVERHEAD_BYTES + bytes;
+        if (reservedBytes > bytesMax) {
+            throw tooLargeError();
         }
     }
 
-    /// Reverses [#gather] for an element that the command has dropped.
-    public void release(long bytes) {
-        gatheredBytes -= OVERHEAD_BYTES + bytes;
+    /// Reverses [#reserveMemory] for an element that the command has dropped.
+    public void releaseMemory(long bytes) {
+        reservedBytes -= OVERHEAD_BYTES + bytes;
     }
 
-    /// Returns the limit on the changed bytes, which is also the limit for [#gather].
+    /// Returns the limit on the changed bytes, which is also the limit for [#reserveMemory].
     long bytesMax() {
         return bytesMax;
     }
 
-    /// Returns the number of bytes that [#gather] still accepts.
-    public long gatherableBytes() {
-        return bytesMax - gatheredBytes;
+    /// Returns the number of bytes that [#reserveMemory] still accepts.
+    public long availableMemoryBytes() {
+        return bytesMax - reservedBytes;
     }
 
     /// Checks that `bytes` more bytes can be changed without exceeding the limit.
@@ -354,7 +354,7 @@ public final class Workspace {
     /// @throws Aborted if the limit would be exceeded
     public void checkChangeLimit(long bytes) {
         if (changedBytes + bytes > bytesMax) {
-            throw tooLarge();
+            throw tooLargeError();
         }
     }
 
@@ -364,7 +364,7 @@ public final class Workspace {
     }
 
     /// Returns the error for exceeding [#bytesMax].
-    Aborted tooLarge() {
+    Aborted tooLargeError() {
         if (isAcrossGroups()) {
             return new Aborted(
                     "TOOLARGE",
@@ -379,12 +379,12 @@ public final class Workspace {
     }
 
     /// Permits a flush of these databases; see [FlushPermit].
-    void permitFlush(int databases) {
-        flushable = databases;
+    void permitFlush(int databaseMask) {
+        flushableDatabases = databaseMask;
     }
 
-    boolean mayFlush(int databases) {
-        return (databases & ~flushable) == 0;
+    boolean mayFlush(int databaseMask) {
+        return (databaseMask & ~flushableDatabases) == 0;
     }
 
     /// Records that a command has failed only because its keys are in different groups, so that [#checkTransaction]

@@ -28,8 +28,8 @@ public final class ListCommands {
         commands.put("RPUSHX", call -> push(call, false, false));
         commands.put("LPOP", call -> pop(call, true));
         commands.put("RPOP", call -> pop(call, false));
-        commands.put("BLPOP", call -> waitForOne(call, true));
-        commands.put("BRPOP", call -> waitForOne(call, false));
+        commands.put("BLPOP", call -> popBlocking(call, true));
+        commands.put("BRPOP", call -> popBlocking(call, false));
         commands.put("LMPOP", call -> popMany(call, false));
         commands.put("BLMPOP", call -> popMany(call, true));
         commands.put("RPOPLPUSH", call -> move(call, false, true, false));
@@ -45,14 +45,14 @@ public final class ListCommands {
     }
 
     static Elements list(Invocation call, int index) {
-        return Elements.of(call.keys(), call.key(index), CollectionType.LIST);
+        return Elements.of(call.workspace(), call.key(index), CollectionType.LIST);
     }
 
-    private static Reply push(Invocation call, boolean isLeft, boolean creates) {
+    private static Reply push(Invocation call, boolean isLeft, boolean createsIfMissing) {
         Elements list = list(call, 1);
-        if (creates || list.exists()) {
+        if (createsIfMissing || list.exists()) {
             for (int i = 2; i < call.request().size(); i++) {
-                list.insert(isLeft ? 0 : list.size(), call.request().at(i));
+                list.insert(isLeft ? 0 : list.size(), call.request().bytesAt(i));
             }
             list.save(isLeft ? "lpush" : "rpush");
         }
@@ -64,32 +64,32 @@ public final class ListCommands {
         if (size > 3) {
             throw call.arityError();
         }
-        long count = size == 3 ? call.count(2) : 1;
+        long count = size == 3 ? call.parseCount(2) : 1;
         Elements list = list(call, 1);
         return size == 3 && !list.exists()
                 ? Replies.NULL_ARRAY
-                : CollectionReplies.oneOrAll(call, take(list, isLeft, count));
+                : CollectionReplies.singleOrArray(call, removeFromEnd(list, isLeft, count));
     }
 
-    private static Reply waitForOne(Invocation call, boolean isLeft) {
-        return POPPING.waitForOne(
+    private static Reply popBlocking(Invocation call, boolean isLeft) {
+        return POPPING.popOneBlocking(
                 call,
                 list -> Reply.array(
-                        Reply.bulk(list.key().name()), take(list, isLeft, 1).getFirst()));
+                        Reply.bulk(list.key().name()), removeFromEnd(list, isLeft, 1).getFirst()));
     }
 
-    private static Reply popMany(Invocation call, boolean waits) {
-        return POPPING.many(call, waits, (list, isLeft, count) -> new Reply.Array(take(list, isLeft, count)));
+    private static Reply popMany(Invocation call, boolean isBlocking) {
+        return POPPING.popMany(call, isBlocking, (list, isLeft, count) -> new Reply.Array(removeFromEnd(list, isLeft, count)));
     }
 
-    private static List<Reply> take(Elements list, boolean isLeft, long count) {
+    private static List<Reply> removeFromEnd(Elements list, boolean isLeft, long count) {
         Ranks ranks = Ranks.atEnd(isLeft, count, list.size());
-        List<Reply> taken = toReplies(list, ranks);
-        if (!taken.isEmpty()) {
+        List<Reply> popped = toReplies(list, ranks);
+        if (!popped.isEmpty()) {
             list.remove(ranks.from(), ranks.to());
             list.save(isLeft ? "lpop" : "rpop");
         }
-        return isLeft ? taken : taken.reversed();
+        return isLeft ? popped : popped.reversed();
     }
 
     private static List<Reply> toReplies(Elements list, Ranks ranks) {
@@ -98,16 +98,16 @@ public final class ListCommands {
                 .toList();
     }
 
-    private static Reply move(Invocation call, boolean waits) {
-        return move(call, POPPING.isFirst(call.request(), 3), POPPING.isFirst(call.request(), 4), waits);
+    private static Reply move(Invocation call, boolean isBlocking) {
+        return move(call, POPPING.isFirst(call.request(), 3), POPPING.isFirst(call.request(), 4), isBlocking);
     }
 
-    private static Reply move(Invocation call, boolean fromLeft, boolean toLeft, boolean waits) {
-        long timeoutMillis = waits ? Popping.timeoutMillis(call, call.request().size() - 1) : 0;
+    private static Reply move(Invocation call, boolean fromLeft, boolean toLeft, boolean isBlocking) {
+        long timeoutMillis = isBlocking ? Popping.timeoutMillis(call, call.request().size() - 1) : 0;
         Elements source = list(call, 1);
         if (!source.exists()) {
-            if (waits) {
-                call.keys().block(new Blocked(List.of(source.key()), timeoutMillis, call.request()));
+            if (isBlocking) {
+                call.workspace().block(new Blocked(List.of(source.key()), timeoutMillis, call.request()));
             }
             return Replies.NULL;
         }
@@ -123,14 +123,14 @@ public final class ListCommands {
     }
 
     /// Converts the index in argument 2 to a rank. The result is negative if the list has no such element.
-    private static long rankIn(Elements list, Invocation call) {
+    private static long parseRank(Elements list, Invocation call) {
         long index = call.request().number(2);
         return index >= list.size() ? -1 : index < 0 ? list.size() + index : index;
     }
 
     private static Reply get(Invocation call) {
         Elements list = list(call, 1);
-        long rank = list.exists() ? rankIn(list, call) : -1;
+        long rank = list.exists() ? parseRank(list, call) : -1;
         return rank < 0 ? Replies.NULL : Reply.bulk(list.at(rank).value());
     }
 
@@ -139,12 +139,12 @@ public final class ListCommands {
         if (!list.exists()) {
             throw new CommandError("no such key");
         }
-        long rank = rankIn(list, call);
+        long rank = parseRank(list, call);
         if (rank < 0) {
             throw new CommandError("index out of range");
         }
         list.remove(rank, rank + 1);
-        list.insert(rank, call.request().at(3));
+        list.insert(rank, call.request().bytesAt(3));
         list.save("lset");
         return Replies.OK;
     }

@@ -33,9 +33,9 @@ final class ListSearch {
         List<Long> found = new ArrayList<>();
         Ranks ranks = Ranks.atEnd(!isBackward, scanLimit == 0 ? list.size() : scanLimit, list.size());
         list.visit(ranks.from(), ranks.to(), isBackward, (rank, element) -> {
-            if (Arrays.equals(element.value(), call.request().at(index))) {
+            if (Arrays.equals(element.value(), call.request().bytesAt(index))) {
                 // Charge the fixed overhead of one result against the memory limit.
-                call.keys().gather(0);
+                call.workspace().reserveMemory(0);
                 found.add(rank);
             }
             return count <= 0 || found.size() < count;
@@ -53,7 +53,7 @@ final class ListSearch {
         if (pivot.isEmpty()) {
             return Reply.number(list.exists() ? -1 : 0);
         }
-        list.insert(pivot.getFirst() + (isAfter ? 1 : 0), call.request().at(4));
+        list.insert(pivot.getFirst() + (isAfter ? 1 : 0), call.request().bytesAt(4));
         list.save("linsert");
         return Reply.number(list.size());
     }
@@ -81,11 +81,11 @@ final class ListSearch {
         for (int i = 3; i < request.size(); i += 2) {
             boolean hasValue = i + 1 < request.size();
             if (hasValue && request.is(i, "RANK")) {
-                rank = rankAt(request, i + 1);
+                rank = parseRank(request, i + 1);
             } else if (hasValue && request.is(i, "COUNT")) {
-                count = call.atLeast(0, i + 1, "COUNT can't be negative");
+                count = call.parseAtLeast(0, i + 1, "COUNT can't be negative");
             } else if (hasValue && request.is(i, "MAXLEN")) {
-                scanLimit = call.atLeast(0, i + 1, "MAXLEN can't be negative");
+                scanLimit = call.parseAtLeast(0, i + 1, "MAXLEN can't be negative");
             } else {
                 throw Invocation.syntaxError();
             }
@@ -106,8 +106,8 @@ final class ListSearch {
         return count >= 0 ? new Reply.Array(found) : found.isEmpty() ? Replies.NULL : found.getFirst();
     }
 
-    private static long rankAt(Request request, int index) {
-        long rank = RandomElements.negatable(request, index);
+    private static long parseRank(Request request, int index) {
+        long rank = RandomElements.parseNegatable(request, index);
         if (rank == 0) {
             throw new CommandError("RANK can't be zero: use 1 to start from the first match, 2 from the second ... "
                     + "or use negative to start from the end of the list");

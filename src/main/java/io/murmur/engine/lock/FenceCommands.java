@@ -21,44 +21,44 @@ import java.util.List;
 /// the key is deleted. Otherwise a stale writer could create the key again.
 record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
 
-    private static final int SHOWN_BYTES = 64;
+    private static final int QUOTED_KEY_BYTES_MAX = 64;
 
     /// Executes `KV.FENCE token command [argument...]`. A read also raises the fence, so that an earlier holder of
     /// the lock cannot change data that the new holder has read.
     Reply fence(Invocation call) {
-        long token = Tokens.at(call, 1);
-        Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
-        Workspace keys = call.keys();
+        long token = Tokens.parse(call, 1);
+        Request wrappedCommand = call.request().subRequest(LockCommands.FENCED_COMMAND_INDEX);
+        Workspace workspace = call.workspace();
         List<Key> fencesToRaise = new ArrayList<>();
-        for (int at : keyPositions(fenced)) {
-            Key fence = HiddenKeys.fence(call.key(call.database(), fenced.at(at)));
-            long seen = Tokens.read(keys, fence);
-            if (seen > token && safeguards.has(Safeguard.REFUSE_STALE_TOKEN)) {
+        for (int position : keyPositions(wrappedCommand)) {
+            Key fence = HiddenKeys.fence(call.key(call.database(), wrappedCommand.bytesAt(position)));
+            long highestToken = Tokens.read(workspace, fence);
+            if (highestToken > token && safeguards.has(Safeguard.REFUSE_STALE_TOKEN)) {
                 throw new CommandError(
                         "FENCED",
-                        "the key '" + fenced.text(at, SHOWN_BYTES) + "' has seen the token " + seen
+                        "the key '" + wrappedCommand.text(position, QUOTED_KEY_BYTES_MAX) + "' has seen the token " + highestToken
                                 + ", which is higher than " + token + "; not executed");
-            } else if (seen < token) {
+            } else if (highestToken < token) {
                 fencesToRaise.add(fence);
             }
         }
-        long changedBefore = keys.changedBytes();
-        Reply reply = engine.run(fenced, keys, call.client());
+        long changedBefore = workspace.changedBytes();
+        Reply reply = engine.run(wrappedCommand, workspace, call.client());
         // Also raise the fences after an error if something was written, because a script can fail after a write.
-        if (!(reply instanceof Reply.Failure) || keys.changedBytes() != changedBefore) {
-            fencesToRaise.forEach(fence -> Tokens.write(keys, fence, token));
+        if (!(reply instanceof Reply.Failure) || workspace.changedBytes() != changedBefore) {
+            fencesToRaise.forEach(fence -> Tokens.write(workspace, fence, token));
         }
         return reply;
     }
 
-    private List<Integer> keyPositions(Request fenced) {
-        CommandFacts facts = table.find(fenced.at(0));
+    private List<Integer> keyPositions(Request wrappedCommand) {
+        CommandFacts facts = table.find(wrappedCommand.bytesAt(0));
         if (facts != null && table.isContainer(facts)) {
-            facts = table.findSubcommand(fenced);
+            facts = table.findSubcommand(wrappedCommand);
         }
-        List<Integer> positions = facts == null || !facts.accepts(fenced.size()) || !engine.knows(fenced.at(0))
+        List<Integer> positions = facts == null || !facts.acceptsArgumentCount(wrappedCommand.size()) || !engine.hasCommand(wrappedCommand.bytesAt(0))
                 ? List.of()
-                : facts.keys().in(fenced);
+                : facts.keys().positionsIn(wrappedCommand);
         if (positions.isEmpty()) {
             throw new CommandError("KV.FENCE needs a valid command with keys");
         }
@@ -68,8 +68,8 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
     /// Executes `KV.UNFENCE key`. Replies with the token of the removed fence, or with 0 if the key had none.
     static Reply unfence(Invocation call) {
         Key fence = HiddenKeys.fence(call.key(1));
-        long seen = Tokens.read(call.keys(), fence);
-        call.keys().delete(fence);
-        return Reply.number(seen);
+        long highestToken = Tokens.read(call.workspace(), fence);
+        call.workspace().delete(fence);
+        return Reply.number(highestToken);
     }
 }

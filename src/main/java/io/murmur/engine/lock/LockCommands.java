@@ -27,7 +27,7 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     public static final String FENCE = "KV.FENCE";
 
     /// The position of the command that [#FENCE] wraps.
-    public static final int FENCED_COMMAND_AT = 2;
+    public static final int FENCED_COMMAND_INDEX = 2;
 
     /// The internal command `KV.TOKEN token`, which raises the last token of a group to at least `token`. A Raft
     /// group replies with the resulting token, so `KV.TOKEN 0` only reads it. Nodes send this command for backups
@@ -39,7 +39,7 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
 
     public static final List<String> NAMES = List.of("KV.LOCK", "KV.RENEW", "KV.UNLOCK", FENCE, "KV.UNFENCE");
 
-    public static final Reply NOT_YET = new Reply.Failure(
+    public static final Reply UPGRADE_REQUIRED = new Reply.Failure(
             "NOTSUPPORTED",
             "not all members of the cluster run a version with locks and fencing tokens; upgrade all of them first");
 
@@ -49,47 +49,47 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
     /// The parsed value of a lock.
     ///
     /// @param token the fencing token, or 0 if the string does not have the format of a lock
-    private record Held(long token, String owner) {}
+    private record LockValue(long token, String owner) {}
 
     @Override
     public void addTo(NameTable<Command> commands, Engine engine) {
         FenceCommands fences = new FenceCommands(table, engine, safeguards);
         // In the same order as NAMES.
-        List<Command> all =
+        List<Command> implementations =
                 List.of(this::lock, LockCommands::renew, LockCommands::unlock, fences::fence, FenceCommands::unfence);
         for (int i = 0; i < NAMES.size(); i++) {
-            Command command = all.get(i);
-            commands.put(NAMES.get(i), call -> call.keys().environment().hasLocks() ? command.run(call) : NOT_YET);
+            Command command = implementations.get(i);
+            commands.put(NAMES.get(i), call -> call.workspace().environment().hasLocks() ? command.run(call) : UPGRADE_REQUIRED);
         }
         commands.put(
                 RAISE_TOKEN,
-                call -> Reply.number(Tokens.raise(call.keys(), call.request().number(1))));
+                call -> Reply.number(Tokens.raise(call.workspace(), call.request().number(1))));
     }
 
     /// Executes `KV.LOCK key owner milliseconds`. If the owner already holds the lock, it receives the same token
     /// again, so a retry is safe.
     private Reply lock(Invocation call) {
         Key key = call.key(1);
-        String owner = new String(call.request().at(2), StandardCharsets.ISO_8859_1);
-        long expiresAt = Expiry.PX.valueExpiryAt(call, 3);
+        String owner = new String(call.request().bytesAt(2), StandardCharsets.ISO_8859_1);
+        long expiresAt = Expiry.PX.parseValueExpiry(call, 3);
         if (owner.isEmpty()) {
             throw new CommandError("the owner of a lock must not be empty");
         }
-        Held held = lockAt(call, key);
-        if (held == null) {
-            long token = Tokens.issue(call.keys(), safeguards);
+        LockValue currentLock = readLock(call, key);
+        if (currentLock == null) {
+            long token = Tokens.issue(call.workspace(), safeguards);
             call.set(key, (token + ":" + owner).getBytes(StandardCharsets.ISO_8859_1), expiresAt);
             return Reply.number(token);
-        } else if (!held.owner().equals(owner)) {
+        } else if (!currentLock.owner().equals(owner)) {
             return Replies.NULL;
         }
         call.setExpiry(key, expiresAt);
-        return Reply.number(held.token());
+        return Reply.number(currentLock.token());
     }
 
     /// Executes `KV.RENEW key token milliseconds`.
     private static Reply renew(Invocation call) {
-        long expiresAt = Expiry.PX.valueExpiryAt(call, 3);
+        long expiresAt = Expiry.PX.parseValueExpiry(call, 3);
         if (!isHeld(call)) {
             return Replies.ZERO;
         }
@@ -104,13 +104,13 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
 
     /// Returns whether the lock named in argument 1 has the token in argument 2.
     private static boolean isHeld(Invocation call) {
-        long token = Tokens.at(call, 2);
-        Held held = lockAt(call, call.key(1));
-        return held != null && held.token() == token;
+        long token = Tokens.parse(call, 2);
+        LockValue currentLock = readLock(call, call.key(1));
+        return currentLock != null && currentLock.token() == token;
     }
 
     /// Reads the lock that is stored in a key. Returns null if the key does not exist.
-    private static @Nullable Held lockAt(Invocation call, Key key) {
+    private static @Nullable LockValue readLock(Invocation call, Key key) {
         Value value = call.text(key);
         if (value == null) {
             return null;
@@ -121,6 +121,6 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
                 && colon <= TOKEN_DIGITS_MAX
                 && text.charAt(0) != '0'
                 && text.chars().limit(colon).allMatch(digit -> digit >= '0' && digit <= '9');
-        return isLock ? new Held(Long.parseLong(text, 0, colon, 10), text.substring(colon + 1)) : new Held(0, "");
+        return isLock ? new LockValue(Long.parseLong(text, 0, colon, 10), text.substring(colon + 1)) : new LockValue(0, "");
     }
 }

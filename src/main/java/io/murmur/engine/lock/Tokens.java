@@ -14,11 +14,11 @@ final class Tokens {
 
     private static final long MAX = LockCommands.TOKEN_MAX;
 
-    private static final long PER_MILLI = 1_000;
+    private static final long TOKENS_PER_MILLI = 1_000;
 
     /// The highest time that is used for tokens. Even if a clock is centuries ahead, a trillion more tokens remain
     /// available.
-    private static final long MILLIS_MAX = (MAX - (1L << 40)) / PER_MILLI;
+    private static final long MILLIS_MAX = (MAX - (1L << 40)) / TOKENS_PER_MILLI;
 
     private static final String INVALID_TOKEN = "a fencing token is an integer from 1 to " + MAX;
 
@@ -26,29 +26,29 @@ final class Tokens {
 
     /// Issues a new token. The stored counter guarantees that it exceeds all earlier tokens, regardless of the
     /// clocks. The token is also derived from the time, which matters only if the counter was lost.
-    static long issue(Workspace keys, Safeguards safeguards) {
-        long last = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? read(keys, HiddenKeys.LAST_TOKEN) : 0;
-        long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME) ? Math.min(keys.wallMillis(), MILLIS_MAX) : 0;
-        if (last >= MAX) {
+    static long issue(Workspace workspace, Safeguards safeguards) {
+        long lastToken = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? read(workspace, HiddenKeys.LAST_TOKEN) : 0;
+        long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME) ? Math.min(workspace.wallMillis(), MILLIS_MAX) : 0;
+        if (lastToken >= MAX) {
             throw new CommandError("all fencing tokens are used up");
         }
-        long token = Math.max(last + 1, millis * PER_MILLI);
-        write(keys, HiddenKeys.LAST_TOKEN, token);
+        long token = Math.max(lastToken + 1, millis * TOKENS_PER_MILLI);
+        write(workspace, HiddenKeys.LAST_TOKEN, token);
         return token;
     }
 
     /// Ensures that all later tokens exceed `token`. Returns the last token, which never decreases.
-    static long raise(Workspace keys, long token) {
-        long last = read(keys, HiddenKeys.LAST_TOKEN);
-        if (token > last) {
-            write(keys, HiddenKeys.LAST_TOKEN, token);
+    static long raise(Workspace workspace, long token) {
+        long lastToken = read(workspace, HiddenKeys.LAST_TOKEN);
+        if (token > lastToken) {
+            write(workspace, HiddenKeys.LAST_TOKEN, token);
         }
-        return Math.max(last, token);
+        return Math.max(lastToken, token);
     }
 
     /// Parses the token in argument `index`.
-    static long at(Invocation call, int index) {
-        long token = call.atLeast(1, index, INVALID_TOKEN);
+    static long parse(Invocation call, int index) {
+        long token = call.parseAtLeast(1, index, INVALID_TOKEN);
         if (token > MAX) {
             throw new CommandError(INVALID_TOKEN);
         }
@@ -56,11 +56,11 @@ final class Tokens {
     }
 
     /// Returns the token in a hidden row, or 0 if the row does not exist.
-    static long read(Workspace keys, Key row) {
-        return Pages.numberIn(keys.find(row));
+    static long read(Workspace workspace, Key row) {
+        return Pages.decodeCounter(workspace.find(row));
     }
 
-    static void write(Workspace keys, Key row, long token) {
-        keys.put(row, Pages.counterAt(token));
+    static void write(Workspace workspace, Key row, long token) {
+        workspace.put(row, Pages.encodeCounter(token));
     }
 }

@@ -18,13 +18,13 @@ import java.util.List;
 public record Members(Elements elements) {
     /// Up to this size, a set of integers is returned in numeric order. Redis does the same, and some programs rely
     /// on it.
-    private static final int SORTED_MAX = 512;
+    private static final int SORTED_SIZE_MAX = 512;
 
     public static Members of(Workspace keys, Key key) {
         return new Members(Elements.of(keys, key, CollectionType.SET));
     }
 
-    public boolean has(byte[] member) {
+    public boolean contains(byte[] member) {
         return elements.get(HashedNames.of(member)) != null;
     }
 
@@ -32,7 +32,7 @@ public record Members(Elements elements) {
     ///
     /// @return whether the member is new
     public boolean add(byte[] member) {
-        boolean isNew = !has(member);
+        boolean isNew = !contains(member);
         if (isNew) {
             elements.put(HashedNames.of(member), Value.EMPTY.bytes());
         }
@@ -49,8 +49,8 @@ public record Members(Elements elements) {
 
     static List<byte[]> membersOf(List<Element> stored) {
         List<byte[]> members = stored.stream().map(HashedNames::memberOf).toList();
-        boolean areNumbers = members.size() <= SORTED_MAX && members.stream().allMatch(Members::isInteger);
-        return areNumbers
+        boolean isSmallIntegerSet = members.size() <= SORTED_SIZE_MAX && members.stream().allMatch(Members::isInteger);
+        return isSmallIntegerSet
                 ? members.stream()
                         .sorted(Comparator.comparingLong(member -> Long.parseLong(textOf(member))))
                         .toList()

@@ -24,20 +24,20 @@ enum SetAlgebra {
 
     static void addTo(NameTable<Command> commands) {
         for (SetAlgebra operation : values()) {
-            commands.put(operation.name(), operation::show);
+            commands.put(operation.name(), operation::replyWithResult);
             commands.put(operation.name() + "STORE", operation::store);
         }
         commands.put("SINTERCARD", SetAlgebra::count);
     }
 
-    private Reply show(Invocation call) {
+    private Reply replyWithResult(Invocation call) {
         return new Reply.Set(SetCommands.toReplies(
-                Members.membersOf(result(call, 1, call.request().size(), 0))));
+                Members.membersOf(compute(call, 1, call.request().size(), 0))));
     }
 
     private Reply store(Invocation call) {
-        Elements target = Elements.replacing(call.keys(), call.key(1), CollectionType.SET);
-        result(call, 2, call.request().size(), 0).forEach(element -> target.put(element.name(), element.value()));
+        Elements target = Elements.replacing(call.workspace(), call.key(1), CollectionType.SET);
+        compute(call, 2, call.request().size(), 0).forEach(element -> target.put(element.name(), element.value()));
         target.save(call.name());
         return Reply.number(target.size());
     }
@@ -45,29 +45,29 @@ enum SetAlgebra {
     /// Executes `SINTERCARD numkeys key... [LIMIT limit]`.
     private static Reply count(Invocation call) {
         Request request = call.request();
-        long keys = call.atLeast(1, 1, "numkeys should be greater than 0");
-        if (keys > request.size() - 2) {
+        long keyCount = call.parseAtLeast(1, 1, "numkeys should be greater than 0");
+        if (keyCount > request.size() - 2) {
             throw new CommandError("Number of keys can't be greater than number of args");
         }
-        int end = 2 + (int) keys;
+        int end = 2 + (int) keyCount;
         long limit = 0;
         for (int i = end; i < request.size(); i += 2) {
             if (i + 1 == request.size() || !request.is(i, "LIMIT")) {
                 throw Invocation.syntaxError();
             }
-            limit = call.atLeast(0, i + 1, "LIMIT can't be negative");
+            limit = call.parseAtLeast(0, i + 1, "LIMIT can't be negative");
         }
-        return Reply.number(SINTER.result(call, 2, end, limit).size());
+        return Reply.number(SINTER.compute(call, 2, end, limit).size());
     }
 
     /// Applies this operation to the keys in the arguments from `from` (inclusive) to `to` (exclusive).
     ///
     /// @param limit the number of results after which to stop, or 0 for no limit
-    private List<Element> result(Invocation call, int from, int to, long limit) {
+    private List<Element> compute(Invocation call, int from, int to, long limit) {
         List<Elements> sets = new ArrayList<>();
         for (Key key : call.keysAt(from, to)) {
-            call.gather(key);
-            sets.add(Members.of(call.keys(), key).elements());
+            call.findAndReserve(key);
+            sets.add(Members.of(call.workspace(), key).elements());
         }
         // An intersection scans its smallest set, and a difference its first set. Each member is then looked up in
         // the other sets. A union scans all sets.
@@ -75,17 +75,17 @@ enum SetAlgebra {
             sets.sort(Comparator.comparingLong(Elements::size));
         }
         int scannedCount = this == SUNION ? sets.size() : 1;
-        List<Elements> probed = sets.subList(scannedCount, sets.size());
+        List<Elements> probedSets = sets.subList(scannedCount, sets.size());
         TreeSet<Element> found = new TreeSet<>(Comparator.comparing(Element::name, Arrays::compareUnsigned));
-        Elements.Visitor keep = (_, element) -> {
+        Elements.Visitor collector = (_, element) -> {
             // For an intersection the member must be in all other sets, and for a difference in none.
-            if (probed.stream().allMatch(other -> (other.get(element.name()) != null) == (this == SINTER))
+            if (probedSets.stream().allMatch(other -> (other.get(element.name()) != null) == (this == SINTER))
                     && found.add(element)) {
-                call.keys().gather(element.name().length);
+                call.workspace().reserveMemory(element.name().length);
             }
             return limit == 0 || found.size() < limit;
         };
-        sets.subList(0, scannedCount).forEach(set -> set.visit(0, set.size(), false, keep));
+        sets.subList(0, scannedCount).forEach(set -> set.visit(0, set.size(), false, collector));
         return List.copyOf(found);
     }
 }

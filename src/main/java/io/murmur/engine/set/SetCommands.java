@@ -20,12 +20,12 @@ public final class SetCommands {
         commands.put("SREM", SetCommands::remove);
         commands.put("SCARD", call -> Reply.number(set(call).elements().size()));
         commands.put(
-                "SISMEMBER", call -> Reply.number(set(call).has(call.request().at(2)) ? 1 : 0));
-        commands.put("SMISMEMBER", SetCommands::hasEach);
+                "SISMEMBER", call -> Reply.number(set(call).contains(call.request().bytesAt(2)) ? 1 : 0));
+        commands.put("SMISMEMBER", SetCommands::containsEach);
         commands.put("SMEMBERS", call -> new Reply.Set(toReplies(set(call).all())));
         commands.put("SMOVE", SetCommands::move);
         commands.put("SPOP", SetCommands::pop);
-        commands.put("SRANDMEMBER", SetCommands::showRandom);
+        commands.put("SRANDMEMBER", SetCommands::randomMembers);
         commands.put(
                 "SSCAN",
                 call -> HashedNames.scan(call, CollectionType.SET, page -> toReplies(Members.membersOf(page))));
@@ -33,7 +33,7 @@ public final class SetCommands {
     }
 
     private static Members set(Invocation call) {
-        return Members.of(call.keys(), call.key(1));
+        return Members.of(call.workspace(), call.key(1));
     }
 
     static List<Reply> toReplies(List<byte[]> members) {
@@ -42,17 +42,17 @@ public final class SetCommands {
 
     private static Reply add(Invocation call) {
         Members set = set(call);
-        return CollectionReplies.changed(call, set.elements(), set::add);
+        return CollectionReplies.applyAndCount(call, set.elements(), set::add);
     }
 
     private static Reply remove(Invocation call) {
         Members set = set(call);
-        return CollectionReplies.changed(call, set.elements(), set::remove);
+        return CollectionReplies.applyAndCount(call, set.elements(), set::remove);
     }
 
-    private static Reply hasEach(Invocation call) {
+    private static Reply containsEach(Invocation call) {
         Members set = set(call);
-        return CollectionReplies.forEach(call, member -> Reply.number(set.has(member) ? 1 : 0));
+        return CollectionReplies.replyPerArgument(call, member -> Reply.number(set.contains(member) ? 1 : 0));
     }
 
     private static Reply move(Invocation call) {
@@ -60,8 +60,8 @@ public final class SetCommands {
         if (!source.elements().exists()) {
             return Replies.ZERO;
         }
-        Members target = Members.of(call.keys(), call.key(2));
-        byte[] member = call.request().at(3);
+        Members target = Members.of(call.workspace(), call.key(2));
+        byte[] member = call.request().bytesAt(3);
         boolean wasMember = source.remove(member);
         // If source and target are the same key, nothing is saved, so the removal above has no effect.
         if (wasMember && !call.key(1).equals(call.key(2))) {
@@ -73,34 +73,34 @@ public final class SetCommands {
         return Reply.number(wasMember ? 1 : 0);
     }
 
-    private static List<byte[]> draw(Invocation call, Members set, long count) {
+    private static List<byte[]> drawRandom(Invocation call, Members set, long count) {
         return RandomElements.draw(
                         set.elements(),
                         set.elements().size(),
                         count,
-                        call.keys().random())
+                        call.workspace().random())
                 .stream()
                 .map(HashedNames::memberOf)
                 .toList();
     }
 
     private static Reply pop(Invocation call) {
-        int size = call.request().size();
-        if (size > 3) {
+        int argumentCount = call.request().size();
+        if (argumentCount > 3) {
             throw Invocation.syntaxError();
         }
-        long count = size == 3 ? call.count(2) : 1;
+        long count = argumentCount == 3 ? call.parseCount(2) : 1;
         Members set = set(call);
-        List<byte[]> drawn = draw(call, set, count);
+        List<byte[]> drawn = drawRandom(call, set, count);
         if (!drawn.isEmpty()) {
             drawn.forEach(set::remove);
             set.elements().save("spop");
         }
-        return size == 3 ? new Reply.Set(toReplies(drawn)) : CollectionReplies.oneOrAll(call, toReplies(drawn));
+        return argumentCount == 3 ? new Reply.Set(toReplies(drawn)) : CollectionReplies.singleOrArray(call, toReplies(drawn));
     }
 
-    private static Reply showRandom(Invocation call) {
-        long count = RandomElements.countOf(call.request(), null);
-        return CollectionReplies.oneOrAll(call, toReplies(draw(call, set(call), count)));
+    private static Reply randomMembers(Invocation call) {
+        long count = RandomElements.parseCount(call.request(), null);
+        return CollectionReplies.singleOrArray(call, toReplies(drawRandom(call, set(call), count)));
     }
 }

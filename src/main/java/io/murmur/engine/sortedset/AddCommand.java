@@ -26,24 +26,24 @@ public final class AddCommand {
     private final EnumSet<Option> options = EnumSet.noneOf(Option.class);
     private final List<Scored> members = new ArrayList<>();
 
-    private AddCommand(Request request, boolean increments) {
-        if (increments) {
+    private AddCommand(Request request, boolean isIncrement) {
+        if (isIncrement) {
             options.add(Option.INCR);
         }
-        int at = 2;
-        while (at < request.size() && parseOption(request, at)) {
-            at++;
+        int index = 2;
+        while (index < request.size() && parseOption(request, index)) {
+            index++;
         }
-        check(request.size() - at);
-        for (; at < request.size(); at += 2) {
+        validate(request.size() - index);
+        for (; index < request.size(); index += 2) {
             members.add(new Scored(
-                    Value.ofOwned(request.at(at + 1)), Reals.parse(request.at(at), "value is not a valid float")));
+                    Value.ofOwned(request.bytesAt(index + 1)), Reals.parse(request.bytesAt(index), "value is not a valid float")));
         }
     }
 
-    private boolean parseOption(Request request, int at) {
+    private boolean parseOption(Request request, int index) {
         for (Option option : Option.values()) {
-            if (request.is(at, option.name())) {
+            if (request.is(index, option.name())) {
                 options.add(option);
                 return true;
             }
@@ -55,54 +55,54 @@ public final class AddCommand {
         return options.contains(option);
     }
 
-    private void check(int arguments) {
-        if (arguments == 0 || arguments % 2 != 0) {
+    private void validate(int argumentCount) {
+        if (argumentCount == 0 || argumentCount % 2 != 0) {
             throw Invocation.syntaxError();
         } else if (has(Option.NX) && has(Option.XX)) {
             throw new CommandError("XX and NX options at the same time are not compatible");
         } else if (has(Option.NX) ? has(Option.GT) || has(Option.LT) : has(Option.GT) && has(Option.LT)) {
             throw new CommandError("GT, LT, and/or NX options at the same time are not compatible");
-        } else if (has(Option.INCR) && arguments > 2) {
+        } else if (has(Option.INCR) && argumentCount > 2) {
             throw new CommandError("INCR option supports a single increment-element pair");
         }
     }
 
-    public static Reply run(Invocation call, boolean increments) {
-        return new AddCommand(call.request(), increments).addTo(Ranking.of(call.keys(), call.key(1)));
+    public static Reply run(Invocation call, boolean isIncrement) {
+        return new AddCommand(call.request(), isIncrement).addTo(Ranking.of(call.workspace(), call.key(1)));
     }
 
     private Reply addTo(Ranking set) {
         long sizeBefore = set.size();
-        int changed = 0;
-        Reply last = Replies.NULL;
+        int changedCount = 0;
+        Reply lastScoreReply = Replies.NULL;
         for (Scored entry : members) {
-            Double before = set.scoreOf(entry.member().bytes());
-            double score = before != null && has(Option.INCR) ? before + entry.score() : entry.score();
-            if (allows(before, score)) {
-                last = new Reply.Real(score);
-                if (before == null || before != score) {
+            Double oldScore = set.scoreOf(entry.member().bytes());
+            double score = oldScore != null && has(Option.INCR) ? oldScore + entry.score() : entry.score();
+            if (allows(oldScore, score)) {
+                lastScoreReply = new Reply.Real(score);
+                if (oldScore == null || oldScore != score) {
                     set.put(entry.member().bytes(), score);
-                    changed++;
+                    changedCount++;
                 }
             }
         }
-        if (changed > 0) {
+        if (changedCount > 0) {
             set.elements().save(has(Option.INCR) ? "zincr" : "zadd");
         }
-        return has(Option.INCR) ? last : Reply.number(has(Option.CH) ? changed : set.size() - sizeBefore);
+        return has(Option.INCR) ? lastScoreReply : Reply.number(has(Option.CH) ? changedCount : set.size() - sizeBefore);
     }
 
     /// Returns whether the options allow this score to be written.
     ///
-    /// @param before the current score of the member, or null if the member is new
-    private boolean allows(@Nullable Double before, double score) {
-        if (before == null || has(Option.NX)) {
+    /// @param oldScore the current score of the member, or null if the member is new
+    private boolean allows(@Nullable Double oldScore, double score) {
+        if (oldScore == null || has(Option.NX)) {
             // A new member is added unless XX was given. With NX, an existing member is never changed.
-            return before == null && !has(Option.XX);
+            return oldScore == null && !has(Option.XX);
         }
         if (Double.isNaN(score)) {
             throw new CommandError("resulting score is not a number (NaN)");
         }
-        return !(has(Option.GT) && score <= before) && !(has(Option.LT) && score >= before);
+        return !(has(Option.GT) && score <= oldScore) && !(has(Option.LT) && score >= oldScore);
     }
 }

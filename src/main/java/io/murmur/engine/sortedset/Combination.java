@@ -35,7 +35,7 @@ final class Combination {
     }
 
     /// What the command does with the resulting members.
-    private enum Result {
+    private enum OutputMode {
         RETURNED,
         STORED,
         COUNTED
@@ -47,8 +47,8 @@ final class Combination {
             return isSorted ? new Ranking(elements).size() : elements.size();
         }
 
-        Scored scored(Element element) {
-            return isSorted ? Ranking.scored(element) : new Scored(Value.ofOwned(HashedNames.memberOf(element)), 1);
+        Scored toScored(Element element) {
+            return isSorted ? Ranking.decode(element) : new Scored(Value.ofOwned(HashedNames.memberOf(element)), 1);
         }
 
         @Nullable
@@ -56,37 +56,37 @@ final class Combination {
             if (isSorted) {
                 return new Ranking(elements).scoreOf(member.bytes());
             }
-            return new Members(elements).has(member.bytes()) ? 1.0 : null;
+            return new Members(elements).contains(member.bytes()) ? 1.0 : null;
         }
     }
 
     private final Invocation call;
     private final Operation operation;
-    private final Result result;
+    private final OutputMode outputMode;
     private final List<Source> sources = new ArrayList<>();
-    private final Map<Value, Double> found = new TreeMap<>();
+    private final Map<Value, Double> scoresByMember = new TreeMap<>();
     private DoubleBinaryOperator aggregate = Combination::sum;
     private boolean withScores;
     private long limit;
 
-    private Combination(Invocation call, Operation operation, Result result) {
+    private Combination(Invocation call, Operation operation, OutputMode outputMode) {
         this.call = call;
         this.operation = operation;
-        this.result = result;
+        this.outputMode = outputMode;
     }
 
     static void addTo(NameTable<Command> commands) {
         for (Operation operation : Operation.values()) {
-            commands.put(operation.name(), call -> new Combination(call, operation, Result.RETURNED).run());
-            commands.put(operation.name() + "STORE", call -> new Combination(call, operation, Result.STORED).run());
+            commands.put(operation.name(), call -> new Combination(call, operation, OutputMode.RETURNED).run());
+            commands.put(operation.name() + "STORE", call -> new Combination(call, operation, OutputMode.STORED).run());
         }
-        commands.put("ZINTERCARD", call -> new Combination(call, Operation.ZINTER, Result.COUNTED).run());
+        commands.put("ZINTERCARD", call -> new Combination(call, Operation.ZINTER, OutputMode.COUNTED).run());
     }
 
     private Reply run() {
-        int keysAt = result == Result.STORED ? 3 : 2;
-        readSources(keysAt);
-        readOptions(call.request(), keysAt + sources.size());
+        int firstKeyIndex = outputMode == OutputMode.STORED ? 3 : 2;
+        parseSources(firstKeyIndex);
+        parseOptions(call.request(), firstKeyIndex + sources.size());
         if (operation != Operation.ZDIFF) {
             // Sort by size, so that an intersection scans the smallest set, and sums are rounded in the same order as
             // in Redis.
@@ -94,27 +94,27 @@ final class Combination {
         }
         for (Source source : operation == Operation.ZUNION ? sources : sources.subList(0, 1)) {
             source.elements().visit(0, source.size(), false, (_, element) -> {
-                take(source.scored(element), source.weight());
-                return limit == 0 || found.size() < limit;
+                accumulate(source.toScored(element), source.weight());
+                return limit == 0 || scoresByMember.size() < limit;
             });
         }
-        List<Scored> members = found.entrySet().stream()
+        List<Scored> members = scoresByMember.entrySet().stream()
                 // Adding 0.0 turns a negative zero into zero.
-                .map(one -> new Scored(one.getKey(), one.getValue() + 0.0))
+                .map(candidate -> new Scored(candidate.getKey(), candidate.getValue() + 0.0))
                 .sorted(Scored.ORDER)
                 .toList();
-        return switch (result) {
-            case RETURNED -> Scored.shown(call, members, withScores);
-            case STORED -> Ranking.store(call.keys(), call.key(1), members, call.name());
+        return switch (outputMode) {
+            case RETURNED -> Scored.replies(call, members, withScores);
+            case STORED -> Ranking.store(call.workspace(), call.key(1), members, call.name());
             case COUNTED -> Reply.number(members.size());
         };
     }
 
     /// Adds a member of a scanned source to the result, unless the other sources exclude it.
-    private void take(Scored one, double weight) {
-        double score = numberOrZero(one.score() * weight);
+    private void accumulate(Scored candidate, double weight) {
+        double score = nanToZero(candidate.score() * weight);
         for (int i = 1; operation != Operation.ZUNION && i < sources.size(); i++) {
-            Double other = sources.get(i).scoreOf(one.member());
+            Double other = sources.get(i).scoreOf(candidate.member());
             // An intersection drops a member that another source lacks. A difference drops a member that another
             // source has.
             if ((other == null) == (operation == Operation.ZINTER)) {
@@ -124,67 +124,67 @@ final class Combination {
                     ? score
                     : aggregate.applyAsDouble(score, other * sources.get(i).weight());
         }
-        call.keys().gather(one.member().length());
-        found.merge(one.member(), score, aggregate::applyAsDouble);
+        call.workspace().reserveMemory(candidate.member().length());
+        scoresByMember.merge(candidate.member(), score, aggregate::applyAsDouble);
     }
 
-    private static double sum(double one, double other) {
-        return numberOrZero(one + other);
+    private static double sum(double candidate, double other) {
+        return nanToZero(candidate + other);
     }
 
-    private static double numberOrZero(double score) {
+    private static double nanToZero(double score) {
         return Double.isNaN(score) ? 0 : score;
     }
 
-    private void readSources(int keysAt) {
-        long count = call.request().number(keysAt - 1);
+    private void parseSources(int firstKeyIndex) {
+        long count = call.request().number(firstKeyIndex - 1);
         if (count < 1) {
             throw new CommandError("at least 1 input key is needed for '" + call.name() + "' command");
-        } else if (count > call.request().size() - keysAt) {
+        } else if (count > call.request().size() - firstKeyIndex) {
             throw Invocation.syntaxError();
         }
-        for (Key key : call.keysAt(keysAt, keysAt + (int) count)) {
-            Item item = call.gather(key);
+        for (Key key : call.keysAt(firstKeyIndex, firstKeyIndex + (int) count)) {
+            Item item = call.findAndReserve(key);
             boolean isPlain =
                     item != null && item.content() instanceof Content.Head head && head.type() == CollectionType.SET;
             sources.add(new Source(
-                    Elements.of(call.keys(), key, isPlain ? CollectionType.SET : CollectionType.SORTED_SET),
+                    Elements.of(call.workspace(), key, isPlain ? CollectionType.SET : CollectionType.SORTED_SET),
                     !isPlain,
                     1));
         }
     }
 
-    private void readOptions(Request request, int from) {
-        boolean hasScores = operation != Operation.ZDIFF && result != Result.COUNTED;
+    private void parseOptions(Request request, int from) {
+        boolean hasScores = operation != Operation.ZDIFF && outputMode != OutputMode.COUNTED;
         for (int i = from; i < request.size(); i++) {
             int remaining = request.size() - 1 - i;
             if (hasScores && remaining >= sources.size() && request.is(i, "WEIGHTS")) {
-                for (int at = 0; at < sources.size(); at++) {
-                    Source source = sources.get(at);
+                for (int index = 0; index < sources.size(); index++) {
+                    Source source = sources.get(index);
                     sources.set(
-                            at,
+                            index,
                             new Source(
                                     source.elements(),
                                     source.isSorted(),
-                                    Reals.parse(request.at(++i), "weight value is not a float")));
+                                    Reals.parse(request.bytesAt(++i), "weight value is not a float")));
                 }
             } else if (hasScores && remaining > 0 && request.is(i, "AGGREGATE")) {
-                aggregate = aggregateAt(request, ++i);
-            } else if (result == Result.RETURNED && request.is(i, "WITHSCORES")) {
+                aggregate = parseAggregate(request, ++i);
+            } else if (outputMode == OutputMode.RETURNED && request.is(i, "WITHSCORES")) {
                 withScores = true;
-            } else if (result == Result.COUNTED && remaining > 0 && request.is(i, "LIMIT")) {
-                limit = call.atLeast(0, ++i, "LIMIT can't be negative");
+            } else if (outputMode == OutputMode.COUNTED && remaining > 0 && request.is(i, "LIMIT")) {
+                limit = call.parseAtLeast(0, ++i, "LIMIT can't be negative");
             } else {
                 throw Invocation.syntaxError();
             }
         }
     }
 
-    private static DoubleBinaryOperator aggregateAt(Request request, int at) {
-        return switch (request.text(at).toUpperCase(Locale.ROOT)) {
+    private static DoubleBinaryOperator parseAggregate(Request request, int index) {
+        return switch (request.text(index).toUpperCase(Locale.ROOT)) {
             case "SUM" -> Combination::sum;
-            case "MIN" -> (one, other) -> other < one ? other : one;
-            case "MAX" -> (one, other) -> other > one ? other : one;
+            case "MIN" -> (candidate, other) -> other < candidate ? other : candidate;
+            case "MAX" -> (candidate, other) -> other > candidate ? other : candidate;
             default -> throw Invocation.syntaxError();
         };
     }

@@ -16,43 +16,43 @@ enum RangeBy {
     /// rank.
     LEX;
 
-    /// Parses the two bounds that start at argument `at`, and returns a function that resolves them for a set.
+    /// Parses the two bounds that start at argument `index`, and returns a function that resolves them for a set.
     /// Parsing is a separate step, because an invalid bound must be reported before a wrong key type.
     ///
     /// @param isReversed whether the upper bound comes first
-    Function<Ranking, Ranks> parse(Request request, int at, boolean isReversed) {
+    Function<Ranking, Ranks> parse(Request request, int index, boolean isReversed) {
         if (this == RANK) {
-            long first = request.number(at);
-            long last = request.number(at + 1);
+            long first = request.number(index);
+            long last = request.number(index + 1);
             return set -> {
                 Ranks ranks = Ranks.between(first, last, set.size());
                 return isReversed ? new Ranks(set.size() - ranks.to(), set.size() - ranks.from()) : ranks;
             };
         }
-        byte[] min = request.at(isReversed ? at + 1 : at);
-        byte[] max = request.at(isReversed ? at : at + 1);
+        byte[] min = request.bytesAt(isReversed ? index + 1 : index);
+        byte[] max = request.bytesAt(isReversed ? index : index + 1);
         ToLongFunction<Ranking> from = this == SCORE ? byScore(min, false) : byMember(min, false);
         ToLongFunction<Ranking> to = this == SCORE ? byScore(max, true) : byMember(max, true);
         return set -> new Ranks(from.applyAsLong(set), to.applyAsLong(set));
     }
 
     private static ToLongFunction<Ranking> byScore(byte[] bound, boolean isUpper) {
-        boolean isOpen = bound.length > 0 && bound[0] == '(';
-        byte[] number = Arrays.copyOfRange(bound, isOpen ? 1 : 0, bound.length);
+        boolean isExclusive = bound.length > 0 && bound[0] == '(';
+        byte[] number = Arrays.copyOfRange(bound, isExclusive ? 1 : 0, bound.length);
         double score = number.length == 0 ? 0 : Reals.parse(number, "min or max is not a float");
         // Members with exactly this score lie before an exclusive lower bound, and before an inclusive upper bound.
-        return set -> set.countBelow(score, isOpen != isUpper);
+        return set -> set.countBelow(score, isExclusive != isUpper);
     }
 
     private static ToLongFunction<Ranking> byMember(byte[] bound, boolean isUpper) {
-        int mark = bound.length == 0 ? 0 : bound[0];
-        if (bound.length == 1 && (mark == '-' || mark == '+')) {
-            return set -> mark == '-' ? 0 : set.size();
-        } else if (mark != '(' && mark != '[') {
+        int prefix = bound.length == 0 ? 0 : bound[0];
+        if (bound.length == 1 && (prefix == '-' || prefix == '+')) {
+            return set -> prefix == '-' ? 0 : set.size();
+        } else if (prefix != '(' && prefix != '[') {
             throw new CommandError("min or max not valid string range item");
         }
         // Appending a zero byte gives the smallest member that is greater than this one.
-        byte[] member = Arrays.copyOfRange(bound, 1, bound.length + ((mark == '(') != isUpper ? 1 : 0));
+        byte[] member = Arrays.copyOfRange(bound, 1, bound.length + ((prefix == '(') != isUpper ? 1 : 0));
         return set -> set.countBefore(member);
     }
 }

@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
 ///   therefore the rank of the member.
 /// - In the second half, the name is the [hashed member][HashedNames], and the value is the score.
 public record Ranking(Elements elements) {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_BYTES = {};
     /// The approximate number of bytes that two leaves hold.
     private static final int TWO_LEAVES_BYTES = 700;
 
-    public static Ranking of(Workspace keys, Key key) {
-        return new Ranking(Elements.of(keys, key, CollectionType.SORTED_SET));
+    public static Ranking of(Workspace workspace, Key key) {
+        return new Ranking(Elements.of(workspace, key, CollectionType.SORTED_SET));
     }
 
     /// Replaces the value of a key with a sorted set of these members, and replies with their number.
-    public static Reply store(Workspace keys, Key key, List<Scored> members, String event) {
-        Ranking target = new Ranking(Elements.replacing(keys, key, CollectionType.SORTED_SET));
-        members.forEach(one -> target.put(one.member().bytes(), one.score()));
+    public static Reply store(Workspace workspace, Key key, List<Scored> members, String event) {
+        Ranking target = new Ranking(Elements.replacing(workspace, key, CollectionType.SORTED_SET));
+        members.forEach(entry -> target.put(entry.member().bytes(), entry.score()));
         target.elements().save(event);
         return Reply.number(target.size());
     }
@@ -49,21 +49,21 @@ public record Ranking(Elements elements) {
 
     /// Adds a member, or changes its score.
     public void put(byte[] member, double score) {
-        Double before = scoreOf(member);
+        Double oldScore = scoreOf(member);
         // Update the hashed element first, because the lookup above has just cached its leaf.
         elements.put(
                 HashedNames.of(member),
-                new BytesWriter(Long.BYTES).i64(bitsOf(score)).toByteArray());
-        if (before != null) {
-            elements.remove(nameOf(bitsOf(before), member));
+                new BytesWriter(Long.BYTES).i64(toSortableBits(score)).toByteArray());
+        if (oldScore != null) {
+            elements.remove(nameOf(toSortableBits(oldScore), member));
         }
-        elements.put(nameOf(bitsOf(score), member), NOTHING);
+        elements.put(nameOf(toSortableBits(score), member), EMPTY_BYTES);
     }
 
     boolean remove(byte[] member) {
         Double score = scoreOf(member);
         return score != null
-                && elements.remove(nameOf(bitsOf(score), member))
+                && elements.remove(nameOf(toSortableBits(score), member))
                 && elements.remove(HashedNames.of(member));
     }
 
@@ -77,7 +77,7 @@ public record Ranking(Elements elements) {
             elements.remove(ranks.from(), ranks.to());
         } else {
             slice(ranks)
-                    .forEach(one -> elements.remove(HashedNames.of(one.member().bytes())));
+                    .forEach(entry -> elements.remove(HashedNames.of(entry.member().bytes())));
             elements.remove(ranks.from(), ranks.to());
         }
     }
@@ -105,7 +105,7 @@ public record Ranking(Elements elements) {
 
     /// Returns the number of members that sort before `member` with this score.
     long rankOf(double score, byte[] member) {
-        return elements.rankOf(nameOf(bitsOf(score), member));
+        return elements.rankOf(nameOf(toSortableBits(score), member));
     }
 
     /// Returns the number of members that are lexicographically smaller than `member`. This requires that the rank
@@ -114,16 +114,16 @@ public record Ranking(Elements elements) {
         if (size() == 0) {
             return 0;
         }
-        double lowest = scored(elements.at(0)).score();
+        double lowestScore = decode(elements.at(0)).score();
         // If all members have the same score, one lookup is enough. Otherwise use a binary search by rank.
-        if (countBelow(lowest, true) == size()) {
-            return rankOf(lowest, member);
+        if (countBelow(lowestScore, true) == size()) {
+            return rankOf(lowestScore, member);
         }
         long from = 0;
         long to = size();
         while (from < to) {
             long middle = (from + to) >>> 1;
-            if (Arrays.compareUnsigned(scored(elements.at(middle)).member().bytes(), member) < 0) {
+            if (Arrays.compareUnsigned(decode(elements.at(middle)).member().bytes(), member) < 0) {
                 from = middle + 1;
             } else {
                 to = middle;
@@ -134,17 +134,17 @@ public record Ranking(Elements elements) {
 
     /// Returns the number of members with a lower score. With `orEqual`, members with an equal score also count.
     public long countBelow(double score, boolean orEqual) {
-        return elements.rankOf(nameOf(bitsOf(score) + (orEqual ? 1 : 0), NOTHING));
+        return elements.rankOf(nameOf(toSortableBits(score) + (orEqual ? 1 : 0), EMPTY_BYTES));
     }
 
     public List<Scored> slice(Ranks ranks) {
         return elements.slice(ranks.from(), ranks.to()).stream()
-                .map(Ranking::scored)
+                .map(Ranking::decode)
                 .toList();
     }
 
     /// Decodes the member and the score from an element of either half.
-    public static Scored scored(Element element) {
+    public static Scored decode(Element element) {
         // Only the elements of the second half have a value.
         if (element.value().length > 0) {
             return new Scored(
@@ -165,7 +165,7 @@ public record Ranking(Elements elements) {
 
     /// Encodes a score so that the unsigned order of the bits matches the numeric order. Negative zero is encoded
     /// as zero.
-    private static long bitsOf(double score) {
+    private static long toSortableBits(double score) {
         long bits = Double.doubleToLongBits(score + 0.0);
         return bits < 0 ? ~bits : bits | Long.MIN_VALUE;
     }

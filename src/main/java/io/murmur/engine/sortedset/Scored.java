@@ -14,19 +14,19 @@ public record Scored(Value member, double score) {
             Comparator.comparingDouble(Scored::score).thenComparing(Scored::member);
 
     /// Converts members to a flat list of replies. With `withScores`, each member is followed by its score.
-    static List<Reply> flat(List<Scored> members, boolean withScores) {
-        List<Reply> shown = new ArrayList<>();
+    static List<Reply> toFlatReplies(List<Scored> members, boolean withScores) {
+        List<Reply> replies = new ArrayList<>();
         for (Scored entry : members) {
-            shown.add(Reply.bulk(entry.member().bytes()));
+            replies.add(Reply.bulk(entry.member().bytes()));
             if (withScores) {
-                shown.add(new Reply.Real(entry.score()));
+                replies.add(new Reply.Real(entry.score()));
             }
         }
-        return shown;
+        return replies;
     }
 
-    static Reply shown(Invocation call, List<Scored> members, boolean withScores) {
+    static Reply replies(Invocation call, List<Scored> members, boolean withScores) {
         return CollectionReplies.pairs(
-                flat(members, withScores), withScores && call.client().isResp3());
+                toFlatReplies(members, withScores), withScores && call.client().isResp3());
     }
 }

@@ -28,29 +28,29 @@ public final class SortedSetCommands {
         commands.put("ZINCRBY", call -> AddCommand.run(call, true));
         commands.put("ZREM", SortedSetCommands::remove);
         commands.put("ZCARD", call -> Reply.number(set(call).size()));
-        commands.put("ZSCORE", call -> score(set(call), call.request().at(2)));
+        commands.put("ZSCORE", call -> score(set(call), call.request().bytesAt(2)));
         commands.put("ZMSCORE", SortedSetCommands::scores);
         commands.put("ZRANK", call -> rank(call, false));
         commands.put("ZREVRANK", call -> rank(call, true));
         commands.put("ZPOPMIN", call -> pop(call, true));
         commands.put("ZPOPMAX", call -> pop(call, false));
-        commands.put("BZPOPMIN", call -> waitForOne(call, true));
-        commands.put("BZPOPMAX", call -> waitForOne(call, false));
+        commands.put("BZPOPMIN", call -> popBlocking(call, true));
+        commands.put("BZPOPMAX", call -> popBlocking(call, false));
         commands.put("ZMPOP", call -> popMany(call, false));
         commands.put("BZMPOP", call -> popMany(call, true));
-        commands.put("ZRANDMEMBER", SortedSetCommands::draw);
-        commands.put("ZSCAN", call -> HashedNames.scan(call, CollectionType.SORTED_SET, SortedSetCommands::page));
+        commands.put("ZRANDMEMBER", SortedSetCommands::randomMembers);
+        commands.put("ZSCAN", call -> HashedNames.scan(call, CollectionType.SORTED_SET, SortedSetCommands::scanPageToReplies));
         RangeCommands.addTo(commands);
         Combination.addTo(commands);
     }
 
     static Ranking set(Invocation call) {
-        return Ranking.of(call.keys(), call.key(1));
+        return Ranking.of(call.workspace(), call.key(1));
     }
 
     private static Reply remove(Invocation call) {
         Ranking set = set(call);
-        return CollectionReplies.changed(call, set.elements(), set::remove);
+        return CollectionReplies.applyAndCount(call, set.elements(), set::remove);
     }
 
     private static Reply score(Ranking set, byte[] member) {
@@ -60,7 +60,7 @@ public final class SortedSetCommands {
 
     private static Reply scores(Invocation call) {
         Ranking set = set(call);
-        return CollectionReplies.forEach(call, member -> score(set, member));
+        return CollectionReplies.replyPerArgument(call, member -> score(set, member));
     }
 
     private static Reply rank(Invocation call, boolean isReversed) {
@@ -72,71 +72,71 @@ public final class SortedSetCommands {
             throw Invocation.syntaxError();
         }
         Ranking set = set(call);
-        Double score = set.scoreOf(request.at(2));
+        Double score = set.scoreOf(request.bytesAt(2));
         if (score == null) {
             return withScore ? Replies.NULL_ARRAY : Replies.NULL;
         }
-        long rank = set.rankOf(score, request.at(2));
+        long rank = set.rankOf(score, request.bytesAt(2));
         Reply rankReply = Reply.number(isReversed ? set.size() - 1 - rank : rank);
         return withScore ? Reply.array(rankReply, new Reply.Real(score)) : rankReply;
     }
 
     /// Pops members, and returns a list in which each member is followed by its score.
-    private static List<Reply> take(Elements elements, boolean isLowest, long count) {
+    private static List<Reply> removeFromEnd(Elements elements, boolean isLowest, long count) {
         Ranking set = new Ranking(elements);
         Ranks ranks = Ranks.atEnd(isLowest, count, set.size());
-        List<Scored> taken = set.slice(ranks);
-        if (!taken.isEmpty()) {
+        List<Scored> popped = set.slice(ranks);
+        if (!popped.isEmpty()) {
             set.remove(ranks);
             elements.save(isLowest ? "zpopmin" : "zpopmax");
         }
-        return Scored.flat(isLowest ? taken : taken.reversed(), true);
+        return Scored.toFlatReplies(isLowest ? popped : popped.reversed(), true);
     }
 
     private static Reply pop(Invocation call, boolean isLowest) {
-        int size = call.request().size();
-        if (size > 3) {
+        int argumentCount = call.request().size();
+        if (argumentCount > 3) {
             throw Invocation.syntaxError();
         }
-        long count = size == 3 ? call.count(2) : 1;
+        long count = argumentCount == 3 ? call.parseCount(2) : 1;
         return CollectionReplies.pairs(
-                take(set(call).elements(), isLowest, count),
+                removeFromEnd(set(call).elements(), isLowest, count),
                 // RESP3 nests the pairs only if the client gave a count.
-                size == 3 && call.client().isResp3());
+                argumentCount == 3 && call.client().isResp3());
     }
 
-    private static Reply waitForOne(Invocation call, boolean isLowest) {
-        return POPPING.waitForOne(call, set -> {
-            List<Reply> taken = take(set, isLowest, 1);
-            return Reply.array(Reply.bulk(set.key().name()), taken.getFirst(), taken.getLast());
+    private static Reply popBlocking(Invocation call, boolean isLowest) {
+        return POPPING.popOneBlocking(call, set -> {
+            List<Reply> popped = removeFromEnd(set, isLowest, 1);
+            return Reply.array(Reply.bulk(set.key().name()), popped.getFirst(), popped.getLast());
         });
     }
 
-    private static Reply popMany(Invocation call, boolean waits) {
-        return POPPING.many(
-                call, waits, (set, isLowest, count) -> CollectionReplies.pairs(take(set, isLowest, count), true));
+    private static Reply popMany(Invocation call, boolean isBlocking) {
+        return POPPING.popMany(
+                call, isBlocking, (set, isLowest, count) -> CollectionReplies.pairs(removeFromEnd(set, isLowest, count), true));
     }
 
-    private static Reply draw(Invocation call) {
-        long count = RandomElements.countOf(call.request(), "WITHSCORES");
+    private static Reply randomMembers(Invocation call) {
+        long count = RandomElements.parseCount(call.request(), "WITHSCORES");
         Ranking set = set(call);
         List<Scored> drawn = RandomElements.draw(
-                        set.elements(), set.size(), count, call.keys().random())
+                        set.elements(), set.size(), count, call.workspace().random())
                 .stream()
-                .map(Ranking::scored)
+                .map(Ranking::decode)
                 .toList();
         return call.request().size() > 3
-                ? Scored.shown(call, drawn, true)
-                : CollectionReplies.oneOrAll(call, Scored.flat(drawn, false));
+                ? Scored.replies(call, drawn, true)
+                : CollectionReplies.singleOrArray(call, Scored.toFlatReplies(drawn, false));
     }
 
     /// Converts one page of `ZSCAN` to replies. `ZSCAN` returns scores as strings, even in RESP3.
-    private static List<Reply> page(List<Element> elements) {
+    private static List<Reply> scanPageToReplies(List<Element> elements) {
         return elements.stream()
-                .map(Ranking::scored)
+                .map(Ranking::decode)
                 .sorted(Scored.ORDER)
-                .flatMap(one ->
-                        Stream.of(Reply.bulk(one.member().bytes()), Reply.bulk(new Reply.Real(one.score()).text())))
+                .flatMap(entry ->
+                        Stream.of(Reply.bulk(entry.member().bytes()), Reply.bulk(new Reply.Real(entry.score()).text())))
                 .toList();
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 /// Parses and executes one `XCLAIM` or `XAUTOCLAIM`. These commands transfer pending entries (delivered, but not
 /// acknowledged) to a consumer, and drop pending entries that were deleted from the stream.
 final class ClaimCommand {
-    private static final int IDS_AT = 5;
+    private static final int FIRST_ID_INDEX = 5;
     private static final int COUNT_DEFAULT = 100;
     private static final long COUNT_MAX = Long.MAX_VALUE / EntryId.BYTES;
 
@@ -27,55 +27,55 @@ final class ClaimCommand {
     private long idleMillisMin;
     private long deliveredMillis;
     /// The delivery count given with `RETRYCOUNT`, or -1.
-    private long deliveries = -1;
+    private long retryCount = -1;
     private boolean isForced;
-    private boolean showsIdsOnly;
+    private boolean isJustId;
 
     ClaimCommand(Invocation call) {
         this.call = call;
         this.request = call.request();
-        this.nowMillis = call.keys().wallMillis();
+        this.nowMillis = call.workspace().wallMillis();
         this.deliveredMillis = nowMillis;
     }
 
     /// Executes `XCLAIM key group consumer idle id... [option...]`.
-    Reply claimNamed() {
-        ConsumerGroup group = ConsumerGroup.at(call, 1, 2, "");
+    Reply claimByIds() {
+        ConsumerGroup group = ConsumerGroup.open(call, 1, 2, "");
         idleMillisMin = request.number(4, "Invalid min-idle-time argument for XCLAIM");
-        int optionsAt = IDS_AT;
-        while (optionsAt < request.size() && EntryId.orNullAt(request, optionsAt) != null) {
-            optionsAt++;
+        int optionsIndex = FIRST_ID_INDEX;
+        while (optionsIndex < request.size() && EntryId.parseArgumentOrNull(request, optionsIndex) != null) {
+            optionsIndex++;
         }
-        EntryId lastId = parseOptions(optionsAt);
+        EntryId lastId = parseOptions(optionsIndex);
         if (group.lastId().isBefore(lastId)) {
-            group.moveTo(lastId, group.entriesRead());
+            group.setPosition(lastId, group.entriesRead());
         }
-        ConsumerGroup.Reader reader = group.touch(request.at(3), nowMillis);
-        for (int at = IDS_AT; at < optionsAt; at++) {
-            claim(group, reader, EntryId.at(request, at));
+        ConsumerGroup.Consumer consumer = group.touch(request.bytesAt(3), nowMillis);
+        for (int index = FIRST_ID_INDEX; index < optionsIndex; index++) {
+            claim(group, consumer, EntryId.parseArgument(request, index));
         }
-        save(group, reader);
+        save(group, consumer);
         return new Reply.Array(claimed);
     }
 
     /// Parses the options of `XCLAIM`, and returns the id given with `LASTID`, or 0-0.
     private EntryId parseOptions(int from) {
         EntryId lastId = EntryId.MIN;
-        for (int at = from; at < request.size(); at++) {
-            if (request.is(at, "FORCE")) {
+        for (int index = from; index < request.size(); index++) {
+            if (request.is(index, "FORCE")) {
                 isForced = true;
-            } else if (request.is(at, "JUSTID")) {
-                showsIdsOnly = true;
-            } else if (call.hasOption(at, "IDLE", 1)) {
-                deliveredMillis = nowMillis - request.number(++at, "Invalid IDLE option argument for XCLAIM");
-            } else if (call.hasOption(at, "TIME", 1)) {
-                deliveredMillis = request.number(++at, "Invalid TIME option argument for XCLAIM");
-            } else if (call.hasOption(at, "RETRYCOUNT", 1)) {
-                deliveries = request.number(++at, "Invalid RETRYCOUNT option argument for XCLAIM");
-            } else if (call.hasOption(at, "LASTID", 1)) {
-                lastId = EntryId.at(request, ++at);
+            } else if (request.is(index, "JUSTID")) {
+                isJustId = true;
+            } else if (call.hasOption(index, "IDLE", 1)) {
+                deliveredMillis = nowMillis - request.number(++index, "Invalid IDLE option argument for XCLAIM");
+            } else if (call.hasOption(index, "TIME", 1)) {
+                deliveredMillis = request.number(++index, "Invalid TIME option argument for XCLAIM");
+            } else if (call.hasOption(index, "RETRYCOUNT", 1)) {
+                retryCount = request.number(++index, "Invalid RETRYCOUNT option argument for XCLAIM");
+            } else if (call.hasOption(index, "LASTID", 1)) {
+                lastId = EntryId.parseArgument(request, ++index);
             } else {
-                throw new CommandError("Unrecognized XCLAIM option '" + request.text(at) + "'");
+                throw new CommandError("Unrecognized XCLAIM option '" + request.text(index) + "'");
             }
         }
         // The client's clock may differ from ours, so an impossible time is replaced instead of rejected.
@@ -86,13 +86,13 @@ final class ClaimCommand {
     /// Executes `XAUTOCLAIM key group consumer idle start [COUNT count] [JUSTID]`.
     Reply claimIdle() {
         idleMillisMin = request.number(4, "Invalid min-idle-time argument for XAUTOCLAIM");
-        EntryId start = EntryId.startAt(request, IDS_AT);
+        EntryId start = EntryId.parseRangeStart(request, FIRST_ID_INDEX);
         long count = COUNT_DEFAULT;
-        for (int at = IDS_AT + 1; at < request.size(); at++) {
-            if (call.hasOption(at, "COUNT", 1)) {
-                count = call.atLeast(1, ++at, "COUNT must be > 0");
-            } else if (request.is(at, "JUSTID")) {
-                showsIdsOnly = true;
+        for (int index = FIRST_ID_INDEX + 1; index < request.size(); index++) {
+            if (call.hasOption(index, "COUNT", 1)) {
+                count = call.parseAtLeast(1, ++index, "COUNT must be > 0");
+            } else if (request.is(index, "JUSTID")) {
+                isJustId = true;
             } else {
                 throw Invocation.syntaxError();
             }
@@ -100,39 +100,39 @@ final class ClaimCommand {
                 throw new CommandError("COUNT must be > 0");
             }
         }
-        ConsumerGroup group = ConsumerGroup.at(call, 1, 2, "");
-        ConsumerGroup.Reader reader = group.touch(request.at(3), nowMillis);
-        List<Element> next = group.pending.first(1, group.pending.between(start, EntryId.MAX));
+        ConsumerGroup group = ConsumerGroup.open(call, 1, 2, "");
+        ConsumerGroup.Consumer consumer = group.touch(request.bytesAt(3), nowMillis);
+        List<Element> nextPending = group.pending.first(1, group.pending.between(start, EntryId.MAX));
         for (long attempts = count * ATTEMPTS_PER_ENTRY;
-                attempts > 0 && !next.isEmpty() && claimed.size() + deleted.size() < count;
+                attempts > 0 && !nextPending.isEmpty() && claimed.size() + deleted.size() < count;
                 attempts--) {
-            EntryId id = EntryId.of(next.getFirst());
-            claim(group, reader, id);
-            next = group.pending.first(1, group.pending.after(id));
+            EntryId id = EntryId.of(nextPending.getFirst());
+            claim(group, consumer, id);
+            nextPending = group.pending.first(1, group.pending.after(id));
         }
-        save(group, reader);
-        EntryId cursor = next.isEmpty() ? EntryId.MIN : EntryId.of(next.getFirst());
+        save(group, consumer);
+        EntryId cursor = nextPending.isEmpty() ? EntryId.MIN : EntryId.of(nextPending.getFirst());
         return Reply.array(cursor.toReply(), new Reply.Array(claimed), new Reply.Array(deleted));
     }
 
-    private void save(ConsumerGroup group, ConsumerGroup.Reader reader) {
+    private void save(ConsumerGroup group, ConsumerGroup.Consumer consumer) {
         if (!claimed.isEmpty()) {
-            group.activate(reader, nowMillis);
+            group.markActive(consumer, nowMillis);
         }
         group.save();
     }
 
-    private void claim(ConsumerGroup group, ConsumerGroup.Reader reader, EntryId id) {
-        ConsumerGroup.Delivery before = group.delivery(id);
-        if (!group.stream.has(id)) {
+    private void claim(ConsumerGroup group, ConsumerGroup.Consumer consumer, EntryId id) {
+        ConsumerGroup.Delivery previousDelivery = group.delivery(id);
+        if (!group.stream.contains(id)) {
             group.acknowledge(id);
             deleted.add(id.toReply());
         // An entry that is not pending is claimed only with FORCE. A pending one must have been idle long enough.
-        } else if (before == null ? isForced : before.idleMillis(nowMillis) >= idleMillisMin) {
+        } else if (previousDelivery == null ? isForced : previousDelivery.idleMillis(nowMillis) >= idleMillisMin) {
             // JUSTID does not count as a delivery.
-            long counted = (before == null ? 1 : before.count()) + (showsIdsOnly ? 0 : 1);
-            group.deliver(id, reader, deliveredMillis, deliveries < 0 ? counted : deliveries);
-            claimed.add(showsIdsOnly ? id.toReply() : group.stream.toReply(id));
+            long deliveryCount = (previousDelivery == null ? 1 : previousDelivery.count()) + (isJustId ? 0 : 1);
+            group.deliver(id, consumer, deliveredMillis, retryCount < 0 ? deliveryCount : retryCount);
+            claimed.add(isJustId ? id.toReply() : group.stream.toReply(id));
         }
     }
 }

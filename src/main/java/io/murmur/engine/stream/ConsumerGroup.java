@@ -21,12 +21,12 @@ final class ConsumerGroup {
     /// @param number the number that stands for the consumer in element names; see [Section]
     /// @param seenMillis the time at which the consumer last tried to read or claim
     /// @param activeMillis the time at which an entry last became pending for the consumer, or [#NEVER_ACTIVE]
-    record Reader(long number, Value name, long seenMillis, long activeMillis) {}
+    record Consumer(long number, Value name, long seenMillis, long activeMillis) {}
 
     /// An entry that was delivered and not acknowledged.
-    record Delivery(EntryId id, long readerNumber, Value readerName, long atMillis, long count) {
+    record Delivery(EntryId id, long consumerNumber, Value consumerName, long deliveredMillis, long count) {
         long idleMillis(long nowMillis) {
-            return Math.max(0, nowMillis - atMillis);
+            return Math.max(0, nowMillis - deliveredMillis);
         }
     }
 
@@ -54,7 +54,7 @@ final class ConsumerGroup {
             throw new CommandError("BUSYGROUP", "Consumer Group name already exists");
         }
         ConsumerGroup group = new ConsumerGroup(stream, name, stream.nextNumber());
-        group.moveTo(lastId, entriesRead);
+        group.setPosition(lastId, entriesRead);
         return group;
     }
 
@@ -65,22 +65,22 @@ final class ConsumerGroup {
 
     /// Opens the group whose key and name are in the given arguments.
     ///
-    /// @param context the text to append to the error message if the group does not exist
-    static ConsumerGroup at(Invocation call, int keyAt, int nameAt, String context) {
+    /// @param errorSuffix the text to append to the error message if the group does not exist
+    static ConsumerGroup open(Invocation call, int keyIndex, int nameIndex, String errorSuffix) {
         Request request = call.request();
-        ConsumerGroup group = find(StoredStream.at(call, keyAt), request.at(nameAt));
+        ConsumerGroup group = find(StoredStream.open(call, keyIndex), request.bytesAt(nameIndex));
         if (group == null) {
             throw new CommandError(
                     "NOGROUP",
-                    "No such key '" + request.text(keyAt) + "' or consumer group '" + request.text(nameAt) + "'"
-                            + context);
+                    "No such key '" + request.text(keyIndex) + "' or consumer group '" + request.text(nameIndex) + "'"
+                            + errorSuffix);
         }
         return group;
     }
 
     /// Opens the group that a request of the form `COMMAND SUBCOMMAND key group` names.
-    static ConsumerGroup ofSubcommand(StoredStream stream, Request request) {
-        ConsumerGroup group = find(stream, request.at(3));
+    static ConsumerGroup openForSubcommand(StoredStream stream, Request request) {
+        ConsumerGroup group = find(stream, request.bytesAt(3));
         if (group == null) {
             throw new CommandError(
                     "NOGROUP",
@@ -91,7 +91,7 @@ final class ConsumerGroup {
 
     static List<ConsumerGroup> allOf(StoredStream stream) {
         return stream.groups.all().stream()
-                .map(one -> read(stream, stream.groups.nameOf(one), one.value()))
+                .map(element -> read(stream, stream.groups.nameOf(element), element.value()))
                 .toList();
     }
 
@@ -114,7 +114,7 @@ final class ConsumerGroup {
     }
 
     /// Sets the last delivered id and the number of entries that the group has read.
-    void moveTo(EntryId id, long read) {
+    void setPosition(EntryId id, long read) {
         lastId = id;
         entriesRead = read;
         stream.groups.put(
@@ -135,63 +135,63 @@ final class ConsumerGroup {
     }
 
     @Nullable
-    Reader reader(byte[] readerName) {
-        byte[] stored = consumers.get(readerName);
-        return stored == null ? null : readerOf(readerName, stored);
+    Consumer consumer(byte[] consumerName) {
+        byte[] stored = consumers.get(consumerName);
+        return stored == null ? null : decodeConsumer(consumerName, stored);
     }
 
-    List<Reader> readers() {
+    List<Consumer> listConsumers() {
         return consumers.all().stream()
-                .map(one -> readerOf(consumers.nameOf(one), one.value()))
+                .map(element -> decodeConsumer(consumers.nameOf(element), element.value()))
                 .toList();
     }
 
-    private static Reader readerOf(byte[] name, byte[] stored) {
+    private static Consumer decodeConsumer(byte[] name, byte[] stored) {
         BytesReader in = new BytesReader(stored);
         long number = in.varint();
         long seenMillis = in.i64();
         // Earlier versions do not store the active time, and ignore it when they read a consumer.
-        return new Reader(number, Value.ofOwned(name), seenMillis, in.isAtEnd() ? seenMillis : in.i64());
+        return new Consumer(number, Value.ofOwned(name), seenMillis, in.isAtEnd() ? seenMillis : in.i64());
     }
 
     /// Updates the time at which a consumer was last seen. Creates the consumer if it does not exist.
-    Reader touch(byte[] readerName, long millis) {
-        Reader known = reader(readerName);
-        hasNewConsumer |= known == null;
+    Consumer touch(byte[] consumerName, long millis) {
+        Consumer existing = consumer(consumerName);
+        hasNewConsumer |= existing == null;
         return store(
-                known == null
-                        ? new Reader(stream.nextNumber(), Value.ofOwned(readerName), millis, NEVER_ACTIVE)
-                        : new Reader(known.number(), known.name(), millis, known.activeMillis()));
+                existing == null
+                        ? new Consumer(stream.nextNumber(), Value.ofOwned(consumerName), millis, NEVER_ACTIVE)
+                        : new Consumer(existing.number(), existing.name(), millis, existing.activeMillis()));
     }
 
     /// Updates the time at which a consumer last received an entry.
-    void activate(Reader reader, long millis) {
-        store(new Reader(reader.number(), reader.name(), reader.seenMillis(), millis));
+    void markActive(Consumer consumer, long millis) {
+        store(new Consumer(consumer.number(), consumer.name(), consumer.seenMillis(), millis));
     }
 
-    private Reader store(Reader reader) {
+    private Consumer store(Consumer consumer) {
         consumers.put(
-                reader.name().bytes(),
+                consumer.name().bytes(),
                 new BytesWriter(3 * Long.BYTES)
-                        .varint(reader.number())
-                        .i64(reader.seenMillis())
-                        .i64(reader.activeMillis())
+                        .varint(consumer.number())
+                        .i64(consumer.seenMillis())
+                        .i64(consumer.activeMillis())
                         .toByteArray());
         isChanged = true;
-        return reader;
+        return consumer;
     }
 
     /// Removes a consumer and its pending entries, and returns the number of those entries.
-    long remove(Reader reader) {
-        List<Element> owned = pendingOf(reader.number()).all();
-        owned.forEach(one -> pending.remove(EntryId.of(one).bytes()));
-        pendingOf(reader.number()).clear();
-        consumers.remove(reader.name().bytes());
-        return owned.size();
+    long remove(Consumer consumer) {
+        List<Element> pendingEntries = pendingOf(consumer.number()).all();
+        pendingEntries.forEach(element -> pending.remove(EntryId.of(element).bytes()));
+        pendingOf(consumer.number()).clear();
+        consumers.remove(consumer.name().bytes());
+        return pendingEntries.size();
     }
 
-    Section pendingOf(long readerNumber) {
-        return new Section(stream.elements, Section.PENDING_BY_CONSUMER, number, readerNumber);
+    Section pendingOf(long consumerNumber) {
+        return new Section(stream.elements, Section.PENDING_BY_CONSUMER, number, consumerNumber);
     }
 
     /// Returns the delivery of an entry, or null if the entry is not pending.
@@ -214,18 +214,18 @@ final class ConsumerGroup {
     }
 
     /// Makes an entry pending for a consumer, and removes it from its previous consumer.
-    void deliver(EntryId id, Reader to, long atMillis, long count) {
-        Delivery before = delivery(id);
-        if (before != null) {
-            pendingOf(before.readerNumber()).remove(id.bytes());
+    void deliver(EntryId id, Consumer recipient, long deliveredMillis, long count) {
+        Delivery previousDelivery = delivery(id);
+        if (previousDelivery != null) {
+            pendingOf(previousDelivery.consumerNumber()).remove(id.bytes());
         }
-        pendingOf(to.number()).put(id.bytes(), Value.EMPTY.bytes());
+        pendingOf(recipient.number()).put(id.bytes(), Value.EMPTY.bytes());
         pending.put(
                 id.bytes(),
-                new BytesWriter(2 * Long.BYTES + to.name().length())
-                        .varint(to.number())
-                        .bytes(to.name().bytes())
-                        .i64(atMillis)
+                new BytesWriter(2 * Long.BYTES + recipient.name().length())
+                        .varint(recipient.number())
+                        .bytes(recipient.name().bytes())
+                        .i64(deliveredMillis)
                         .varint(count)
                         .toByteArray());
         isChanged = true;
@@ -233,13 +233,13 @@ final class ConsumerGroup {
 
     /// Removes an entry from the pending entries, and returns whether it was pending.
     boolean acknowledge(EntryId id) {
-        Delivery before = delivery(id);
-        if (before != null) {
+        Delivery previousDelivery = delivery(id);
+        if (previousDelivery != null) {
             pending.remove(id.bytes());
-            pendingOf(before.readerNumber()).remove(id.bytes());
+            pendingOf(previousDelivery.consumerNumber()).remove(id.bytes());
             isChanged = true;
         }
-        return before != null;
+        return previousDelivery != null;
     }
 
     /// Saves the stream if a read, claim or acknowledgement has changed the group.

@@ -20,39 +20,39 @@ record EntryId(long millis, long sequence) {
     private static final int TEXT_BYTES_MAX = 127;
 
     /// Parses the id in argument `index`. A missing sequence number defaults to 0.
-    static EntryId at(Request request, int index) {
-        return parse(textAt(request, index), 0);
+    static EntryId parseArgument(Request request, int index) {
+        return parse(argumentText(request, index), 0);
     }
 
-    /// Parses an id like [#at], but returns null if the argument is not an id.
-    static @Nullable EntryId orNullAt(Request request, int index) {
-        return parseOrNull(textAt(request, index), 0);
+    /// Parses an id like [#parseArgument], but returns null if the argument is not an id.
+    static @Nullable EntryId parseArgumentOrNull(Request request, int index) {
+        return parseOrNull(argumentText(request, index), 0);
     }
 
     /// Parses all arguments from `from` onwards as ids.
-    static List<EntryId> allFrom(Request request, int from) {
+    static List<EntryId> parseAll(Request request, int from) {
         return IntStream.range(from, request.size())
-                .mapToObj(index -> at(request, index))
+                .mapToObj(index -> parseArgument(request, index))
                 .toList();
     }
 
     /// Parses the start of a range, and returns the first id in the range. The argument is `-`, `+`, an id, or `(`
     /// followed by an id to exclude.
-    static EntryId startAt(Request request, int index) {
-        String text = textAt(request, index);
+    static EntryId parseRangeStart(Request request, int index) {
+        String text = argumentText(request, index);
         if (!text.startsWith("(")) {
             return parseBound(text, 0);
         }
-        EntryId before = parse(text.substring(1), 0);
-        if (before.equals(MAX)) {
+        EntryId excludedStart = parse(text.substring(1), 0);
+        if (excludedStart.equals(MAX)) {
             throw new CommandError("invalid start ID for the interval");
         }
-        return before.next();
+        return excludedStart.next();
     }
 
     /// Parses the end of a range, and returns the last id in the range.
-    static EntryId endAt(Request request, int index) {
-        String text = textAt(request, index);
+    static EntryId parseRangeEnd(Request request, int index) {
+        String text = argumentText(request, index);
         if (!text.startsWith("(")) {
             return parseBound(text, -1);
         }
@@ -65,38 +65,38 @@ record EntryId(long millis, long sequence) {
     }
 
     /// Returns an argument as text, truncated to a length that is enough to decide whether it is an id.
-    static String textAt(Request request, int index) {
+    static String argumentText(Request request, int index) {
         return new String(
-                request.at(index),
+                request.bytesAt(index),
                 0,
-                Math.min(request.at(index).length, TEXT_BYTES_MAX + 2),
+                Math.min(request.bytesAt(index).length, TEXT_BYTES_MAX + 2),
                 StandardCharsets.US_ASCII);
     }
 
     /// Parses an id, `-` or `+`.
-    static EntryId parseBound(String text, long sequenceIfNone) {
-        return text.equals("-") ? MIN : text.equals("+") ? MAX : parse(text, sequenceIfNone);
+    static EntryId parseBound(String text, long defaultSequence) {
+        return text.equals("-") ? MIN : text.equals("+") ? MAX : parse(text, defaultSequence);
     }
 
-    static EntryId parse(String text, long sequenceIfNone) {
-        EntryId id = parseOrNull(text, sequenceIfNone);
+    static EntryId parse(String text, long defaultSequence) {
+        EntryId id = parseOrNull(text, defaultSequence);
         if (id == null) {
             throw new CommandError("Invalid stream ID specified as stream command argument");
         }
         return id;
     }
 
-    private static @Nullable EntryId parseOrNull(String text, long sequenceIfNone) {
-        int dash = text.indexOf('-');
+    private static @Nullable EntryId parseOrNull(String text, long defaultSequence) {
+        int dashIndex = text.indexOf('-');
         try {
             return text.length() > TEXT_BYTES_MAX
                     ? null
                     : new EntryId(
-                            Long.parseUnsignedLong((dash < 0 ? text : text.substring(0, dash)).stripLeading()),
-                            dash < 0
-                                    ? sequenceIfNone
+                            Long.parseUnsignedLong((dashIndex < 0 ? text : text.substring(0, dashIndex)).stripLeading()),
+                            dashIndex < 0
+                                    ? defaultSequence
                                     : Long.parseUnsignedLong(
-                                            text.substring(dash + 1).stripLeading()));
+                                            text.substring(dashIndex + 1).stripLeading()));
         } catch (NumberFormatException _) {
             return null;
         }

@@ -8,8 +8,8 @@ import io.murmur.resp.Request;
 
 /// Implements the subcommands of `XGROUP`, which manage consumer groups and their consumers.
 final class GroupCommands {
-    private static final int ID_AT = 4;
-    private static final int OPTIONS_AT = 5;
+    private static final int ID_INDEX = 4;
+    private static final int OPTIONS_INDEX = 5;
 
     private GroupCommands() {}
 
@@ -28,28 +28,28 @@ final class GroupCommands {
         throw call.subcommandError();
     }
 
-    private record Options(boolean makesStream, long entriesRead) {
-        static Options of(Invocation call, boolean mayMakeStream) {
-            boolean makesStream = false;
-            long read = ReadCount.UNKNOWN;
-            for (int at = OPTIONS_AT; at < call.request().size(); at++) {
-                if (mayMakeStream && call.hasOption(at, "MKSTREAM", 0)) {
-                    makesStream = true;
-                } else if (call.hasOption(at, "ENTRIESREAD", 1)) {
-                    read = call.request().number(++at);
+    private record Options(boolean createsStream, long entriesRead) {
+        static Options parse(Invocation call, boolean mayCreateStream) {
+            boolean createsStream = false;
+            long entriesRead = ReadCount.UNKNOWN;
+            for (int index = OPTIONS_INDEX; index < call.request().size(); index++) {
+                if (mayCreateStream && call.hasOption(index, "MKSTREAM", 0)) {
+                    createsStream = true;
+                } else if (call.hasOption(index, "ENTRIESREAD", 1)) {
+                    entriesRead = call.request().number(++index);
                 } else {
                     throw call.subcommandError();
                 }
-                if (read < ReadCount.UNKNOWN) {
+                if (entriesRead < ReadCount.UNKNOWN) {
                     throw new CommandError("value for ENTRIESREAD must be positive or -1");
                 }
             }
-            return new Options(makesStream, read);
+            return new Options(createsStream, entriesRead);
         }
     }
 
-    private static StoredStream existing(Invocation call) {
-        StoredStream stream = StoredStream.at(call, 2);
+    private static StoredStream openExistingStream(Invocation call) {
+        StoredStream stream = StoredStream.open(call, 2);
         if (!stream.exists()) {
             throw new CommandError("The XGROUP subcommand requires the key to exist. Note that for CREATE you may"
                     + " want to use the MKSTREAM option to create an empty stream automatically.");
@@ -59,34 +59,34 @@ final class GroupCommands {
 
     private static Reply create(Invocation call) {
         Request request = call.request();
-        Options options = Options.of(call, true);
-        StoredStream stream = options.makesStream() ? StoredStream.at(call, 2) : existing(call);
+        Options options = Options.parse(call, true);
+        StoredStream stream = options.createsStream() ? StoredStream.open(call, 2) : openExistingStream(call);
         // The options take at most three arguments: MKSTREAM and ENTRIESREAD with its value.
-        if (request.size() > OPTIONS_AT + 3) {
+        if (request.size() > OPTIONS_INDEX + 3) {
             throw call.subcommandError();
         }
-        EntryId id = request.is(ID_AT, "$") ? stream.lastId : EntryId.at(request, ID_AT);
-        ConsumerGroup.create(stream, request.at(3), id, options.entriesRead());
+        EntryId id = request.is(ID_INDEX, "$") ? stream.lastId : EntryId.parseArgument(request, ID_INDEX);
+        ConsumerGroup.create(stream, request.bytesAt(3), id, options.entriesRead());
         stream.save("xgroup-create");
         return Replies.OK;
     }
 
     private static Reply setId(Invocation call) {
         Request request = call.request();
-        Options options = Options.of(call, false);
-        ConsumerGroup group = ConsumerGroup.ofSubcommand(existing(call), request);
-        if (request.size() > OPTIONS_AT + 2) {
+        Options options = Options.parse(call, false);
+        ConsumerGroup group = ConsumerGroup.openForSubcommand(openExistingStream(call), request);
+        if (request.size() > OPTIONS_INDEX + 2) {
             throw call.subcommandError();
         }
         EntryId id =
-                request.is(ID_AT, "$") ? group.stream.lastId : EntryId.parseBound(EntryId.textAt(request, ID_AT), 0);
-        group.moveTo(id, options.entriesRead());
+                request.is(ID_INDEX, "$") ? group.stream.lastId : EntryId.parseBound(EntryId.argumentText(request, ID_INDEX), 0);
+        group.setPosition(id, options.entriesRead());
         group.stream.save("xgroup-setid");
         return Replies.OK;
     }
 
     private static Reply destroy(Invocation call) {
-        ConsumerGroup group = ConsumerGroup.find(existing(call), call.request().at(3));
+        ConsumerGroup group = ConsumerGroup.find(openExistingStream(call), call.request().bytesAt(3));
         if (group == null) {
             return Replies.ZERO;
         }
@@ -96,23 +96,23 @@ final class GroupCommands {
     }
 
     private static Reply createConsumer(Invocation call) {
-        ConsumerGroup group = ConsumerGroup.ofSubcommand(existing(call), call.request());
-        if (group.reader(call.request().at(4)) != null) {
+        ConsumerGroup group = ConsumerGroup.openForSubcommand(openExistingStream(call), call.request());
+        if (group.consumer(call.request().bytesAt(4)) != null) {
             return Replies.ZERO;
         }
-        group.touch(call.request().at(4), call.keys().wallMillis());
+        group.touch(call.request().bytesAt(4), call.workspace().wallMillis());
         group.save();
         return Reply.number(1);
     }
 
     private static Reply deleteConsumer(Invocation call) {
-        ConsumerGroup group = ConsumerGroup.ofSubcommand(existing(call), call.request());
-        ConsumerGroup.Reader reader = group.reader(call.request().at(4));
-        if (reader == null) {
+        ConsumerGroup group = ConsumerGroup.openForSubcommand(openExistingStream(call), call.request());
+        ConsumerGroup.Consumer consumer = group.consumer(call.request().bytesAt(4));
+        if (consumer == null) {
             return Replies.ZERO;
         }
-        long pending = group.remove(reader);
+        long pendingCount = group.remove(consumer);
         group.stream.save("xgroup-delconsumer");
-        return Reply.number(pending);
+        return Reply.number(pendingCount);
     }
 }

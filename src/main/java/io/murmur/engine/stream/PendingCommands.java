@@ -15,12 +15,12 @@ final class PendingCommands {
 
     static Reply acknowledge(Invocation call) {
         ConsumerGroup group =
-                ConsumerGroup.find(StoredStream.at(call, 1), call.request().at(2));
+                ConsumerGroup.find(StoredStream.open(call, 1), call.request().bytesAt(2));
         if (group == null) {
             return Replies.ZERO;
         }
         int count = 0;
-        for (EntryId id : EntryId.allFrom(call.request(), 3)) {
+        for (EntryId id : EntryId.parseAll(call.request(), 3)) {
             count += group.acknowledge(id) ? 1 : 0;
         }
         group.save();
@@ -28,39 +28,39 @@ final class PendingCommands {
     }
 
     /// Executes `XPENDING key group [[IDLE millis] start end count [consumer]]`.
-    static Reply show(Invocation call) {
+    static Reply listPending(Invocation call) {
         Request request = call.request();
         if (request.size() == 3) {
-            return summary(ConsumerGroup.at(call, 1, 2, ""));
+            return summary(ConsumerGroup.open(call, 1, 2, ""));
         }
         boolean hasIdle = request.size() <= ARGUMENTS_MAX && call.hasOption(3, "IDLE", 2);
         long idleMillisMin = hasIdle ? request.number(4) : 0;
-        int at = hasIdle ? 5 : 3;
-        if (request.size() < at + 3 || request.size() > ARGUMENTS_MAX) {
+        int rangeIndex = hasIdle ? 5 : 3;
+        if (request.size() < rangeIndex + 3 || request.size() > ARGUMENTS_MAX) {
             throw Invocation.syntaxError();
         }
-        long count = request.number(at + 2);
-        EntryId first = EntryId.startAt(request, at);
-        EntryId last = EntryId.endAt(request, at + 1);
-        ConsumerGroup group = ConsumerGroup.at(call, 1, 2, "");
-        boolean hasConsumer = at + 3 < request.size();
-        ConsumerGroup.Reader reader = hasConsumer ? group.reader(request.at(at + 3)) : null;
-        if (count <= 0 || (hasConsumer && reader == null)) {
-            return Replies.EMPTY;
+        long count = request.number(rangeIndex + 2);
+        EntryId first = EntryId.parseRangeStart(request, rangeIndex);
+        EntryId last = EntryId.parseRangeEnd(request, rangeIndex + 1);
+        ConsumerGroup group = ConsumerGroup.open(call, 1, 2, "");
+        boolean hasConsumer = rangeIndex + 3 < request.size();
+        ConsumerGroup.Consumer consumer = hasConsumer ? group.consumer(request.bytesAt(rangeIndex + 3)) : null;
+        if (count <= 0 || (hasConsumer && consumer == null)) {
+            return Replies.EMPTY_ARRAY;
         }
         // Without a consumer argument, list the pending entries of the whole group.
-        Section pending = reader == null ? group.pending : group.pendingOf(reader.number());
+        Section pending = consumer == null ? group.pending : group.pendingOf(consumer.number());
         List<Reply> found = new ArrayList<>();
         pending.visit(pending.between(first, last), (_, element) -> {
             ConsumerGroup.Delivery delivery = group.deliveryOf(element);
-            long idleMillis = delivery.idleMillis(call.keys().wallMillis());
+            long idleMillis = delivery.idleMillis(call.workspace().wallMillis());
             if (idleMillis >= idleMillisMin) {
                 found.add(Reply.array(
                         delivery.id().toReply(),
-                        Reply.bulk(delivery.readerName().bytes()),
+                        Reply.bulk(delivery.consumerName().bytes()),
                         Reply.number(idleMillis),
                         Reply.number(delivery.count())));
-                call.keys().gather(Replies.weightOf(found.getLast()));
+                call.workspace().reserveMemory(Replies.estimateBytes(found.getLast()));
             }
             return found.size() < count;
         });
@@ -72,17 +72,17 @@ final class PendingCommands {
         if (size == 0) {
             return Reply.array(Replies.ZERO, Replies.NULL, Replies.NULL, Replies.NULL_ARRAY);
         }
-        List<Reply> readers = new ArrayList<>();
-        for (ConsumerGroup.Reader reader : group.readers()) {
-            long count = group.pendingOf(reader.number()).size();
+        List<Reply> consumerReplies = new ArrayList<>();
+        for (ConsumerGroup.Consumer consumer : group.listConsumers()) {
+            long count = group.pendingOf(consumer.number()).size();
             if (count > 0) {
-                readers.add(Reply.array(Reply.bulk(reader.name().bytes()), Reply.bulk(Long.toString(count))));
+                consumerReplies.add(Reply.array(Reply.bulk(consumer.name().bytes()), Reply.bulk(Long.toString(count))));
             }
         }
         return Reply.array(
                 Reply.number(size),
                 group.pending.idAtEnd(true).toReply(),
                 group.pending.idAtEnd(false).toReply(),
-                new Reply.Array(readers));
+                new Reply.Array(consumerReplies));
     }
 }

@@ -14,11 +14,11 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
         return new ReadCount(stream, stream.entries.size(), stream.entries.idAtEnd(true));
     }
 
-    /// Returns the counter after the group reads the entry `id`. Its previous counter was `before`, at the id
-    /// `last`.
-    long afterReading(EntryId id, EntryId last, long before) {
+    /// Returns the counter after the group reads the entry `id`. Its previous counter was `previousCount`, at the id
+    /// `previousId`.
+    long afterReading(EntryId id, EntryId previousId, long previousCount) {
         // Counting on is valid only if no entry was trimmed or deleted since the previous read.
-        return before == UNKNOWN || last.isBefore(firstId) || hasGapFrom(last) ? upTo(id) : before + 1;
+        return previousCount == UNKNOWN || previousId.isBefore(firstId) || hasGapFrom(previousId) ? countUpTo(id) : previousCount + 1;
     }
 
     /// Returns the number of entries that a group has yet to read, or nil if that number is unknown.
@@ -27,9 +27,9 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
             // Entries that were trimmed before the group read them do not count.
             return Reply.number(length);
         }
-        boolean isCounted = stream.entriesAdded > 0 && group.entriesRead() != UNKNOWN && !hasGapFrom(group.lastId());
-        long read = isCounted ? group.entriesRead() : upTo(group.lastId());
-        return read == UNKNOWN ? Replies.NULL : Reply.number(stream.entriesAdded - read);
+        boolean isCounterValid = stream.entriesAdded > 0 && group.entriesRead() != UNKNOWN && !hasGapFrom(group.lastId());
+        long entriesRead = isCounterValid ? group.entriesRead() : countUpTo(group.lastId());
+        return entriesRead == UNKNOWN ? Replies.NULL : Reply.number(stream.entriesAdded - entriesRead);
     }
 
     private boolean hasGapFrom(EntryId id) {
@@ -42,7 +42,7 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
     }
 
     /// Returns the counter at an id. As in Redis, it is known only at the two ends of the stream.
-    private long upTo(EntryId id) {
+    private long countUpTo(EntryId id) {
         if (stream.entriesAdded == 0 || id.equals(stream.lastId) || (length == 0 && id.isBefore(stream.lastId))) {
             return stream.entriesAdded;
         }

@@ -31,8 +31,8 @@ final class Section {
     private final Elements elements;
     private final byte[] prefix;
 
-    Section(Elements elements, int kind, long... numbers) {
-        BytesWriter out = new BytesWriter(Long.BYTES).u8(kind);
+    Section(Elements elements, int sectionTag, long... numbers) {
+        BytesWriter out = new BytesWriter(Long.BYTES).u8(sectionTag);
         for (long number : numbers) {
             out.varint(number);
         }
@@ -40,7 +40,7 @@ final class Section {
         this.prefix = out.toByteArray();
     }
 
-    private byte[] prefixed(byte[] name) {
+    private byte[] withPrefix(byte[] name) {
         return new BytesWriter(prefix.length + name.length)
                 .raw(prefix)
                 .raw(name)
@@ -53,15 +53,15 @@ final class Section {
     }
 
     byte @Nullable [] get(byte[] name) {
-        return elements.get(prefixed(name));
+        return elements.get(withPrefix(name));
     }
 
     void put(byte[] name, byte[] value) {
-        elements.put(prefixed(name), value);
+        elements.put(withPrefix(name), value);
     }
 
     boolean remove(byte[] name) {
-        return elements.remove(prefixed(name));
+        return elements.remove(withPrefix(name));
     }
 
     void clear() {
@@ -75,10 +75,10 @@ final class Section {
 
     Ranks ranks() {
         // The entries are the first section, so their start needs no lookup.
-        return new Ranks(prefix[0] == ENTRIES ? 0 : elements.rankOf(prefix), end());
+        return new Ranks(prefix[0] == ENTRIES ? 0 : elements.rankOf(prefix), endRank());
     }
 
-    private long end() {
+    private long endRank() {
         // The last byte of a varint is below 128, so incrementing it cannot overflow.
         byte[] nextPrefix = prefix.clone();
         nextPrefix[nextPrefix.length - 1]++;
@@ -86,12 +86,12 @@ final class Section {
     }
 
     long rankOf(EntryId id) {
-        return elements.rankOf(prefixed(id.bytes()));
+        return elements.rankOf(withPrefix(id.bytes()));
     }
 
     /// Returns the ranks of the ids from `first` to `last`, both inclusive.
     Ranks between(EntryId first, EntryId last) {
-        return new Ranks(rankOf(first), last.equals(EntryId.MAX) ? end() : rankOf(last.next()));
+        return new Ranks(rankOf(first), last.equals(EntryId.MAX) ? endRank() : rankOf(last.next()));
     }
 
     Ranks after(EntryId id) {

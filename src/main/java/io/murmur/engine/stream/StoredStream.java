@@ -27,12 +27,12 @@ final class StoredStream {
 
     long entriesAdded;
 
-    private final Workspace keys;
+    private final Workspace workspace;
     /// The last number that was given to a group or consumer; see [Section].
     private long lastNumber;
 
-    StoredStream(Workspace keys, Elements elements) {
-        this.keys = keys;
+    StoredStream(Workspace workspace, Elements elements) {
+        this.workspace = workspace;
         this.elements = elements;
         this.entries = new Section(elements, Section.ENTRIES);
         this.groups = new Section(elements, Section.GROUPS);
@@ -46,12 +46,12 @@ final class StoredStream {
     }
 
     /// Opens the stream whose key is in argument `index`. The stream is empty if the key does not exist.
-    static StoredStream at(Invocation call, int index) {
-        return new StoredStream(call.keys(), Elements.of(call.keys(), call.key(index), CollectionType.STREAM));
+    static StoredStream open(Invocation call, int index) {
+        return new StoredStream(call.workspace(), Elements.of(call.workspace(), call.key(index), CollectionType.STREAM));
     }
 
-    static StoredStream existingAt(Invocation call, int index) {
-        StoredStream stream = at(call, index);
+    static StoredStream openExisting(Invocation call, int index) {
+        StoredStream stream = open(call, index);
         if (!stream.exists()) {
             throw new CommandError("no such key");
         }
@@ -69,25 +69,25 @@ final class StoredStream {
 
     /// Stores an entry.
     ///
-    /// @param words the fields of the entry, each followed by its value
-    void put(EntryId id, List<byte[]> words) {
-        BytesWriter out = new BytesWriter(words.size() * Long.BYTES);
-        words.forEach(out::shared);
+    /// @param fieldsAndValues the fields of the entry, each followed by its value
+    void put(EntryId id, List<byte[]> fieldsAndValues) {
+        BytesWriter out = new BytesWriter(fieldsAndValues.size() * Long.BYTES);
+        fieldsAndValues.forEach(out::shared);
         entries.put(id.bytes(), out.toByteArray());
     }
 
     /// Decodes the fields and values of a stored entry. The overhead of each one counts against the memory limit of
     /// the command.
-    List<byte[]> wordsOf(byte[] stored) {
-        List<byte[]> words = new ArrayList<>();
+    List<byte[]> decodeFields(byte[] stored) {
+        List<byte[]> fieldsAndValues = new ArrayList<>();
         for (BytesReader in = new BytesReader(stored); !in.isAtEnd(); ) {
-            keys.gather(0);
-            words.add(in.bytes());
+            workspace.reserveMemory(0);
+            fieldsAndValues.add(in.bytes());
         }
-        return words;
+        return fieldsAndValues;
     }
 
-    boolean has(EntryId id) {
+    boolean contains(EntryId id) {
         return entries.get(id.bytes()) != null;
     }
 
@@ -100,14 +100,14 @@ final class StoredStream {
     /// Returns the reply for one entry. If the entry was deleted, the reply has nil instead of the fields.
     Reply toReply(EntryId id) {
         byte[] stored = entries.get(id.bytes());
-        keys.gather(stored == null ? 0 : stored.length);
+        workspace.reserveMemory(stored == null ? 0 : stored.length);
         return stored == null ? Reply.array(id.toReply(), Replies.NULL_ARRAY) : toReply(id, stored);
     }
 
     private Reply toReply(EntryId id, byte[] stored) {
         return Reply.array(
                 id.toReply(),
-                new Reply.Array(wordsOf(stored).stream().map(Reply::bulk).toList()));
+                new Reply.Array(decodeFields(stored).stream().map(Reply::bulk).toList()));
     }
 
     void save(String... events) {

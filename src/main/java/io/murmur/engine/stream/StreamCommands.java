@@ -20,7 +20,7 @@ public final class StreamCommands {
         commands.put("XTRIM", StreamCommands::trim);
         commands.put("XDEL", StreamCommands::delete);
         commands.put(
-                "XLEN", call -> Reply.number(StoredStream.at(call, 1).entries.size()));
+                "XLEN", call -> Reply.number(StoredStream.open(call, 1).entries.size()));
         commands.put("XRANGE", call -> range(call, false));
         commands.put("XREVRANGE", call -> range(call, true));
         commands.put("XSETID", StreamCommands::setId);
@@ -28,8 +28,8 @@ public final class StreamCommands {
         commands.put("XREADGROUP", call -> new StreamRead(call, true).run());
         commands.put("XGROUP", GroupCommands::run);
         commands.put("XACK", PendingCommands::acknowledge);
-        commands.put("XPENDING", PendingCommands::show);
-        commands.put("XCLAIM", call -> new ClaimCommand(call).claimNamed());
+        commands.put("XPENDING", PendingCommands::listPending);
+        commands.put("XCLAIM", call -> new ClaimCommand(call).claimByIds());
         commands.put("XAUTOCLAIM", call -> new ClaimCommand(call).claimIdle());
         commands.put("XINFO", StreamDescription::run);
     }
@@ -38,34 +38,34 @@ public final class StreamCommands {
     private static Reply add(Invocation call) {
         Request request = call.request();
         Trimming trimming = new Trimming();
-        boolean creates = true;
-        int at = 2;
+        boolean createsIfMissing = true;
+        int index = 2;
         // Skip the options. The first argument that is not an option is the id.
-        for (int taken = 1; taken > 0 && at < request.size(); at += taken) {
-            creates &= !request.is(at, "NOMKSTREAM");
-            taken = request.is(at, "NOMKSTREAM") ? 1 : trimming.parseOption(request, at);
+        for (int consumedCount = 1; consumedCount > 0 && index < request.size(); index += consumedCount) {
+            createsIfMissing &= !request.is(index, "NOMKSTREAM");
+            consumedCount = request.is(index, "NOMKSTREAM") ? 1 : trimming.parseOption(request, index);
         }
-        String text = at < request.size() ? EntryId.textAt(request, at) : "*";
+        String idText = index < request.size() ? EntryId.argumentText(request, index) : "*";
         // The id `*` is generated entirely. In `millis-*`, only the sequence number is generated.
-        boolean choosesSequence = text.endsWith("-*");
-        EntryId given = text.equals("*") ? null : EntryId.parse(choosesSequence ? text.replace("-*", "-0") : text, 0);
-        trimming.check(false);
-        int words = request.size() - at - 1;
-        if (words < 2 || words % 2 != 0) {
+        boolean isAutoSequence = idText.endsWith("-*");
+        EntryId requestedId = idText.equals("*") ? null : EntryId.parse(isAutoSequence ? idText.replace("-*", "-0") : idText, 0);
+        trimming.validate(false);
+        int fieldArgumentCount = request.size() - index - 1;
+        if (fieldArgumentCount < 2 || fieldArgumentCount % 2 != 0) {
             throw call.arityError();
-        } else if (!choosesSequence && EntryId.MIN.equals(given)) {
+        } else if (!isAutoSequence && EntryId.MIN.equals(requestedId)) {
             throw new CommandError("The ID specified in XADD must be greater than 0-0");
         }
-        StoredStream stream = StoredStream.at(call, 1);
-        if (!creates && !stream.exists()) {
+        StoredStream stream = StoredStream.open(call, 1);
+        if (!createsIfMissing && !stream.exists()) {
             return Replies.NULL;
         }
         stream.lastId =
-                nextId(stream.lastId, given, choosesSequence, call.keys().wallMillis());
+                nextId(stream.lastId, requestedId, isAutoSequence, call.workspace().wallMillis());
         stream.entriesAdded++;
         stream.put(
                 stream.lastId,
-                IntStream.range(at + 1, request.size()).mapToObj(request::at).toList());
+                IntStream.range(index + 1, request.size()).mapToObj(request::bytesAt).toList());
         if (trimming.trim(stream) > 0) {
             stream.save("xadd", "xtrim");
         } else {
@@ -74,17 +74,17 @@ public final class StreamCommands {
         return stream.lastId.toReply();
     }
 
-    private static EntryId nextId(EntryId last, @Nullable EntryId given, boolean choosesSequence, long nowMillis) {
+    private static EntryId nextId(EntryId last, @Nullable EntryId requestedId, boolean isAutoSequence, long nowMillis) {
         if (last.equals(EntryId.MAX)) {
             throw new CommandError("The stream has exhausted the last possible ID, unable to add more items");
-        } else if (given == null) {
+        } else if (requestedId == null) {
             EntryId now = new EntryId(nowMillis, 0);
             // If the clock is behind the last id, continue from that id, so that ids always grow.
             return last.isBefore(now) ? now : last.next();
         }
-        EntryId id = choosesSequence && given.millis() == last.millis()
+        EntryId id = isAutoSequence && requestedId.millis() == last.millis()
                 ? new EntryId(last.millis(), last.sequence() + 1)
-                : given;
+                : requestedId;
         if (!last.isBefore(id)) {
             throw new CommandError("The ID specified in XADD is equal or smaller than the target stream top item");
         }
@@ -93,15 +93,15 @@ public final class StreamCommands {
 
     private static Reply trim(Invocation call) {
         Trimming trimming = new Trimming();
-        for (int at = 2; at < call.request().size(); ) {
-            int taken = trimming.parseOption(call.request(), at);
-            if (taken == 0) {
+        for (int index = 2; index < call.request().size(); ) {
+            int consumedCount = trimming.parseOption(call.request(), index);
+            if (consumedCount == 0) {
                 throw Invocation.syntaxError();
             }
-            at += taken;
+            index += consumedCount;
         }
-        trimming.check(true);
-        StoredStream stream = StoredStream.at(call, 1);
+        trimming.validate(true);
+        StoredStream stream = StoredStream.open(call, 1);
         long count = trimming.trim(stream);
         if (count > 0) {
             stream.save("xtrim");
@@ -110,12 +110,12 @@ public final class StreamCommands {
     }
 
     private static Reply delete(Invocation call) {
-        StoredStream stream = StoredStream.at(call, 1);
+        StoredStream stream = StoredStream.open(call, 1);
         if (!stream.exists()) {
             return Replies.ZERO;
         }
         int count = 0;
-        for (EntryId id : EntryId.allFrom(call.request(), 2)) {
+        for (EntryId id : EntryId.parseAll(call.request(), 2)) {
             if (stream.entries.remove(id.bytes())) {
                 stream.deletedIdMax = stream.deletedIdMax.isBefore(id) ? id : stream.deletedIdMax;
                 count++;
@@ -129,18 +129,18 @@ public final class StreamCommands {
 
     private static Reply range(Invocation call, boolean isBackward) {
         Request request = call.request();
-        EntryId first = EntryId.startAt(request, isBackward ? 3 : 2);
-        EntryId last = EntryId.endAt(request, isBackward ? 2 : 3);
+        EntryId first = EntryId.parseRangeStart(request, isBackward ? 3 : 2);
+        EntryId last = EntryId.parseRangeEnd(request, isBackward ? 2 : 3);
         long count = Long.MAX_VALUE;
-        for (int at = 4; at < request.size(); at += 2) {
-            if (at + 1 == request.size() || !request.is(at, "COUNT")) {
+        for (int index = 4; index < request.size(); index += 2) {
+            if (index + 1 == request.size() || !request.is(index, "COUNT")) {
                 throw Invocation.syntaxError();
             }
-            count = request.number(at + 1);
+            count = request.number(index + 1);
         }
-        StoredStream stream = StoredStream.at(call, 1);
+        StoredStream stream = StoredStream.open(call, 1);
         if (count <= 0) {
-            return stream.exists() ? Replies.NULL_ARRAY : Replies.EMPTY;
+            return stream.exists() ? Replies.NULL_ARRAY : Replies.EMPTY_ARRAY;
         }
         Ranks ranks = stream.entries.between(first, last);
         return stream.toReply(isBackward ? stream.entries.last(count, ranks) : stream.entries.first(count, ranks));
@@ -149,32 +149,32 @@ public final class StreamCommands {
     /// Executes `XSETID key id [ENTRIESADDED count] [MAXDELETEDID id]`.
     private static Reply setId(Invocation call) {
         Request request = call.request();
-        EntryId id = EntryId.at(request, 2);
-        EntryId deleted = EntryId.MIN;
-        long added = -1;
-        for (int at = 3; at < request.size(); at += 2) {
-            if (at + 1 < request.size() && request.is(at, "ENTRIESADDED")) {
-                added = request.number(at + 1);
-                if (added < 0) {
+        EntryId id = EntryId.parseArgument(request, 2);
+        EntryId maxDeletedId = EntryId.MIN;
+        long entriesAdded = -1;
+        for (int index = 3; index < request.size(); index += 2) {
+            if (index + 1 < request.size() && request.is(index, "ENTRIESADDED")) {
+                entriesAdded = request.number(index + 1);
+                if (entriesAdded < 0) {
                     throw new CommandError("entries_added must be positive");
                 }
-            } else if (at + 1 < request.size() && request.is(at, "MAXDELETEDID")) {
-                deleted = EntryId.at(request, at + 1);
-                requireNotBefore(id, deleted, "the provided max_deleted_entry_id");
+            } else if (index + 1 < request.size() && request.is(index, "MAXDELETEDID")) {
+                maxDeletedId = EntryId.parseArgument(request, index + 1);
+                requireNotBefore(id, maxDeletedId, "the provided max_deleted_entry_id");
             } else {
                 throw Invocation.syntaxError();
             }
         }
-        StoredStream stream = StoredStream.existingAt(call, 1);
+        StoredStream stream = StoredStream.openExisting(call, 1);
 
         requireNotBefore(id, stream.deletedIdMax, "current max_deleted_entry_id");
         requireNotBefore(id, stream.entries.idAtEnd(false), "the target stream top item");
-        if (added >= 0 && added < stream.entries.size()) {
+        if (entriesAdded >= 0 && entriesAdded < stream.entries.size()) {
             throw new CommandError("The entries_added specified in XSETID is smaller than the target stream length");
         }
         stream.lastId = id;
-        stream.entriesAdded = added < 0 ? stream.entriesAdded : added;
-        stream.deletedIdMax = deleted.equals(EntryId.MIN) ? stream.deletedIdMax : deleted;
+        stream.entriesAdded = entriesAdded < 0 ? stream.entriesAdded : entriesAdded;
+        stream.deletedIdMax = maxDeletedId.equals(EntryId.MIN) ? stream.deletedIdMax : maxDeletedId;
         stream.save("xsetid");
         return Replies.OK;
     }

@@ -13,118 +13,118 @@ final class StreamDescription {
 
     /// Builds a map reply.
     private static final class MapBuilder {
-        private final List<Reply> flat = new ArrayList<>();
+        private final List<Reply> namesAndValues = new ArrayList<>();
 
-        MapBuilder with(String name, Reply value) {
-            flat.add(Reply.bulk(name));
-            flat.add(value);
+        MapBuilder put(String name, Reply value) {
+            namesAndValues.add(Reply.bulk(name));
+            namesAndValues.add(value);
             return this;
         }
 
-        MapBuilder with(String name, long value) {
-            return with(name, Reply.number(value));
+        MapBuilder put(String name, long value) {
+            return put(name, Reply.number(value));
         }
 
-        Reply shown() {
-            return new Reply.Map(flat);
+        Reply built() {
+            return new Reply.Map(namesAndValues);
         }
     }
 
     private final Invocation call;
     private final StoredStream stream;
-    private final ReadCount counter;
+    private final ReadCount readCount;
 
     private StreamDescription(Invocation call) {
         this.call = call;
-        this.stream = StoredStream.existingAt(call, 2);
-        this.counter = ReadCount.of(stream);
+        this.stream = StoredStream.openExisting(call, 2);
+        this.readCount = ReadCount.of(stream);
     }
 
     static Reply run(Invocation call) {
         if (call.hasOption(1, "STREAM", 1)) {
-            return new StreamDescription(call).ofStream();
+            return new StreamDescription(call).describeStream();
         } else if (call.hasOption(1, "GROUPS", 1)) {
-            return new StreamDescription(call).ofGroups();
+            return new StreamDescription(call).describeGroups();
         } else if (call.hasOption(1, "CONSUMERS", 2)) {
-            return new StreamDescription(call).ofConsumers();
+            return new StreamDescription(call).describeConsumers();
         }
         throw call.subcommandError();
     }
 
-    private <T> Reply each(List<T> all, Function<T, Reply> describe) {
-        List<Reply> shown = new ArrayList<>();
-        for (T one : all) {
-            shown.add(describe.apply(one));
-            call.keys().gather(Replies.weightOf(shown.getLast()));
+    private <T> Reply describeEach(List<T> items, Function<T, Reply> describe) {
+        List<Reply> built = new ArrayList<>();
+        for (T item : items) {
+            built.add(describe.apply(item));
+            call.workspace().reserveMemory(Replies.estimateBytes(built.getLast()));
         }
-        return new Reply.Array(shown);
+        return new Reply.Array(built);
     }
 
-    private static MapBuilder named(byte[] name) {
-        return new MapBuilder().with("name", Reply.bulk(name));
+    private static MapBuilder newMapWithName(byte[] name) {
+        return new MapBuilder().put("name", Reply.bulk(name));
     }
 
-    private Reply ofConsumers() {
-        ConsumerGroup group = ConsumerGroup.ofSubcommand(stream, call.request());
-        return each(
-                group.readers(),
-                reader -> named(reader.name().bytes())
-                        .with("pending", group.pendingOf(reader.number()).size())
-                        .with("idle", since(reader.seenMillis()))
-                        .with(
+    private Reply describeConsumers() {
+        ConsumerGroup group = ConsumerGroup.openForSubcommand(stream, call.request());
+        return describeEach(
+                group.listConsumers(),
+                consumer -> newMapWithName(consumer.name().bytes())
+                        .put("pending", group.pendingOf(consumer.number()).size())
+                        .put("idle", millisSince(consumer.seenMillis()))
+                        .put(
                                 "inactive",
-                                reader.activeMillis() == ConsumerGroup.NEVER_ACTIVE ? -1 : since(reader.activeMillis()))
-                        .shown());
+                                consumer.activeMillis() == ConsumerGroup.NEVER_ACTIVE ? -1 : millisSince(consumer.activeMillis()))
+                        .built());
     }
 
-    private long since(long millis) {
-        return Math.max(0, call.keys().wallMillis() - millis);
+    private long millisSince(long millis) {
+        return Math.max(0, call.workspace().wallMillis() - millis);
     }
 
-    private Reply ofGroups() {
-        return each(ConsumerGroup.allOf(stream), group -> {
+    private Reply describeGroups() {
+        return describeEach(ConsumerGroup.allOf(stream), group -> {
             MapBuilder counts =
-                    named(group.name).with("consumers", group.consumers.size()).with("pending", group.pending.size());
-            return withProgress(counts, group).shown();
+                    newMapWithName(group.name).put("consumers", group.consumers.size()).put("pending", group.pending.size());
+            return withProgress(counts, group).built();
         });
     }
 
     private MapBuilder withProgress(MapBuilder map, ConsumerGroup group) {
-        long read = group.entriesRead();
-        return map.with("last-delivered-id", group.lastId().toReply())
-                .with("entries-read", read == ReadCount.UNKNOWN ? Replies.NULL : Reply.number(read))
-                .with("lag", counter.lagOf(group));
+        long entriesRead = group.entriesRead();
+        return map.put("last-delivered-id", group.lastId().toReply())
+                .put("entries-read", entriesRead == ReadCount.UNKNOWN ? Replies.NULL : Reply.number(entriesRead))
+                .put("lag", readCount.lagOf(group));
     }
 
-    private Reply ofStream() {
+    private Reply describeStream() {
         // Murmur has no radix tree, but clients expect these fields. Report plausible numbers.
-        long nodes = Math.ceilDiv(counter.length(), Trimming.STEP);
+        long nodes = Math.ceilDiv(readCount.length(), Trimming.BATCH_SIZE);
         MapBuilder map = new MapBuilder()
-                .with("length", counter.length())
-                .with("radix-tree-keys", nodes)
-                .with("radix-tree-nodes", nodes + 1)
-                .with("last-generated-id", stream.lastId.toReply())
-                .with("max-deleted-entry-id", stream.deletedIdMax.toReply())
-                .with("entries-added", stream.entriesAdded)
-                .with("recorded-first-entry-id", counter.firstId().toReply());
+                .put("length", readCount.length())
+                .put("radix-tree-keys", nodes)
+                .put("radix-tree-nodes", nodes + 1)
+                .put("last-generated-id", stream.lastId.toReply())
+                .put("max-deleted-entry-id", stream.deletedIdMax.toReply())
+                .put("entries-added", stream.entriesAdded)
+                .put("recorded-first-entry-id", readCount.firstId().toReply());
         if (call.request().size() == 3) {
-            return map.with("groups", stream.groups.size())
-                    .with("first-entry", entryAtEnd(true))
-                    .with("last-entry", entryAtEnd(false))
-                    .shown();
+            return map.put("groups", stream.groups.size())
+                    .put("first-entry", entryAtEnd(true))
+                    .put("last-entry", entryAtEnd(false))
+                    .built();
         }
-        long count = countOfFull();
-        return map.with("entries", stream.toReply(stream.entries.first(count, stream.entries.ranks())))
-                .with("groups", each(ConsumerGroup.allOf(stream), group -> inFull(group, count)))
-                .shown();
+        long count = parseFullCount();
+        return map.put("entries", stream.toReply(stream.entries.first(count, stream.entries.ranks())))
+                .put("groups", describeEach(ConsumerGroup.allOf(stream), group -> describeInFull(group, count)))
+                .built();
     }
 
     private Reply entryAtEnd(boolean isFirst) {
-        return counter.length() == 0 ? Replies.NULL : stream.toReply(stream.entries.idAtEnd(isFirst));
+        return readCount.length() == 0 ? Replies.NULL : stream.toReply(stream.entries.idAtEnd(isFirst));
     }
 
     /// Parses `FULL [COUNT count]`, and returns the maximum length of the lists in the reply.
-    private long countOfFull() {
+    private long parseFullCount() {
         boolean hasCount = call.hasOption(4, "COUNT", 1);
         if (!call.request().is(3, "FULL") || call.request().size() != (hasCount ? 6 : 4)) {
             throw call.subcommandError();
@@ -133,33 +133,33 @@ final class StreamDescription {
         return count < 0 ? COUNT_DEFAULT : count == 0 ? Long.MAX_VALUE : count;
     }
 
-    private Reply inFull(ConsumerGroup group, long count) {
-        Reply pending = each(group.pending.first(count, group.pending.ranks()), element -> {
-            ConsumerGroup.Delivery one = group.deliveryOf(element);
+    private Reply describeInFull(ConsumerGroup group, long count) {
+        Reply pending = describeEach(group.pending.first(count, group.pending.ranks()), element -> {
+            ConsumerGroup.Delivery item = group.deliveryOf(element);
             return Reply.array(
-                    one.id().toReply(),
-                    Reply.bulk(one.readerName().bytes()),
-                    Reply.number(one.atMillis()),
-                    Reply.number(one.count()));
+                    item.id().toReply(),
+                    Reply.bulk(item.consumerName().bytes()),
+                    Reply.number(item.deliveredMillis()),
+                    Reply.number(item.count()));
         });
-        return withProgress(named(group.name), group)
-                .with("pel-count", group.pending.size())
-                .with("pending", pending)
-                .with("consumers", each(group.readers(), reader -> inFull(group, reader, count)))
-                .shown();
+        return withProgress(newMapWithName(group.name), group)
+                .put("pel-count", group.pending.size())
+                .put("pending", pending)
+                .put("consumers", describeEach(group.listConsumers(), consumer -> describeInFull(group, consumer, count)))
+                .built();
     }
 
-    private Reply inFull(ConsumerGroup group, ConsumerGroup.Reader reader, long count) {
-        Section owned = group.pendingOf(reader.number());
-        Reply pending = each(owned.first(count, owned.ranks()), element -> {
-            ConsumerGroup.Delivery one = group.deliveryOf(element);
-            return Reply.array(one.id().toReply(), Reply.number(one.atMillis()), Reply.number(one.count()));
+    private Reply describeInFull(ConsumerGroup group, ConsumerGroup.Consumer consumer, long count) {
+        Section consumerPending = group.pendingOf(consumer.number());
+        Reply pending = describeEach(consumerPending.first(count, consumerPending.ranks()), element -> {
+            ConsumerGroup.Delivery item = group.deliveryOf(element);
+            return Reply.array(item.id().toReply(), Reply.number(item.deliveredMillis()), Reply.number(item.count()));
         });
-        return named(reader.name().bytes())
-                .with("seen-time", reader.seenMillis())
-                .with("active-time", reader.activeMillis())
-                .with("pel-count", owned.size())
-                .with("pending", pending)
-                .shown();
+        return newMapWithName(consumer.name().bytes())
+                .put("seen-time", consumer.seenMillis())
+                .put("active-time", consumer.activeMillis())
+                .put("pel-count", consumerPending.size())
+                .put("pending", pending)
+                .built();
     }
 }

@@ -12,61 +12,61 @@ import java.util.List;
 public final class StreamPayload {
     private StreamPayload() {}
 
-    public static StreamContent contentOf(Workspace keys, Elements elements) {
-        StoredStream stream = new StoredStream(keys, elements);
+    public static StreamContent contentOf(Workspace workspace, Elements elements) {
+        StoredStream stream = new StoredStream(workspace, elements);
         List<StreamContent.Entry> entries = new ArrayList<>();
         for (Element entry : stream.entries.all()) {
             entries.add(new StreamContent.Entry(
-                    carried(EntryId.of(entry)),
-                    stream.wordsOf(entry.value()).stream().map(Value::ofOwned).toList()));
+                    dumped(EntryId.of(entry)),
+                    stream.decodeFields(entry.value()).stream().map(Value::ofOwned).toList()));
         }
         return new StreamContent(
                 entries,
-                carried(stream.lastId),
-                carried(stream.deletedIdMax),
+                dumped(stream.lastId),
+                dumped(stream.deletedIdMax),
                 stream.entriesAdded,
-                ConsumerGroup.allOf(stream).stream().map(StreamPayload::carried).toList());
+                ConsumerGroup.allOf(stream).stream().map(StreamPayload::dumped).toList());
     }
 
-    private static StreamContent.Group carried(ConsumerGroup group) {
+    private static StreamContent.Group dumped(ConsumerGroup group) {
         List<StreamContent.Consumer> consumers = new ArrayList<>();
-        for (ConsumerGroup.Reader reader : group.readers()) {
-            List<StreamContent.Pending> pending = group.pendingOf(reader.number()).all().stream()
+        for (ConsumerGroup.Consumer storedConsumer : group.listConsumers()) {
+            List<StreamContent.Pending> pending = group.pendingOf(storedConsumer.number()).all().stream()
                     .map(group::deliveryOf)
-                    .map(one -> new StreamContent.Pending(carried(one.id()), one.atMillis(), one.count()))
+                    .map(delivery -> new StreamContent.Pending(dumped(delivery.id()), delivery.deliveredMillis(), delivery.count()))
                     .toList();
             consumers.add(
-                    new StreamContent.Consumer(reader.name(), reader.seenMillis(), reader.activeMillis(), pending));
+                    new StreamContent.Consumer(storedConsumer.name(), storedConsumer.seenMillis(), storedConsumer.activeMillis(), pending));
         }
         return new StreamContent.Group(
-                Value.ofOwned(group.name), carried(group.lastId()), group.entriesRead(), consumers);
+                Value.ofOwned(group.name), dumped(group.lastId()), group.entriesRead(), consumers);
     }
 
-    private static StreamContent.StreamId carried(EntryId id) {
+    private static StreamContent.StreamId dumped(EntryId id) {
         return new StreamContent.StreamId(id.millis(), id.sequence());
     }
 
-    private static EntryId stored(StreamContent.StreamId id) {
+    private static EntryId toEntryId(StreamContent.StreamId id) {
         return new EntryId(id.millis(), id.sequence());
     }
 
     /// Fills an empty stream with the content, and returns an action that saves it.
-    public static Runnable prepare(Workspace keys, Elements empty, StreamContent content) {
-        StoredStream stream = new StoredStream(keys, empty);
-        stream.lastId = stored(content.lastId());
-        stream.deletedIdMax = stored(content.deletedIdMax());
+    public static Runnable prepare(Workspace workspace, Elements emptyElements, StreamContent content) {
+        StoredStream stream = new StoredStream(workspace, emptyElements);
+        stream.lastId = toEntryId(content.lastId());
+        stream.deletedIdMax = toEntryId(content.deletedIdMax());
         stream.entriesAdded = content.entriesAdded();
         for (StreamContent.Entry entry : content.entries()) {
             stream.put(
-                    stored(entry.id()), entry.words().stream().map(Value::bytes).toList());
+                    toEntryId(entry.id()), entry.fieldsAndValues().stream().map(Value::bytes).toList());
         }
-        for (StreamContent.Group carried : content.groups()) {
+        for (StreamContent.Group dumped : content.groups()) {
             ConsumerGroup group = ConsumerGroup.create(
-                    stream, carried.name().bytes(), stored(carried.lastId()), carried.entriesRead());
-            for (StreamContent.Consumer consumer : carried.consumers()) {
-                ConsumerGroup.Reader reader = group.touch(consumer.name().bytes(), consumer.seenMillis());
-                group.activate(reader, consumer.activeMillis());
-                consumer.pending().forEach(one -> group.deliver(stored(one.id()), reader, one.atMillis(), one.count()));
+                    stream, dumped.name().bytes(), toEntryId(dumped.lastId()), dumped.entriesRead());
+            for (StreamContent.Consumer consumer : dumped.consumers()) {
+                ConsumerGroup.Consumer storedConsumer = group.touch(consumer.name().bytes(), consumer.seenMillis());
+                group.markActive(storedConsumer, consumer.activeMillis());
+                consumer.pending().forEach(delivery -> group.deliver(toEntryId(delivery.id()), storedConsumer, delivery.deliveredMillis(), delivery.count()));
             }
         }
         return stream::save;

@@ -25,47 +25,47 @@ final class StreamRead {
 
     private final Invocation call;
     private final Request request;
-    private final boolean isOfGroup;
+    private final boolean isGroupRead;
 
     private long count = Long.MAX_VALUE;
     private long timeoutMillis = -1;
     /// Whether delivered entries become pending until they are acknowledged. `NOACK` turns this off.
     private boolean keepsPending = true;
-    private int groupAt;
-    private int keysAt;
+    private int groupIndex;
+    private int firstKeyIndex;
 
-    StreamRead(Invocation call, boolean isOfGroup) {
+    StreamRead(Invocation call, boolean isGroupRead) {
         this.call = call;
         this.request = call.request();
-        this.isOfGroup = isOfGroup;
-        for (int at = 1; keysAt == 0; ) {
-            at += parseOption(at);
+        this.isGroupRead = isGroupRead;
+        for (int index = 1; firstKeyIndex == 0; ) {
+            index += parseOption(index);
         }
-        if ((request.size() - keysAt) % 2 != 0) {
+        if ((request.size() - firstKeyIndex) % 2 != 0) {
             throw new CommandError("Unbalanced '" + call.name() + "' list of streams: for each stream key an ID or '"
-                    + (isOfGroup ? '>' : '$') + "' must be specified.");
-        } else if (isOfGroup && groupAt == 0) {
+                    + (isGroupRead ? '>' : '$') + "' must be specified.");
+        } else if (isGroupRead && groupIndex == 0) {
             throw new CommandError("Missing GROUP option for XREADGROUP");
         }
     }
 
     /// Parses one option, and returns the number of arguments that it consumed.
-    private int parseOption(int at) {
-        if (call.hasOption(at, "BLOCK", 1)) {
+    private int parseOption(int index) {
+        if (call.hasOption(index, "BLOCK", 1)) {
             timeoutMillis =
-                    Popping.checkedTimeout(call, request.number(at + 1, "timeout is not an integer or out of range"));
+                    Popping.checkedTimeout(call, request.number(index + 1, "timeout is not an integer or out of range"));
             return 2;
-        } else if (call.hasOption(at, "COUNT", 1)) {
-            count = request.number(at + 1) > 0 ? request.number(at + 1) : Long.MAX_VALUE;
+        } else if (call.hasOption(index, "COUNT", 1)) {
+            count = request.number(index + 1) > 0 ? request.number(index + 1) : Long.MAX_VALUE;
             return 2;
-        } else if (call.hasOption(at, "STREAMS", 1)) {
-            keysAt = at + 1;
+        } else if (call.hasOption(index, "STREAMS", 1)) {
+            firstKeyIndex = index + 1;
             return 1;
-        } else if (call.hasOption(at, "GROUP", 2)) {
+        } else if (call.hasOption(index, "GROUP", 2)) {
             requireGroup("GROUP");
-            groupAt = at + 1;
+            groupIndex = index + 1;
             return 3;
-        } else if (call.hasOption(at, "NOACK", 0)) {
+        } else if (call.hasOption(index, "NOACK", 0)) {
             requireGroup("NOACK");
             keepsPending = false;
             return 1;
@@ -74,80 +74,80 @@ final class StreamRead {
     }
 
     private void requireGroup(String option) {
-        if (!isOfGroup) {
+        if (!isGroupRead) {
             throw new CommandError(
                     "The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
         }
     }
 
     Reply run() {
-        int streams = (request.size() - keysAt) / 2;
+        int streamCount = (request.size() - firstKeyIndex) / 2;
         // Validate all streams before changing any. Each stream is then opened again, because a key may be named
         // twice.
-        List<EntryId> ids = IntStream.range(keysAt, keysAt + streams)
-                .mapToObj(at -> idOf(at, at + streams))
+        List<EntryId> ids = IntStream.range(firstKeyIndex, firstKeyIndex + streamCount)
+                .mapToObj(index -> parseId(index, index + streamCount))
                 .toList();
         List<Reply> found = new ArrayList<>();
-        for (int i = 0; i < streams; i++) {
-            Reply entries = isOfGroup
-                    ? readAsConsumer(group(keysAt + i), ids.get(i))
-                    : read(StoredStream.at(call, keysAt + i), ids.get(i));
+        for (int i = 0; i < streamCount; i++) {
+            Reply entries = isGroupRead
+                    ? readAsConsumer(group(firstKeyIndex + i), ids.get(i))
+                    : read(StoredStream.open(call, firstKeyIndex + i), ids.get(i));
             if (entries != null) {
-                found.add(Reply.bulk(request.at(keysAt + i)));
+                found.add(Reply.bulk(request.bytesAt(firstKeyIndex + i)));
                 found.add(entries);
             }
         }
         if (!found.isEmpty()) {
             return call.client().isResp3() ? new Reply.Map(found) : CollectionReplies.pairs(found, true);
         } else if (timeoutMillis >= 0) {
-            call.keys()
+            call.workspace()
                     .block(new Blocked(
-                            call.keysAt(keysAt, keysAt + streams), timeoutMillis, isOfGroup ? request : withIds(ids)));
+                            call.keysAt(firstKeyIndex, firstKeyIndex + streamCount), timeoutMillis, isGroupRead ? request : requestWithIds(ids)));
         }
         return Replies.NULL_ARRAY;
     }
 
     /// Returns the request with its ids resolved. A blocked `XREAD` must keep the id that `$` meant at first, or it
     /// would never see a new entry.
-    private Request withIds(List<EntryId> ids) {
-        int idsAt = request.size() - ids.size();
+    private Request requestWithIds(List<EntryId> ids) {
+        int firstIdIndex = request.size() - ids.size();
         return Request.ofBytes(IntStream.range(0, request.size())
-                .mapToObj(at -> at < idsAt
-                        ? request.at(at)
-                        : Value.of(ids.get(at - idsAt).text()).bytes())
+                .mapToObj(index -> index < firstIdIndex
+                        ? request.bytesAt(index)
+                        : Value.of(ids.get(index - firstIdIndex).text()).bytes())
                 .toArray(byte[][]::new));
     }
 
-    private ConsumerGroup group(int keyAt) {
-        return ConsumerGroup.at(call, keyAt, groupAt, " in XREADGROUP with GROUP option");
+    private ConsumerGroup group(int keyIndex) {
+        return ConsumerGroup.open(call, keyIndex, groupIndex, " in XREADGROUP with GROUP option");
     }
 
-    private EntryId idOf(int keyAt, int idAt) {
-        StoredStream stream = isOfGroup ? group(keyAt).stream : StoredStream.at(call, keyAt);
-        if (isOfGroup && request.is(idAt, "$")) {
+    private EntryId parseId(int keyIndex, int idIndex) {
+        StoredStream stream = isGroupRead ? group(keyIndex).stream : StoredStream.open(call, keyIndex);
+        if (isGroupRead && request.is(idIndex, "$")) {
             throw new CommandError("The $ ID is meaningless in the context of XREADGROUP: you want to read the"
                     + " history of this consumer by specifying a proper ID, or use the > ID to get new messages."
                     + " The $ ID would just return an empty result set.");
-        } else if (!isOfGroup && request.is(idAt, ">")) {
+        } else if (!isGroupRead && request.is(idIndex, ">")) {
             throw new CommandError("The > ID can be specified only when calling XREADGROUP using the GROUP"
                     + " <group> <consumer> option.");
         }
-        return request.is(idAt, "$") ? stream.lastId : request.is(idAt, ">") ? UNDELIVERED : EntryId.at(request, idAt);
+        return request.is(idIndex, "$") ? stream.lastId : request.is(idIndex, ">") ? UNDELIVERED : EntryId.parseArgument(request, idIndex);
     }
 
-    private @Nullable Reply read(StoredStream stream, EntryId after) {
-        List<Element> found = stream.entries.first(count, stream.entries.after(after));
+    private @Nullable Reply read(StoredStream stream, EntryId afterId) {
+        List<Element> found = stream.entries.first(count, stream.entries.after(afterId));
         return found.isEmpty() ? null : stream.toReply(found);
     }
 
-    private @Nullable Reply readAsConsumer(ConsumerGroup group, EntryId after) {
-        Reply entries = after.equals(UNDELIVERED) ? deliverNew(group) : deliverAgain(group, after);
+    private @Nullable Reply readAsConsumer(ConsumerGroup group, EntryId afterId) {
+        Reply entries = afterId.equals(UNDELIVERED) ? deliverNew(group) : deliverAgain(group, afterId);
         group.save();
         return entries;
     }
 
-    private ConsumerGroup.Reader seeReader(ConsumerGroup group) {
-        return group.touch(request.at(groupAt + 1), call.keys().wallMillis());
+    private ConsumerGroup.Consumer touchConsumer(ConsumerGroup group) {
+        return group.touch(request.bytesAt(groupIndex + 1), call.workspace().wallMillis());
     }
 
     private @Nullable Reply deliverNew(ConsumerGroup group) {
@@ -156,38 +156,38 @@ final class StreamRead {
         if (found.isEmpty()) {
             // Create an unknown consumer, but do not update the seen time of an existing one. That would make each
             // empty read a write.
-            if (group.reader(request.at(groupAt + 1)) == null) {
-                seeReader(group);
+            if (group.consumer(request.bytesAt(groupIndex + 1)) == null) {
+                touchConsumer(group);
             }
             return null;
         }
-        ConsumerGroup.Reader reader = seeReader(group);
+        ConsumerGroup.Consumer consumer = touchConsumer(group);
         ReadCount counter = ReadCount.of(group.stream);
         long read = group.entriesRead();
-        EntryId last = group.lastId();
+        EntryId lastId = group.lastId();
         for (Element entry : found) {
-            read = counter.afterReading(EntryId.of(entry), last, read);
-            last = EntryId.of(entry);
+            read = counter.afterReading(EntryId.of(entry), lastId, read);
+            lastId = EntryId.of(entry);
             if (keepsPending) {
-                group.deliver(EntryId.of(entry), reader, call.keys().wallMillis(), 1);
+                group.deliver(EntryId.of(entry), consumer, call.workspace().wallMillis(), 1);
             }
         }
         if (keepsPending) {
-            group.activate(reader, call.keys().wallMillis());
+            group.markActive(consumer, call.workspace().wallMillis());
         }
-        group.moveTo(last, read);
+        group.setPosition(lastId, read);
         return group.stream.toReply(found);
     }
 
-    private Reply deliverAgain(ConsumerGroup group, EntryId after) {
-        ConsumerGroup.Reader reader = seeReader(group);
-        Section owned = group.pendingOf(reader.number());
+    private Reply deliverAgain(ConsumerGroup group, EntryId afterId) {
+        ConsumerGroup.Consumer consumer = touchConsumer(group);
+        Section consumerPending = group.pendingOf(consumer.number());
         List<Reply> replies = new ArrayList<>();
-        for (Element element : owned.first(count, owned.after(after))) {
-            ConsumerGroup.Delivery before = group.deliveryOf(element);
-            replies.add(group.stream.toReply(before.id()));
-            if (group.stream.has(before.id())) {
-                group.deliver(before.id(), reader, call.keys().wallMillis(), before.count() + 1);
+        for (Element element : consumerPending.first(count, consumerPending.after(afterId))) {
+            ConsumerGroup.Delivery previousDelivery = group.deliveryOf(element);
+            replies.add(group.stream.toReply(previousDelivery.id()));
+            if (group.stream.contains(previousDelivery.id())) {
+                group.deliver(previousDelivery.id(), consumer, call.workspace().wallMillis(), previousDelivery.count() + 1);
             }
         }
         return new Reply.Array(replies);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Trimming {
     /// With `~`, entries are removed in multiples of this number, as Redis removes whole nodes. Most additions then
     /// write only one leaf.
-    static final int STEP = 100;
+    static final int BATCH_SIZE = 100;
 
     private static final long LIMIT_DEFAULT = 10_000;
 
@@ -19,31 +19,31 @@ final class Trimming {
     /// The `LIMIT` option: the most entries to remove, 0 for no limit, or -1 if the option was not given.
     private long limit = -1;
 
-    /// Parses the option in argument `at`. Returns the number of arguments that it consumed, or 0 if it is not a
+    /// Parses the option in argument `index`. Returns the number of arguments that it consumed, or 0 if it is not a
     /// trimming option.
-    int parseOption(Request request, int at) {
-        if (at + 1 == request.size()) {
+    int parseOption(Request request, int index) {
+        if (index + 1 == request.size()) {
             return 0;
-        } else if (request.is(at, "LIMIT")) {
-            limit = notNegative(request.number(at + 1), "LIMIT");
+        } else if (request.is(index, "LIMIT")) {
+            limit = requireNonNegative(request.number(index + 1), "LIMIT");
             return 2;
-        } else if (!request.is(at, "MAXLEN") && !request.is(at, "MINID")) {
+        } else if (!request.is(index, "MAXLEN") && !request.is(index, "MINID")) {
             return 0;
         } else if (hasThreshold()) {
             throw new CommandError("syntax error, MAXLEN and MINID options at the same time are not compatible");
         }
-        boolean hasSign = at + 2 < request.size() && (request.is(at + 1, "~") || request.is(at + 1, "="));
-        isApproximate = hasSign && request.is(at + 1, "~");
-        int thresholdAt = at + (hasSign ? 2 : 1);
-        if (request.is(at, "MAXLEN")) {
-            lengthMax = notNegative(request.number(thresholdAt), "MAXLEN");
+        boolean hasSign = index + 2 < request.size() && (request.is(index + 1, "~") || request.is(index + 1, "="));
+        isApproximate = hasSign && request.is(index + 1, "~");
+        int thresholdIndex = index + (hasSign ? 2 : 1);
+        if (request.is(index, "MAXLEN")) {
+            lengthMax = requireNonNegative(request.number(thresholdIndex), "MAXLEN");
         } else {
-            idMin = EntryId.at(request, thresholdAt);
+            idMin = EntryId.parseArgument(request, thresholdIndex);
         }
-        return thresholdAt + 1 - at;
+        return thresholdIndex + 1 - index;
     }
 
-    private static long notNegative(long number, String option) {
+    private static long requireNonNegative(long number, String option) {
         if (number < 0) {
             throw new CommandError("The " + option + " argument must be >= 0.");
         }
@@ -55,7 +55,7 @@ final class Trimming {
     }
 
     /// Checks that the combination of options is valid.
-    void check(boolean needsThreshold) {
+    void validate(boolean needsThreshold) {
         if (limit > 0 && !hasThreshold()) {
             throw new CommandError("syntax error, LIMIT cannot be used without specifying a trimming strategy");
         } else if (needsThreshold && !hasThreshold()) {
@@ -75,7 +75,7 @@ final class Trimming {
         if (isApproximate) {
             count = limit == 0 ? count : Math.min(count, limit < 0 ? LIMIT_DEFAULT : limit);
             // Round down to whole batches, unless the stream becomes empty.
-            count -= count == length ? 0 : count % STEP;
+            count -= count == length ? 0 : count % BATCH_SIZE;
         }
         stream.elements.remove(0, count);
         return count;

@@ -38,8 +38,8 @@ final class CommonSubsequence {
 
     static Reply run(Invocation call) {
         Request request = call.request();
-        byte[] left = textAt(call, 1);
-        byte[] right = textAt(call, 2);
+        byte[] left = readString(call, 1);
+        byte[] right = readString(call, 2);
         boolean wantsLength = false;
         boolean wantsIndexes = false;
         boolean withLengths = false;
@@ -75,9 +75,9 @@ final class CommonSubsequence {
         return wantsLength ? Reply.number(common.length()) : Reply.bulk(common.bytes());
     }
 
-    private static byte[] textAt(Invocation call, int index) {
+    private static byte[] readString(Invocation call, int index) {
         Key key = call.key(index);
-        Item item = call.keys().find(key);
+        Item item = call.workspace().find(key);
         if (item != null && !item.content().isString()) {
             throw new CommandError("The specified keys must contain string values");
         }
@@ -90,12 +90,12 @@ final class CommonSubsequence {
 
     private byte[] bytes() {
         byte[] common = new byte[length()];
-        int at = common.length;
+        int position = common.length;
         int i = left.length;
         int j = right.length;
-        while (at > 0) {
+        while (position > 0) {
             if (left[i - 1] == right[j - 1]) {
-                common[--at] = left[i - 1];
+                common[--position] = left[i - 1];
                 i--;
                 j--;
             } else if (lengths[i - 1][j] > lengths[i][j - 1]) {
@@ -123,7 +123,7 @@ final class CommonSubsequence {
             // A run ends at a mismatch, or at the start of either string.
             if (run > 0 && (!isEqual || i == 0 || j == 0)) {
                 if (run >= lengthMin) {
-                    matches.add(match(i, j, run, withLengths));
+                    matches.add(matchReply(i, j, run, withLengths));
                 }
                 run = 0;
             }
@@ -136,7 +136,7 @@ final class CommonSubsequence {
         return matches;
     }
 
-    private static Reply match(int i, int j, int run, boolean withLengths) {
+    private static Reply matchReply(int i, int j, int run, boolean withLengths) {
         Reply inLeft = Reply.array(Reply.number(i), Reply.number(i + run - 1L));
         Reply inRight = Reply.array(Reply.number(j), Reply.number(j + run - 1L));
         return withLengths ? Reply.array(inLeft, inRight, Reply.number(run)) : Reply.array(inLeft, inRight);

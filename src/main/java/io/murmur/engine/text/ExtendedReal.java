@@ -17,7 +17,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
     public static final ExtendedReal ZERO = new ExtendedReal(BigDecimal.ZERO);
 
     private static final ExtendedReal INFINITY = new ExtendedReal(null);
-    private static final int BINARY_DIGITS = 64;
+    private static final int MANTISSA_BITS = 64;
     private static final int DECIMALS = 17;
     /// The largest decimal exponent of a `long double`. Numbers with a larger positive or negative exponent are
     /// rejected.
@@ -43,7 +43,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
             BigDecimal decimal = new BigDecimal(text.length() > LENGTH_MAX ? "" : text);
             long exponent = (long) decimal.precision() - decimal.scale();
             if (decimal.signum() == 0 || Math.abs(exponent) <= EXPONENT_MAX) {
-                return rounded(decimal);
+                return round(decimal);
             }
         } catch (NumberFormatException _) {
             // The text is rejected below, like a number that is too large or too small.
@@ -52,7 +52,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
     }
 
     ExtendedReal plus(ExtendedReal other) {
-        return exact == null || other.exact == null ? INFINITY : rounded(exact.add(other.exact));
+        return exact == null || other.exact == null ? INFINITY : round(exact.add(other.exact));
     }
 
     public boolean isInfinite() {
@@ -60,22 +60,22 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
     }
 
     /// Rounds to the nearest number with a 64-bit mantissa.
-    private static ExtendedReal rounded(BigDecimal decimal) {
+    private static ExtendedReal round(BigDecimal decimal) {
         if (decimal.signum() == 0) {
             return ZERO;
         }
         BigDecimal magnitude = decimal.abs();
         // Scale by a power of two until the integer part has 64 bits, round to an integer, and scale back.
-        int shift = BINARY_DIGITS - 1 - binaryExponent(magnitude);
+        int shift = MANTISSA_BITS - 1 - binaryExponent(magnitude);
         BigInteger power = BigInteger.TWO.pow(Math.abs(shift));
         BigDecimal scaled = shift >= 0
                 ? magnitude.multiply(new BigDecimal(power))
                 : magnitude.divide(new BigDecimal(power), MathContext.UNLIMITED);
-        BigDecimal digits = scaled.setScale(0, RoundingMode.HALF_EVEN);
-        BigDecimal near = shift >= 0
-                ? digits.divide(new BigDecimal(power), MathContext.UNLIMITED)
-                : digits.multiply(new BigDecimal(power));
-        return new ExtendedReal(decimal.signum() < 0 ? near.negate() : near);
+        BigDecimal mantissa = scaled.setScale(0, RoundingMode.HALF_EVEN);
+        BigDecimal nearest = shift >= 0
+                ? mantissa.divide(new BigDecimal(power), MathContext.UNLIMITED)
+                : mantissa.multiply(new BigDecimal(power));
+        return new ExtendedReal(decimal.signum() < 0 ? nearest.negate() : nearest);
     }
 
     /// Returns the exponent of the greatest power of two that does not exceed `magnitude`.
@@ -88,9 +88,9 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
                 .divide(magnitude, MathContext.DECIMAL128)
                 .toBigInteger()
                 .bitLength();
-        BigDecimal above =
+        BigDecimal nextPowerOfTwo =
                 BigDecimal.ONE.divide(new BigDecimal(BigInteger.TWO.pow(-exponent - 1)), MathContext.UNLIMITED);
-        return magnitude.compareTo(above) >= 0 ? exponent + 1 : exponent;
+        return magnitude.compareTo(nextPowerOfTwo) >= 0 ? exponent + 1 : exponent;
     }
 
     /// Formats the number with up to 17 decimal places, without trailing zeros.
@@ -99,7 +99,7 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         if (exact == null) {
             return "inf";
         }
-        BigDecimal shown = exact.setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
-        return shown.signum() == 0 ? "0" : shown.toPlainString();
+        BigDecimal roundedValue = exact.setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
+        return roundedValue.signum() == 0 ? "0" : roundedValue.toPlainString();
     }
 }

@@ -19,7 +19,7 @@ final class GetExpiringCommand {
         Expiry unit = null;
         int timeIndex = 0;
         for (int i = 2; i < request.size(); i++) {
-            Expiry option = Expiry.optionAt(request, i);
+            Expiry option = Expiry.parseOption(request, i);
             if (request.is(i, "PERSIST") && unit == null) {
                 persists = true;
             // As in Redis, the same option may be repeated, but different ones may not be combined.
@@ -31,13 +31,13 @@ final class GetExpiringCommand {
             }
         }
         Key key = call.key(1);
-        Item item = call.keys().find(key);
+        Item item = call.workspace().find(key);
         if (item == null) {
             return Replies.NULL;
         }
         Reply value = TextCommands.toReply(call.text(key));
         if (unit != null) {
-            call.setExpiry(key, unit.valueExpiryAt(call, timeIndex));
+            call.setExpiry(key, unit.parseValueExpiry(call, timeIndex));
         } else if (persists && item.expires()) {
             call.setExpiry(key, Item.NEVER);
         }

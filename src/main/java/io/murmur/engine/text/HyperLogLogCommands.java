@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Implements `PFADD`, `PFCOUNT` and `PFMERGE`. A HyperLogLog is stored as a string in [the format of
 /// Redis][RedisForm]. `PFCOUNT` does not cache its result in the string, because that would make it a write.
 public final class HyperLogLogCommands {
-    private static final Value EMPTY = Value.ofOwned(RedisForm.writeShort(HyperLogLog.EMPTY));
+    private static final Value EMPTY = Value.ofOwned(RedisForm.writeCompact(HyperLogLog.EMPTY));
 
     private HyperLogLogCommands() {}
 
@@ -31,43 +31,43 @@ public final class HyperLogLogCommands {
 
     private static Reply add(Invocation call) {
         Key key = call.key(1);
-        byte[] before = formOf(call, key);
+        byte[] oldEncoding = readEncoding(call, key);
         List<byte[]> elements = IntStream.range(2, call.request().size())
-                .mapToObj(call.request()::at)
+                .mapToObj(call.request()::bytesAt)
                 .toList();
-        byte[] after = requireIntact(RedisForm.add(before, elements));
+        byte[] newEncoding = requireIntact(RedisForm.add(oldEncoding, elements));
         // A missing key is created even if no element was added.
-        if (Arrays.equals(before, after) && call.keys().has(key)) {
+        if (Arrays.equals(oldEncoding, newEncoding) && call.workspace().has(key)) {
             return Replies.ZERO;
         }
-        call.change(key, after, "pfadd");
+        call.replaceKeepingExpiry(key, newEncoding, "pfadd");
         return Reply.number(1);
     }
 
     private static Reply merge(Invocation call) {
-        call.change(call.key(1), RedisForm.writeShort(union(call)), "pfadd");
+        call.replaceKeepingExpiry(call.key(1), RedisForm.writeCompact(union(call)), "pfadd");
         return Replies.OK;
     }
 
     private static HyperLogLog union(Invocation call) {
         return call.keysAt(1, call.request().size()).stream()
-                .map(key -> requireIntact(RedisForm.read(formOf(call, key))))
-                .reduce((one, other) -> HyperLogLog.union(List.of(one, other)))
+                .map(key -> requireIntact(RedisForm.read(readEncoding(call, key))))
+                .reduce((left, right) -> HyperLogLog.union(List.of(left, right)))
                 .orElseThrow();
     }
 
-    private static byte[] formOf(Invocation call, Key key) {
-        byte[] form = Objects.requireNonNullElse(call.text(key), EMPTY).bytes();
-        if (!RedisForm.hasHeader(form)) {
+    private static byte[] readEncoding(Invocation call, Key key) {
+        byte[] encoding = Objects.requireNonNullElse(call.text(key), EMPTY).bytes();
+        if (!RedisForm.hasHeader(encoding)) {
             throw new CommandError("WRONGTYPE", "Key is not a valid HyperLogLog string value.");
         }
-        return form;
+        return encoding;
     }
 
-    private static <T> T requireIntact(@Nullable T read) {
-        if (read == null) {
+    private static <T> T requireIntact(@Nullable T decoded) {
+        if (decoded == null) {
             throw new CommandError("INVALIDOBJ", "Corrupted HLL object detected");
         }
-        return read;
+        return decoded;
     }
 }

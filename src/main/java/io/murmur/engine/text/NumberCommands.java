@@ -22,7 +22,7 @@ public final class NumberCommands {
         commands.put("DECR", call -> add(call, -1));
         commands.put("INCRBY", call -> add(call, call.request().number(2)));
         commands.put("DECRBY", NumberCommands::subtract);
-        commands.put("INCRBYFLOAT", NumberCommands::addReal);
+        commands.put("INCRBYFLOAT", NumberCommands::addFloat);
     }
 
     private static Reply subtract(Invocation call) {
@@ -35,19 +35,19 @@ public final class NumberCommands {
 
     private static Reply add(Invocation call, long amount) {
         Key key = call.key(1);
-        Value before = call.text(key);
-        long number = before == null ? 0 : Request.ofBytes(before.bytes()).number(0);
+        Value oldValue = call.text(key);
+        long number = oldValue == null ? 0 : Request.ofBytes(oldValue.bytes()).number(0);
         long sum = sumOf(number, amount);
-        call.change(key, Long.toString(sum).getBytes(StandardCharsets.US_ASCII), "incrby");
+        call.replaceKeepingExpiry(key, Long.toString(sum).getBytes(StandardCharsets.US_ASCII), "incrby");
         return Reply.number(sum);
     }
 
-    private static Reply addReal(Invocation call) {
+    private static Reply addFloat(Invocation call) {
         Key key = call.key(1);
-        Value before = call.text(key);
-        ExtendedReal number = before == null ? ExtendedReal.ZERO : ExtendedReal.parse(before.bytes());
-        byte[] text = sumOf(number, ExtendedReal.parse(call.request().at(2)));
-        call.change(key, text, "incrbyfloat");
+        Value oldValue = call.text(key);
+        ExtendedReal number = oldValue == null ? ExtendedReal.ZERO : ExtendedReal.parse(oldValue.bytes());
+        byte[] text = sumOf(number, ExtendedReal.parse(call.request().bytesAt(2)));
+        call.replaceKeepingExpiry(key, text, "incrbyfloat");
         return Reply.bulk(text);
     }
 

@@ -22,7 +22,7 @@ final class SetCommand {
 
     private SetCommand(Request request) {
         for (int i = 3; i < request.size(); i++) {
-            Expiry option = Expiry.optionAt(request, i);
+            Expiry option = Expiry.parseOption(request, i);
             if (request.is(i, "NX") && !ifPresent) {
                 ifAbsent = true;
             } else if (request.is(i, "XX") && !ifAbsent) {
@@ -47,24 +47,24 @@ final class SetCommand {
     static Reply run(Invocation call) {
         SetCommand options = new SetCommand(call.request());
         Expiry unit = options.unit;
-        long expiresAt = unit == null ? Item.NEVER : unit.valueExpiryAt(call, options.timeIndex);
+        long expiresAt = unit == null ? Item.NEVER : unit.parseValueExpiry(call, options.timeIndex);
         Key key = call.key(1);
         if (!options.dependsOnOld()) {
             // No option depends on the old value, so it does not have to be read.
-            call.set(key, call.request().at(2), expiresAt);
+            call.set(key, call.request().bytesAt(2), expiresAt);
             return Replies.OK;
         }
-        Reply old = options.returnsOld ? TextCommands.toReply(call.text(key)) : Replies.NULL;
-        Item before = call.keys().find(key);
+        Reply oldValueReply = options.returnsOld ? TextCommands.toReply(call.text(key)) : Replies.NULL;
+        Item oldItem = call.workspace().find(key);
         // XX fails on a missing key, and NX on an existing one.
-        if (before == null ? options.ifPresent : options.ifAbsent) {
-            return old;
+        if (oldItem == null ? options.ifPresent : options.ifAbsent) {
+            return oldValueReply;
         }
         if (options.keepsTtl) {
-            call.change(key, call.request().at(2), "set");
+            call.replaceKeepingExpiry(key, call.request().bytesAt(2), "set");
         } else {
-            call.set(key, call.request().at(2), expiresAt);
+            call.set(key, call.request().bytesAt(2), expiresAt);
         }
-        return options.returnsOld ? old : Replies.OK;
+        return options.returnsOld ? oldValueReply : Replies.OK;
     }
 }

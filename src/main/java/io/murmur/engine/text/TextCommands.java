@@ -28,8 +28,8 @@ public final class TextCommands {
         commands.put("GET", call -> toReply(call.text(call.key(1))));
         commands.put("SET", SetCommand::run);
         commands.put("SETNX", TextCommands::setIfAbsent);
-        commands.put("SETEX", call -> setUntil(call, Expiry.EX));
-        commands.put("PSETEX", call -> setUntil(call, Expiry.PX));
+        commands.put("SETEX", call -> setWithExpiry(call, Expiry.EX));
+        commands.put("PSETEX", call -> setWithExpiry(call, Expiry.PX));
         commands.put("GETSET", TextCommands::getAndSet);
         commands.put("GETDEL", TextCommands::getAndDelete);
         commands.put("GETEX", GetExpiringCommand::run);
@@ -51,39 +51,39 @@ public final class TextCommands {
 
     private static Reply setIfAbsent(Invocation call) {
         Key key = call.key(1);
-        if (call.keys().has(key)) {
+        if (call.workspace().has(key)) {
             return Replies.ZERO;
         }
-        call.set(key, call.request().at(2), Item.NEVER);
+        call.set(key, call.request().bytesAt(2), Item.NEVER);
         return ONE;
     }
 
-    private static Reply setUntil(Invocation call, Expiry unit) {
-        long expiresAt = unit.valueExpiryAt(call, 2);
-        call.set(call.key(1), call.request().at(3), expiresAt);
+    private static Reply setWithExpiry(Invocation call, Expiry unit) {
+        long expiresAt = unit.parseValueExpiry(call, 2);
+        call.set(call.key(1), call.request().bytesAt(3), expiresAt);
         return Replies.OK;
     }
 
     private static Reply getAndSet(Invocation call) {
         Key key = call.key(1);
-        Reply before = toReply(call.text(key));
-        call.set(key, call.request().at(2), Item.NEVER);
-        return before;
+        Reply oldValue = toReply(call.text(key));
+        call.set(key, call.request().bytesAt(2), Item.NEVER);
+        return oldValue;
     }
 
     private static Reply getAndDelete(Invocation call) {
         Key key = call.key(1);
-        Reply before = toReply(call.text(key));
+        Reply oldValue = toReply(call.text(key));
         call.delete(key);
-        return before;
+        return oldValue;
     }
 
     private static Reply getMany(Invocation call) {
         List<Reply> values = new ArrayList<>();
         for (int i = 1; i < call.request().size(); i++) {
             Key key = call.key(i);
-            Item item = call.keys().find(key);
-            call.keys().gather(item == null ? 0 : StoredString.lengthOf(item.content()));
+            Item item = call.workspace().find(key);
+            call.workspace().reserveMemory(item == null ? 0 : StoredString.lengthOf(item.content()));
             // Unlike GET, MGET returns nil for a key of another type.
             values.add(item != null && item.content().isString() ? toReply(call.text(key, item)) : Replies.NULL);
         }
@@ -99,7 +99,7 @@ public final class TextCommands {
     private static Reply setManyIfAbsent(Invocation call) {
         requirePairs(call);
         for (int i = 1; i < call.request().size(); i += 2) {
-            if (call.keys().has(call.key(i))) {
+            if (call.workspace().has(call.key(i))) {
                 return Replies.ZERO;
             }
         }
@@ -119,13 +119,13 @@ public final class TextCommands {
                 .mapToObj(i -> call.key(1 + 2 * i))
                 .toList();
         for (int i = 0; i < keys.size(); i++) {
-            call.set(keys.get(i), call.request().at(2 + 2 * i), Item.NEVER);
+            call.set(keys.get(i), call.request().bytesAt(2 + 2 * i), Item.NEVER);
         }
     }
 
     private static Reply append(Invocation call) {
         StoredString string = call.string(call.key(1));
-        string.write(string.length(), call.request().at(2));
+        string.write(string.length(), call.request().bytesAt(2));
         string.save("append");
         return Reply.number(string.length());
     }
@@ -150,7 +150,7 @@ public final class TextCommands {
             throw new CommandError("offset is out of range");
         }
         StoredString string = call.string(call.key(1));
-        byte[] part = call.request().at(3);
+        byte[] part = call.request().bytesAt(3);
         if (part.length > 0) {
             string.write(offset, part);
             string.save("setrange");

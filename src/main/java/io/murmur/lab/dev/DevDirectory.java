@@ -28,7 +28,7 @@ public record DevDirectory(Path root) {
     }
 
     public DevNode node(int number, DevNode.Ports ports) {
-        return DevNode.in(root, number, ports);
+        return DevNode.inDirectory(root, number, ports);
     }
 
     private Path configOf(int number) {
@@ -36,7 +36,7 @@ public record DevDirectory(Path root) {
     }
 
     /// Returns the number of nodes of the cluster in this directory, or 0 if there is no cluster.
-    public int size() {
+    public int nodeCount() {
         return (int) IntStream.rangeClosed(1, NODES_MAX)
                 .takeWhile(number -> Files.exists(configOf(number)))
                 .count();
@@ -44,17 +44,17 @@ public record DevDirectory(Path root) {
 
     /// Writes the configuration of each node.
     ///
-    /// @param shared a file with settings for all nodes, or null
+    /// @param sharedConfig a file with settings for all nodes, or null
     /// @param hasPlayground whether to write the settings of the playground
-    public void write(
-            List<DevNode> nodes, @Nullable Path shared, Map<String, String> environment, boolean hasPlayground)
+    public void writeConfigs(
+            List<DevNode> nodes, @Nullable Path sharedConfig, Map<String, String> environment, boolean hasPlayground)
             throws IOException, BadSettings {
         // An existing cluster keeps the namespaces that it was formed with.
-        DevNamespaces namespaces = size() == 0 ? DevNamespaces.forNewCluster(shared, environment) : namespaces();
+        DevNamespaces namespaces = nodeCount() == 0 ? DevNamespaces.forNewCluster(sharedConfig, environment) : namespaces();
         Files.createDirectories(root);
-        String include = shared == null
+        String include = sharedConfig == null
                 ? ""
-                : "include required(file(" + quoted(shared.toAbsolutePath().toString()) + "))\n";
+                : "include required(file(" + quote(sharedConfig.toAbsolutePath().toString()) + "))\n";
         for (DevNode node : nodes) {
             Files.writeString(
                     node.config(),
@@ -66,15 +66,15 @@ public record DevDirectory(Path root) {
 
     /// Returns whether the cluster in this directory was formed with the settings of the playground.
     public boolean hasPlayground() throws IOException {
-        return size() > 0 && Files.readString(configOf(1)).contains(PlaygroundServer.clusterSettings());
+        return nodeCount() > 0 && Files.readString(configOf(1)).contains(PlaygroundServer.clusterSettings());
     }
 
     /// Returns the namespaces of the cluster in this directory.
     public DevNamespaces namespaces() throws IOException {
-        return DevNamespaces.in(Files.readString(configOf(1)));
+        return DevNamespaces.detect(Files.readString(configOf(1)));
     }
 
-    private static String quoted(String text) {
+    private static String quote(String text) {
         return ConfigUtil.quoteString(text);
     }
 }

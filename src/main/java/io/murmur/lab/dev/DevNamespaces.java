@@ -29,12 +29,12 @@ public enum DevNamespaces {
 
     /// Chooses the namespaces of a new cluster.
     ///
-    /// @param shared the user's file with settings for all nodes, or null
-    static DevNamespaces forNewCluster(@Nullable Path shared, Map<String, String> environment) throws BadSettings {
+    /// @param sharedConfig the user's file with settings for all nodes, or null
+    static DevNamespaces forNewCluster(@Nullable Path sharedConfig, Map<String, String> environment) throws BadSettings {
         boolean isConfigured = environment.keySet().stream().anyMatch(name -> name.startsWith("MURMUR_NAMESPACES_"))
-                || (shared != null
+                || (sharedConfig != null
                         && setsNamespaces(
-                                ConfigurationFile.parse(shared, environment).config()));
+                                ConfigurationFile.parse(sharedConfig, environment).config()));
         return isConfigured ? RAFT_BY_PREFIX : RAFT_BY_DEFAULT;
     }
 
@@ -48,9 +48,9 @@ public enum DevNamespaces {
     }
 
     /// Recognises the namespaces in a configuration that an earlier start has written.
-    static DevNamespaces in(String configuration) {
+    static DevNamespaces detect(String configuration) {
         return Stream.of(RAFT_BY_DEFAULT, RAFT_BY_PREFIX)
-                .filter(each -> configuration.startsWith(each.settings))
+                .filter(candidate -> configuration.startsWith(candidate.settings))
                 .findFirst()
                 .orElse(NONE);
     }

@@ -38,14 +38,14 @@ final class HealthProbe implements AutoCloseable {
                 http.request(address, "/health/ready").timeout(RESPONSE_TIMEOUT).build();
         try {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-            return read(response.body());
+            return parse(response.body());
         } catch (IOException e) {
             return null;
         }
     }
 
     /// Parses a response. Returns null if the response does not come from a Murmur node.
-    static @Nullable ObservedNode read(String body) {
+    static @Nullable ObservedNode parse(String body) {
         try {
             Config health = ConfigFactory.parseString(body, JSON);
             return new ObservedNode(health.getString("state"), health.getBoolean("ready"), health.getString("detail"));

@@ -29,15 +29,15 @@ record ObservedNode(String state, boolean isReady, String detail) {
 
     /// Formats the state as one line.
     ///
-    /// @param process the process id, or empty if unknown
-    String lineOf(DevNode node, String process) {
+    /// @param pid the process id, or empty if unknown
+    String formatLine(DevNode node, String pid) {
         return String.format(
                         Locale.ROOT,
                         "%-9s redis %-5d  http %-5d  %-12s %-10s %s",
                         node.name(),
                         node.ports().redis(),
                         node.ports().http(),
-                        process.isEmpty() ? "" : "pid " + process,
+                        pid.isEmpty() ? "" : "pid " + pid,
                         state,
                         detail)
                 .stripTrailing();

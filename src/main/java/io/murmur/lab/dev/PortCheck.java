@@ -16,18 +16,18 @@ public final class PortCheck {
     ///
     /// @param advice a sentence for the end of the message that tells the user what to do
     public static void requireFree(List<DevNode> nodes, String advice) throws CommandFailed {
-        List<String> taken = new ArrayList<>();
+        List<String> portsInUse = new ArrayList<>();
         for (DevNode node : nodes) {
             for (DevNode.Port port : node.ports().all()) {
                 if (PortProbe.bindError(DevNode.HOST, port.number()) != null) {
-                    taken.add(port.key() + " of " + node.name() + " is " + port.number());
+                    portsInUse.add(port.key() + " of " + node.name() + " is " + port.number());
                 }
             }
         }
-        if (!taken.isEmpty()) {
+        if (!portsInUse.isEmpty()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    String.join(", ", taken) + ", but another process is already listening there. " + advice);
+                    String.join(", ", portsInUse) + ", but another process is already listening there. " + advice);
         }
     }
 }

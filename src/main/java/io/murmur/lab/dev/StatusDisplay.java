@@ -11,14 +11,14 @@ import java.util.List;
 public final class StatusDisplay {
 
     private static final String ESCAPE = "\u001b[";
-    private static final String UP = "A";
+    private static final String CURSOR_UP = "A";
     private static final String CLEAR_BELOW = ESCAPE + "J";
     private static final String NO_WRAP = ESCAPE + "?7l";
     private static final String WRAP = ESCAPE + "?7h";
 
     private final PrintWriter out;
     private final boolean isTerminal;
-    private List<String> shown = new ArrayList<>();
+    private List<String> shownLines = new ArrayList<>();
 
     public StatusDisplay(PrintWriter out, boolean isTerminal) {
         this.out = out;
@@ -27,20 +27,20 @@ public final class StatusDisplay {
 
     /// Shows the status lines, one per node, always in the same order.
     void show(List<String> lines) {
-        if (lines.equals(shown)) {
+        if (lines.equals(shownLines)) {
             return;
         }
         if (isTerminal) {
             erase();
             draw(lines);
         } else {
-            for (int at = 0; at < lines.size(); at++) {
-                if (at >= shown.size() || !lines.get(at).equals(shown.get(at))) {
-                    out.println(lines.get(at));
+            for (int index = 0; index < lines.size(); index++) {
+                if (index >= shownLines.size() || !lines.get(index).equals(shownLines.get(index))) {
+                    out.println(lines.get(index));
                 }
             }
         }
-        shown = List.copyOf(lines);
+        shownLines = List.copyOf(lines);
         out.flush();
     }
 
@@ -51,15 +51,15 @@ public final class StatusDisplay {
         }
         out.println(text);
         if (isTerminal) {
-            draw(shown);
+            draw(shownLines);
         }
         out.flush();
     }
 
     /// Moves the cursor up to the first status line, and clears the screen from there.
     private void erase() {
-        if (!shown.isEmpty()) {
-            out.print("\r" + ESCAPE + shown.size() + UP + CLEAR_BELOW);
+        if (!shownLines.isEmpty()) {
+            out.print("\r" + ESCAPE + shownLines.size() + CURSOR_UP + CLEAR_BELOW);
         }
     }
 

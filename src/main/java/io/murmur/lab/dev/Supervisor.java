@@ -28,7 +28,7 @@ public final class Supervisor {
     private static final long READY_POLL_MILLIS = 1_000;
 
     /// How long to wait for the nodes to stop. This is slightly longer than a node's own shutdown timeout.
-    private static final long STOP_SECONDS = 11;
+    private static final long STOP_TIMEOUT_SECONDS = 11;
 
     /// The texts that the supervisor prints.
     ///
@@ -65,28 +65,28 @@ public final class Supervisor {
         try (HealthProbe probe = new HealthProbe(http)) {
             boolean isStopped = false;
             while (!isStopped && cluster.children().stream().anyMatch(ChildNode::isAlive)) {
-                boolean areAllReady = show(probe);
+                boolean areAllReady = refreshDisplay(probe);
                 isStopped = stop.await(areAllReady ? READY_POLL_MILLIS : POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
             if (isStopped) {
                 return stopAll();
             }
-            var _ = show(probe);
+            var _ = refreshDisplay(probe);
         }
         display.printMessage("All nodes that were started here have ended.");
         return ExitCode.FAILURE;
     }
 
     /// Updates the display, and returns whether all nodes are ready.
-    private boolean show(HealthProbe probe) throws InterruptedException {
+    private boolean refreshDisplay(HealthProbe probe) throws InterruptedException {
         List<ObservedNode> states = new ArrayList<>();
         List<String> lines = new ArrayList<>();
-        for (int at = 0; at < cluster.nodes().size(); at++) {
-            DevNode node = cluster.nodes().get(at);
-            ChildNode child = cluster.child(at);
+        for (int index = 0; index < cluster.nodes().size(); index++) {
+            DevNode node = cluster.nodes().get(index);
+            ChildNode child = cluster.child(index);
             states.add(observe(node, child, probe));
             lines.add(
-                    states.getLast().lineOf(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
+                    states.getLast().formatLine(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
         }
         cluster.children().stream()
                 .filter(child -> !child.isAlive() && !reportedExits.contains(child))
@@ -102,15 +102,15 @@ public final class Supervisor {
 
     private ObservedNode observe(DevNode node, @Nullable ChildNode child, HealthProbe probe)
             throws InterruptedException {
-        ObservedNode seen = probe.poll(node);
+        ObservedNode reported = probe.poll(node);
         if (child == null || child.isAlive()) {
-            ObservedNode silent = child == null ? ObservedNode.away() : ObservedNode.starting();
-            return seen == null ? silent : seen;
+            ObservedNode fallback = child == null ? ObservedNode.away() : ObservedNode.starting();
+            return reported == null ? fallback : reported;
         }
         // The child has exited. If the node still responds, the user has started it from another terminal.
-        return seen == null
+        return reported == null
                 ? ObservedNode.ended(child.exitCode())
-                : new ObservedNode(seen.state(), seen.isReady(), "started elsewhere; " + seen.detail());
+                : new ObservedNode(reported.state(), reported.isReady(), "started elsewhere; " + reported.detail());
     }
 
     private void reportExit(ChildNode child) {
@@ -119,7 +119,7 @@ public final class Supervisor {
                 .append(child.node().name())
                 .append(" ended with exit code ")
                 .append(child.exitCode())
-                .append(meaningOf(child.exitCode()))
+                .append(describeExitCode(child.exitCode()))
                 .append("; start it again with: ")
                 .append(messages.restartCommand().apply(child.node().number()));
         List<String> lastLines = child.lastLogLines();
@@ -130,7 +130,7 @@ public final class Supervisor {
         display.printMessage(text.toString());
     }
 
-    private static String meaningOf(int exitCode) {
+    private static String describeExitCode(int exitCode) {
         return switch (exitCode) {
             case ExitCode.USAGE -> " (bad configuration)";
             case ExitCode.REFUSED -> " (its data directory was refused)";
@@ -145,11 +145,11 @@ public final class Supervisor {
         List<ChildNode> running =
                 cluster.children().stream().filter(ChildNode::isAlive).toList();
         display.printMessage("Stopping " + running.size() + (running.size() == 1 ? " node" : " nodes") + " ...");
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_TIMEOUT_SECONDS);
         running.forEach(ChildNode::stop);
         List<String> unclean = new ArrayList<>();
         for (ChildNode child : running) {
-            child.awaitEnd(deadline);
+            child.awaitExit(deadline);
             if (child.exitCode() != ExitCode.OK) {
                 unclean.add(child.node().name() + " (exit code " + child.exitCode() + ")");
             }

@@ -27,12 +27,12 @@ public final class ChildNode {
     private final DevNode node;
     private final Process process;
     /// The size of the log file when this process started. Earlier lines belong to earlier processes.
-    private final long logStart;
+    private final long logStartOffset;
 
-    private ChildNode(DevNode node, Process process, long logStart) {
+    private ChildNode(DevNode node, Process process, long logStartOffset) {
         this.node = node;
         this.process = process;
-        this.logStart = logStart;
+        this.logStartOffset = logStartOffset;
     }
 
     /// Starts the process. Its output is appended to the node's log file.
@@ -47,8 +47,8 @@ public final class ChildNode {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
         builder.environment().clear();
         builder.environment().putAll(environment);
-        long logStart = Files.exists(node.log()) ? Files.size(node.log()) : 0;
-        return new ChildNode(node, builder.start(), logStart);
+        long logStartOffset = Files.exists(node.log()) ? Files.size(node.log()) : 0;
+        return new ChildNode(node, builder.start(), logStartOffset);
     }
 
     /// Removes the environment variables for the settings that `murmur dev` chooses for each node.
@@ -83,7 +83,7 @@ public final class ChildNode {
         process.destroyForcibly().onExit().join();
     }
 
-    void whenEnded(Runnable action) {
+    void onExit(Runnable action) {
         var _ = process.onExit().thenRun(action);
     }
 
@@ -93,10 +93,10 @@ public final class ChildNode {
     }
 
     /// Waits for the process to exit, and kills it if it is still running at the deadline.
-    public void awaitEnd(long deadlineNanos) throws InterruptedException {
-        long left = Math.max(0, deadlineNanos - System.nanoTime());
+    public void awaitExit(long deadlineNanos) throws InterruptedException {
+        long remainingNanos = Math.max(0, deadlineNanos - System.nanoTime());
         try {
-            process.onExit().get(left, TimeUnit.NANOSECONDS);
+            process.onExit().get(remainingNanos, TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException late) {
             process.destroyForcibly().waitFor();
         }
@@ -104,7 +104,7 @@ public final class ChildNode {
 
     /// Returns the last lines that this process has written to its log.
     public List<String> lastLogLines() {
-        return lastLines(node.log(), logStart);
+        return lastLines(node.log(), logStartOffset);
     }
 
     /// Returns the last non-blank lines of a log file, ignoring the bytes before the offset `start`.

@@ -27,7 +27,7 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
 
         /// Returns the ports of the node with this number. With a base of 7000, the first node gets 7001, 7301,
         /// 7101 and 7201.
-        public static Ports above(int base, int number) {
+        public static Ports fromBase(int base, int number) {
             return new Ports(
                     base + number,
                     base + SINGLE_OFFSET + number,
@@ -49,7 +49,7 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
     public record Port(String key, int number) {}
 
     /// Returns a node whose files are in `directory`.
-    public static DevNode in(Path directory, int number, Ports ports) {
+    public static DevNode inDirectory(Path directory, int number, Ports ports) {
         String name = nameOf(number);
         return new DevNode(
                 number,

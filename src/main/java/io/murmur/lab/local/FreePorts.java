@@ -21,9 +21,9 @@ import java.util.random.RandomGenerator;
 public final class FreePorts implements AutoCloseable {
 
     /// The lowest port that this class chooses.
-    public static final int FIRST = 27_000;
+    public static final int FIRST_PORT = 27_000;
 
-    private static final int END = 30_000;
+    private static final int END_PORT = 30_000;
     private static final int ATTEMPTS_MAX = 1_000;
 
     private final RandomGenerator random = new SplittableRandom();
@@ -31,17 +31,17 @@ public final class FreePorts implements AutoCloseable {
 
     /// Reserves and returns a port that is currently free.
     ///
-    /// @param taken the nodes whose ports must not be chosen
-    public int next(List<DevNode> taken) throws IOException {
+    /// @param nodes the nodes whose ports must not be chosen
+    public int reserveNext(List<DevNode> nodes) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            int port = random.nextInt(FIRST, END);
-            boolean isOfNode =
-                    taken.stream().flatMap(node -> node.ports().all().stream()).anyMatch(one -> one.number() == port);
-            if (!isOfNode && reserve(port) && PortProbe.bindError(DevNode.HOST, port) == null) {
+            int port = random.nextInt(FIRST_PORT, END_PORT);
+            boolean isUsedByNode =
+                    nodes.stream().flatMap(node -> node.ports().all().stream()).anyMatch(nodePort -> nodePort.number() == port);
+            if (!isUsedByNode && reserve(port) && PortProbe.bindError(DevNode.HOST, port) == null) {
                 return port;
             }
         }
-        throw new IOException("no port from " + FIRST + " to " + END + " is free on " + DevNode.HOST);
+        throw new IOException("no port from " + FIRST_PORT + " to " + END_PORT + " is free on " + DevNode.HOST);
     }
 
     private boolean reserve(int port) {

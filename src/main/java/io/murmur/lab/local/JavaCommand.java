@@ -19,7 +19,7 @@ public final class JavaCommand {
     /// Returns the command that runs `mainClass`. The caller appends the program's arguments.
     ///
     /// @param flags additional JVM options
-    public static List<String> of(String mainClass, String... flags) {
+    public static List<String> build(String mainClass, String... flags) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

@@ -32,14 +32,14 @@ public final class LocalCluster implements AutoCloseable {
         this.nodes = List.copyOf(nodes);
         this.program = List.copyOf(program);
         this.environment = Map.copyOf(environment);
-        this.proxy = isProxied ? new FaultProxy(routesOf(nodes)) : null;
+        this.proxy = isProxied ? new FaultProxy(createRoutes(nodes)) : null;
     }
 
-    private List<FaultProxy.Route> routesOf(List<DevNode> nodes) throws IOException {
+    private List<FaultProxy.Route> createRoutes(List<DevNode> nodes) throws IOException {
         List<FaultProxy.Route> routes = new ArrayList<>();
         for (DevNode node : nodes) {
-            NodePlace.BehindProxy behind = new NodePlace.BehindProxy(ports.next(nodes), ports.next(nodes));
-            routes.add(new FaultProxy.Route(node.ports().internal(), ports.next(nodes), behind));
+            NodePlace.BehindProxy portsBehindProxy = new NodePlace.BehindProxy(ports.reserveNext(nodes), ports.reserveNext(nodes));
+            routes.add(new FaultProxy.Route(node.ports().internal(), ports.reserveNext(nodes), portsBehindProxy));
         }
         return routes;
     }
@@ -74,7 +74,7 @@ public final class LocalCluster implements AutoCloseable {
         }
         ChildNode child = ChildNode.start(nodes.get(node), program, variables);
         children.put(node, child);
-        child.whenEnded(() -> releasePorts(node));
+        child.onExit(() -> releasePorts(node));
     }
 
     public void startAll() throws IOException {

@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 /// Records the commands that the playground has sent, and checks them for lost writes and stale reads. Thread-safe.
 final class CommandLog {
 
-    private static final int KEPT_MAX = 10_000;
-    private static final int SHOWN_MAX = 12;
+    private static final int KEPT_COMMANDS_MAX = 10_000;
+    private static final int SHOWN_COMMANDS_MAX = 12;
     private static final List<String> WORDS = List.of("tea", "milk", "rice", "jam", "fig", "oats", "salt", "plum");
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_:.-]+");
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[A-Za-z0-9_:.-]+");
 
     private final List<DevNode> nodes;
     private final ArrayDeque<Recorded> commands = new ArrayDeque<>();
@@ -35,19 +35,19 @@ final class CommandLog {
 
     synchronized PlaygroundState.Command add(Recorded command) {
         commands.addFirst(command);
-        if (commands.size() > KEPT_MAX) {
+        if (commands.size() > KEPT_COMMANDS_MAX) {
             commands.removeLast();
         }
-        return shown(command);
+        return toView(command);
     }
 
     synchronized List<PlaygroundState.Command> latest() {
-        return commands.stream().limit(SHOWN_MAX).map(this::shown).toList();
+        return commands.stream().limit(SHOWN_COMMANDS_MAX).map(this::toView).toList();
     }
 
-    private PlaygroundState.Command shown(Recorded command) {
+    private PlaygroundState.Command toView(Recorded command) {
         Item item = command.item();
-        List<String> words = command.isWrite() ? item.write(command.values().getFirst()) : item.read();
+        List<String> arguments = command.isWrite() ? item.writeCommand(command.values().getFirst()) : item.readCommand();
         String values =
                 command.values().stream().filter(value -> !value.isEmpty()).collect(Collectors.joining(", "));
         String reply = command.isWrite() ? "OK" : values.isEmpty() ? "(nil)" : values;
@@ -55,45 +55,46 @@ final class CommandLog {
                 command.node(),
                 item.protocol(),
                 "redis-cli -p " + nodes.get(command.node()).ports().single() + " "
-                        + words.stream().map(CommandLog::quoted).collect(Collectors.joining(" ")),
+                        + arguments.stream().map(CommandLog::shellQuote).collect(Collectors.joining(" ")),
                 command.outcome().name().toLowerCase(Locale.ROOT),
                 command.isAcknowledged() ? reply : command.error(),
-                command.millis());
+                command.latencyMillis());
     }
 
     /// Quotes a word for a POSIX shell.
-    static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    static String shellQuote(String argument) {
+        return NEEDS_NO_QUOTES.matcher(argument).matches() ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 
     /// Counts the writes by outcome, the lost writes and the stale reads. Values written by other clients and keys
     /// deleted by them are ignored, because they cannot be checked.
     ///
     /// @param rows the state of the replicas, in the order of `items`
-    /// @param nanos a time before the replicas were read. Only writes acknowledged before it must be in `rows`
-    synchronized PlaygroundState.Counters counters(List<Item> items, List<PlaygroundState.Row> rows, long nanos) {
+    /// @param beforeReadNanos a time before the replicas were read. Only writes acknowledged before it must be in
+    ///     `rows`
+    synchronized PlaygroundState.Counters counters(List<Item> items, List<PlaygroundState.Row> rows, long beforeReadNanos) {
         History history = new History(commands);
-        Predicate<List<String>> isOurs =
-                values -> !values.isEmpty() && values.stream().allMatch(history::knows);
+        Predicate<List<String>> wasWrittenByPlayground =
+                values -> !values.isEmpty() && values.stream().allMatch(history::containsWrite);
         long lost = IntStream.range(0, rows.size())
                 .filter(i -> {
                     List<String> values = rows.get(i).agreed();
-                    return values != null && isOurs.test(values) && history.lacksWrite(items.get(i), values, nanos);
+                    return values != null && wasWrittenByPlayground.test(values) && history.lacksWrite(items.get(i), values, beforeReadNanos);
                 })
                 .count();
         return new PlaygroundState.Counters(
-                writes(Recorded.Outcome.ACKNOWLEDGED),
-                writes(Recorded.Outcome.REFUSED),
-                writes(Recorded.Outcome.UNKNOWN),
+                countWrites(Recorded.Outcome.ACKNOWLEDGED),
+                countWrites(Recorded.Outcome.REFUSED),
+                countWrites(Recorded.Outcome.UNKNOWN),
                 lost,
                 commands.stream()
-                        .filter(read -> isOurs.test(read.values()) && history.isStale(read))
+                        .filter(read -> wasWrittenByPlayground.test(read.values()) && history.isStale(read))
                         .count());
     }
 
-    private long writes(Recorded.Outcome outcome) {
+    private long countWrites(Recorded.Outcome outcome) {
         return commands.stream()
-                .filter(one -> one.isWrite() && one.outcome() == outcome)
+                .filter(command -> command.isWrite() && command.outcome() == outcome)
                 .count();
     }
 }

@@ -40,8 +40,8 @@ final class Playground {
     private final Inspector inspector;
     private final PlaygroundKeys keys;
     private final CommandLog commandLog;
-    private final int size;
-    private volatile RecoveryLog recovery = new RecoveryLog(0, List.of(), (_, _) -> false);
+    private final int nodeCount;
+    private volatile RecoveryLog recoveryLog = new RecoveryLog(0, List.of(), (_, _) -> false);
 
     Playground(LocalCluster cluster, Inspector inspector) {
         this.cluster = cluster;
@@ -49,22 +49,22 @@ final class Playground {
         this.inspector = inspector;
         this.keys = new PlaygroundKeys(inspector);
         this.commandLog = new CommandLog(cluster.nodes());
-        this.size = cluster.nodes().size();
+        this.nodeCount = cluster.nodes().size();
         // The initial recording is only a placeholder.
-        recovery.finish();
+        recoveryLog.finish();
     }
 
     PlaygroundState state() throws IOException, InterruptedException {
-        List<PlaygroundState.Node> nodes = Parallel.times(size, this::node);
-        int ready = nodes.stream().map(PlaygroundState.Node::state).toList().indexOf("ready");
-        if (ready >= 0) {
-            keys.refresh(ready);
+        List<PlaygroundState.Node> nodes = Parallel.times(nodeCount, this::node);
+        int readyNode = nodes.stream().map(PlaygroundState.Node::state).toList().indexOf("ready");
+        if (readyNode >= 0) {
+            keys.refresh(readyNode);
         }
         List<PlaygroundState.Link> links = new ArrayList<>();
-        for (int one = 0; one < size; one++) {
-            for (int other = one + 1; other < size; other++) {
-                LinkQuality quality = proxy.quality(one, other);
-                links.add(new PlaygroundState.Link(one, other, quality.isCut(), quality.roundTripMillis()));
+        for (int first = 0; first < nodeCount; first++) {
+            for (int second = first + 1; second < nodeCount; second++) {
+                LinkQuality quality = proxy.quality(first, second);
+                links.add(new PlaygroundState.Link(first, second, quality.isCut(), quality.roundTripMillis()));
             }
         }
         long nanos = System.nanoTime();
@@ -77,7 +77,7 @@ final class Playground {
                 rows,
                 commandLog.latest(),
                 commandLog.counters(items, rows, nanos),
-                recovery.shown());
+                recoveryLog.snapshot());
     }
 
     private PlaygroundState.Node node(int node) throws InterruptedException {
@@ -88,13 +88,13 @@ final class Playground {
             return new PlaygroundState.Node(name, state, (int) status.members().stream()
                     .filter(NodeStatus.Member::reachable)
                     .count());
-        } catch (IOException silent) {
+        } catch (IOException unreachable) {
             return new PlaygroundState.Node(name, cluster.isAlive(node) ? "starting" : "killed", 0);
         }
     }
 
     private List<PlaygroundState.Row> rows(List<Item> items) throws IOException, InterruptedException {
-        List<List<Inspector.@Nullable Replica>> byNode = Parallel.times(size, node -> replicasAt(node, items));
+        List<List<Inspector.@Nullable Replica>> byNode = Parallel.times(nodeCount, node -> replicasAt(node, items));
         List<PlaygroundState.Row> rows = new ArrayList<>();
         for (Item item : items) {
             List<Inspector.@Nullable Replica> cells = new ArrayList<>();
@@ -123,19 +123,19 @@ final class Playground {
     }
 
     private void requireHealthy(String purpose) throws Refusal, InterruptedException {
-        for (int node = 0; node < size; node++) {
+        for (int node = 0; node < nodeCount; node++) {
             int from = node;
             if (!inspector.isReady(node)
-                    || IntStream.range(0, size)
+                    || IntStream.range(0, nodeCount)
                             .anyMatch(to -> proxy.quality(from, to).isCut())) {
                 throw new Refusal("All nodes must be ready and connected to " + purpose + ". Heal everything first.");
             }
         }
     }
 
-    void rename(String name) throws Refusal {
+    void renameKey(String name) throws Refusal {
         keys.rename(name);
-        recovery.finish();
+        recoveryLog.finish();
     }
 
     PlaygroundState.Command send(int node, Protocol protocol, boolean isWrite) throws Refusal {
@@ -147,42 +147,42 @@ final class Playground {
 
     /// Refuses the action if another process started the node. Connections to such a node do not pass through the
     /// proxy.
-    private void requireOwn(int node) throws Refusal, InterruptedException {
+    private void requireStartedHere(int node) throws Refusal, InterruptedException {
         if (node(node).state().equals("elsewhere")) {
             throw new Refusal(cluster.nodes().get(node).name()
                     + " was started in another terminal. Stop it there, and start it here.");
         }
     }
 
-    synchronized void setLink(int one, int other, LinkQuality quality)
+    synchronized void setLink(int first, int second, LinkQuality quality)
             throws Refusal, IOException, InterruptedException {
-        requireOwn(one);
-        requireOwn(other);
-        if (proxy.quality(one, other).isCut() && !quality.isCut()) {
-            record((from, to) -> (from == one && to == other) || (from == other && to == one));
+        requireStartedHere(first);
+        requireStartedHere(second);
+        if (proxy.quality(first, second).isCut() && !quality.isCut()) {
+            startRecording((from, to) -> (from == first && to == second) || (from == second && to == first));
         }
-        proxy.set(one, other, quality);
+        proxy.setQuality(first, second, quality);
     }
 
     synchronized void isolate(int node) throws Refusal, InterruptedException {
-        for (int each = 0; each < size; each++) {
-            requireOwn(each);
+        for (int index = 0; index < nodeCount; index++) {
+            requireStartedHere(index);
         }
         proxy.isolate(node, true);
     }
 
     synchronized void kill(int node) throws Refusal, InterruptedException {
-        requireOwn(node);
-        if (IntStream.range(0, size).noneMatch(other -> other != node && cluster.isAlive(other))) {
+        requireStartedHere(node);
+        if (IntStream.range(0, nodeCount).noneMatch(second -> second != node && cluster.isAlive(second))) {
             throw new Refusal("This is the last running node. Without it, murmur dev would end.");
         }
         cluster.kill(node);
     }
 
     synchronized void start(int node) throws Refusal, IOException, InterruptedException {
-        requireOwn(node);
+        requireStartedHere(node);
         if (!cluster.isAlive(node)) {
-            record((from, to) -> from == node || to == node);
+            startRecording((from, to) -> from == node || to == node);
             cluster.start(node);
         }
     }
@@ -190,20 +190,20 @@ final class Playground {
     /// Restores all links, and starts all killed nodes.
     synchronized void heal() throws IOException, InterruptedException {
         List<Integer> killed = new ArrayList<>();
-        Set<List<Integer>> cut = new HashSet<>();
-        for (int node = 0; node < size; node++) {
+        Set<List<Integer>> cutLinks = new HashSet<>();
+        for (int node = 0; node < nodeCount; node++) {
             int from = node;
-            IntStream.range(0, size)
+            IntStream.range(0, nodeCount)
                     .filter(to -> proxy.quality(from, to).isCut())
-                    .forEach(to -> cut.add(List.of(from, to)));
+                    .forEach(to -> cutLinks.add(List.of(from, to)));
             if (node(node).state().equals("killed")) {
                 killed.add(node);
             }
         }
-        if (!killed.isEmpty() || !cut.isEmpty()) {
-            record((from, to) -> killed.contains(from) || killed.contains(to) || cut.contains(List.of(from, to)));
+        if (!killed.isEmpty() || !cutLinks.isEmpty()) {
+            startRecording((from, to) -> killed.contains(from) || killed.contains(to) || cutLinks.contains(List.of(from, to)));
         }
-        IntStream.range(0, size * size).forEach(pair -> proxy.set(pair / size, pair % size, LinkQuality.PERFECT));
+        IntStream.range(0, nodeCount * nodeCount).forEach(pair -> proxy.setQuality(pair / nodeCount, pair % nodeCount, LinkQuality.PERFECT));
         for (int node : killed) {
             cluster.start(node);
         }
@@ -216,7 +216,7 @@ final class Playground {
         List<Item> items = List.of(keys.item(Protocol.TWO_PHASE), keys.item(Protocol.THREE_PHASE));
         // Prefer a node that leads none of the keys, so that the kill removes only the coordinator.
         List<Integer> candidates =
-                new ArrayList<>(IntStream.range(0, size).boxed().toList());
+                new ArrayList<>(IntStream.range(0, nodeCount).boxed().toList());
         for (String key : items.stream().flatMap(item -> item.keys().stream()).toList()) {
             int leader = inspector.indexOf(inspector.replica(0, key).leader());
             if (candidates.size() > 1) {
@@ -224,31 +224,31 @@ final class Playground {
             }
         }
         int coordinator = candidates.getLast();
-        requireOwn(coordinator);
+        requireStartedHere(coordinator);
         CrashDuringWrites.run(cluster, coordinator, items, commandLog::nextValue, SEND_MILLIS)
                 .forEach(commandLog::add);
         return coordinator;
     }
 
     /// Starts recording the recovery from a fault, and ends the previous recording.
-    private void record(BiPredicate<Integer, Integer> isAffected) throws IOException, InterruptedException {
-        recovery.finish();
+    private void startRecording(BiPredicate<Integer, Integer> isAffected) throws IOException, InterruptedException {
+        recoveryLog.finish();
         List<Item> items = keys.items();
-        RecoveryLog log = new RecoveryLog(recovery.shown().number() + 1, rows(items), isAffected);
-        recovery = log;
-        proxy.observe(log::note);
-        Thread.startVirtualThread(() -> watch(log, items));
+        RecoveryLog log = new RecoveryLog(recoveryLog.snapshot().number() + 1, rows(items), isAffected);
+        recoveryLog = log;
+        proxy.setObserver(log::record);
+        Thread.startVirtualThread(() -> pollUntilConverged(log, items));
     }
 
     /// Polls the replicas until they have agreed for [#AFTERMATH_MILLIS], or the maximum time has passed.
-    private void watch(RecoveryLog log, List<Item> items) {
+    private void pollUntilConverged(RecoveryLog log, List<Item> items) {
         try {
             long endMillis = RECORDING_MILLIS_MAX;
-            while (!log.isFinished() && log.millis() < endMillis) {
+            while (!log.isFinished() && log.elapsedMillis() < endMillis) {
                 List<PlaygroundState.Row> rows = rows(items);
-                log.note(rows);
+                log.record(rows);
                 boolean isAgreed = rows.stream().allMatch(row -> row.agreed() != null);
-                endMillis = isAgreed ? Math.min(endMillis, log.millis() + AFTERMATH_MILLIS) : RECORDING_MILLIS_MAX;
+                endMillis = isAgreed ? Math.min(endMillis, log.elapsedMillis() + AFTERMATH_MILLIS) : RECORDING_MILLIS_MAX;
                 Pause.millis(POLL_MILLIS);
             }
         } catch (IOException | InterruptedException _) {

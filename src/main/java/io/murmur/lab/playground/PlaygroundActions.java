@@ -20,59 +20,59 @@ final class PlaygroundActions {
     ///
     /// @param command the command that the action sent; null if it sent none
     /// @param node the node that the action chose; null if it chose none
-    record Done(
+    record ActionResult(
             PlaygroundState.@Nullable Command command,
             @Nullable Integer node) {}
 
     private final Playground playground;
-    private final int nodes;
+    private final int nodeCount;
     private final Map<String, String> parameters = new TreeMap<>();
 
     /// @param query the raw query string of the URL; null if there is none
-    PlaygroundActions(Playground playground, int nodes, @Nullable String query) {
+    PlaygroundActions(Playground playground, int nodeCount, @Nullable String query) {
         this.playground = playground;
-        this.nodes = nodes;
+        this.nodeCount = nodeCount;
         for (String pair : Objects.requireNonNullElse(query, "").split("&", -1)) {
             String[] parts = pair.split("=", 2);
             parameters.put(parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
         }
     }
 
-    Done run(String action) throws Refusal, IOException, InterruptedException {
+    ActionResult run(String action) throws Refusal, IOException, InterruptedException {
         switch (action) {
             case "write", "read" -> {
-                return new Done(playground.send(node("node"), protocol(), action.equals("write")), null);
+                return new ActionResult(playground.send(node("node"), protocol(), action.equals("write")), null);
             }
             case "kill-coordinator" -> {
-                return new Done(null, playground.killCoordinator());
+                return new ActionResult(null, playground.killCoordinator());
             }
             case "set-up" -> playground.setUp();
-            case "key" -> playground.rename(parameters.getOrDefault("name", ""));
-            case "cut" -> playground.setLink(node("one"), other(), LinkQuality.PERFECT.cut(true));
+            case "key" -> playground.renameKey(parameters.getOrDefault("name", ""));
+            case "cut" -> playground.setLink(node("one"), otherNodeParameter(), LinkQuality.PERFECT.cut(true));
             case "connect" ->
                 playground.setLink(
-                        node("one"), other(), new LinkQuality(number("delay", DELAY_MILLIS_MAX), 0, 0, false));
+                        node("one"), otherNodeParameter(), new LinkQuality(intParameter("delay", DELAY_MILLIS_MAX), 0, 0, false));
             case "isolate" -> playground.isolate(node("node"));
             case "kill" -> playground.kill(node("node"));
             case "start" -> playground.start(node("node"));
             case "heal" -> playground.heal();
             default -> throw new Refusal("The playground has no such action.");
         }
-        return new Done(null, null);
+        return new ActionResult(null, null);
     }
 
     private int node(String name) throws Refusal {
-        return number(name, nodes - 1);
+        return intParameter(name, nodeCount - 1);
     }
 
-    private int other() throws Refusal {
+    private int otherNodeParameter() throws Refusal {
         if (node("other") == node("one")) {
             throw new Refusal("A link needs two different nodes.");
         }
         return node("other");
     }
 
-    private int number(String name, int max) throws Refusal {
+    private int intParameter(String name, int max) throws Refusal {
         String text = parameters.getOrDefault(name, "");
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > max) {
             throw new Refusal("The parameter " + name + " must be from 0 to " + max + ".");
@@ -82,7 +82,7 @@ final class PlaygroundActions {
 
     private Protocol protocol() throws Refusal {
         return Stream.of(Protocol.values())
-                .filter(protocol -> protocol.word().equals(parameters.get("protocol")))
+                .filter(protocol -> protocol.displayName().equals(parameters.get("protocol")))
                 .findFirst()
                 .orElseThrow(() -> new Refusal("The parameter protocol must be one of the six protocols."));
     }

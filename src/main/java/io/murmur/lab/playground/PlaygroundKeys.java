@@ -21,7 +21,7 @@ final class PlaygroundKeys {
 
     private static final int NAME_CHARS_MAX = 100;
     private static final long POLL_MILLIS = 100;
-    private static final long PLAN_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
+    private static final long PLAN_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Inspector inspector;
     private volatile String name = "cart";
@@ -34,7 +34,7 @@ final class PlaygroundKeys {
     }
 
     private static String namespaceOf(Protocol protocol) {
-        return "play-" + protocol.word();
+        return "play-" + protocol.displayName();
     }
 
     /// Returns the configuration that gives a new cluster the playground's namespaces. The cluster gets few
@@ -62,23 +62,23 @@ final class PlaygroundKeys {
     /// Checks whether the namespaces exist by now, and if so loads the preferred leaders.
     void refresh(int node) throws IOException, InterruptedException {
         if (preferredLeaders.isEmpty()
-                && missing(node).isEmpty()
+                && protocolsWithoutNamespace(node).isEmpty()
                 && inspector.plan(node).running() == null) {
             preferredLeaders = inspector.preferredLeaders(node);
         }
     }
 
-    private List<Protocol> missing(int node) throws IOException, InterruptedException {
+    private List<Protocol> protocolsWithoutNamespace(int node) throws IOException, InterruptedException {
         NodeStatus.Cluster cluster = inspector.status(node, false).cluster();
         List<NodeStatus.Namespace> present = cluster == null ? List.of() : cluster.namespaces();
         return Stream.of(Protocol.values())
-                .filter(protocol -> present.stream().noneMatch(one -> one.name().equals(namespaceOf(protocol))))
+                .filter(protocol -> present.stream().noneMatch(namespace -> namespace.name().equals(namespaceOf(protocol))))
                 .toList();
     }
 
     /// Adds the missing namespaces with plans, as an operator would, and waits until the plans have finished.
     synchronized void addNamespaces(int node) throws Refusal, IOException, InterruptedException {
-        for (Protocol protocol : missing(node)) {
+        for (Protocol protocol : protocolsWithoutNamespace(node)) {
             PlanDocument plan = inspector.plan(node);
             if (plan.draft() != null || plan.running() != null) {
                 throw new Refusal("The cluster has a draft or a running plan. Finish it with bin/murmur plan first.");
@@ -88,19 +88,19 @@ final class PlaygroundKeys {
                     "namespace",
                     Stream.concat(Stream.of(namespaceOf(protocol)), protocol.settings().stream())
                             .toList());
-            commit(node);
+            commitPlan(node);
         }
         refresh(node);
     }
 
-    private void commit(int node) throws Refusal, IOException, InterruptedException {
+    private void commitPlan(int node) throws Refusal, IOException, InterruptedException {
         try {
             inspector.executePlanAction(node, "commit", List.of());
         } catch (IOException refused) {
             inspector.executePlanAction(node, "abort", List.of());
             throw refused;
         }
-        long deadline = System.nanoTime() + PLAN_NANOS_MAX;
+        long deadline = System.nanoTime() + PLAN_TIMEOUT_NANOS;
         PlanDocument plan = inspector.plan(node);
         while (plan.running() != null && System.nanoTime() - deadline < 0) {
             Pause.millis(POLL_MILLIS);
@@ -114,11 +114,11 @@ final class PlaygroundKeys {
     /// Returns the item of each protocol, or an empty list until the namespaces exist.
     List<Item> items() {
         List<Integer> leaders = preferredLeaders;
-        String current = name;
+        String currentName = name;
         return leaders.isEmpty()
                 ? List.of()
                 : Stream.of(Protocol.values())
-                        .map(protocol -> itemOf(protocol, current, leaders))
+                        .map(protocol -> itemOf(protocol, currentName, leaders))
                         .toList();
     }
 
@@ -135,15 +135,15 @@ final class PlaygroundKeys {
     private static Item itemOf(Protocol protocol, String name, List<Integer> leaders) {
         Partitions partitions = new Partitions(leaders.size());
         String key = namespaceOf(protocol) + ":" + name;
-        int own = partitions.of(Key.of(key));
-        int other = IntStream.range(0, leaders.size())
-                .filter(partition -> partition != own && leaders.get(partition).equals(leaders.get(own)))
+        int firstPartition = partitions.of(Key.of(key));
+        int secondPartition = IntStream.range(0, leaders.size())
+                .filter(partition -> partition != firstPartition && leaders.get(partition).equals(leaders.get(firstPartition)))
                 .findFirst()
-                .orElse((own + 1) % leaders.size());
+                .orElse((firstPartition + 1) % leaders.size());
         return new Item(
                 protocol,
-                protocol.isCommit()
-                        ? List.of(key, Item.keyIn(other, partitions, namespaceOf(protocol), name))
+                protocol.isCommitProtocol()
+                        ? List.of(key, Item.keyInPartition(secondPartition, partitions, namespaceOf(protocol), name))
                         : List.of(key));
     }
 }

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 public final class PlaygroundServer implements AutoCloseable {
 
     private static final String ACTION_HEADER = "Murmur-Playground";
-    private static final String PREFIX = "/playground/";
+    private static final String PATH_PREFIX = "/playground/";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:[0-9]+)?");
@@ -48,10 +48,10 @@ public final class PlaygroundServer implements AutoCloseable {
     }
 
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final Inspector inspector;
     private final Playground playground;
-    private final int nodes;
+    private final int nodeCount;
 
     /// Starts the server.
     ///
@@ -61,8 +61,8 @@ public final class PlaygroundServer implements AutoCloseable {
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         this.inspector = new Inspector(cluster.nodes());
         this.playground = new Playground(cluster, inspector);
-        this.nodes = cluster.nodes().size();
-        server.setExecutor(threads);
+        this.nodeCount = cluster.nodes().size();
+        server.setExecutor(executor);
         server.createContext("/", this::handle);
         server.start();
     }
@@ -73,7 +73,7 @@ public final class PlaygroundServer implements AutoCloseable {
     }
 
     /// Returns the URL of the dashboard.
-    public String address() {
+    public String url() {
         return "http://" + DevNode.HOST + ":" + server.getAddress().getPort() + "/";
     }
 
@@ -82,7 +82,7 @@ public final class PlaygroundServer implements AutoCloseable {
             Response response = responseTo(exchange);
             Headers headers = exchange.getResponseHeaders();
             headers.set("Content-Type", response.type());
-            headers.set("Content-Security-Policy", WebFile.POLICY);
+            headers.set("Content-Security-Policy", WebFile.CONTENT_SECURITY_POLICY);
             headers.set("Cache-Control", "no-store");
             headers.set("X-Content-Type-Options", "nosniff");
             byte[] body = response.body().getBytes(StandardCharsets.UTF_8);
@@ -100,12 +100,12 @@ public final class PlaygroundServer implements AutoCloseable {
         // Browsers omit the Origin header in some requests to the same origin.
         String origin = Objects.requireNonNullElse(headers.getFirst("Origin"), "http://" + host);
         if (!LOOPBACK.matcher(host).matches() || !origin.equals("http://" + host)) {
-            return Response.message(403, "This server answers only its own page, at " + address());
+            return Response.message(403, "This server answers only its own page, at " + url());
         }
         try {
             return switch (exchange.getRequestMethod()) {
-                case "GET", "HEAD" -> page(exchange.getRequestURI());
-                case "POST" -> action(exchange.getRequestURI(), headers);
+                case "GET", "HEAD" -> handleGet(exchange.getRequestURI());
+                case "POST" -> handleAction(exchange.getRequestURI(), headers);
                 default -> Response.message(405, "Use GET or POST.");
             };
         } catch (Refusal refusal) {
@@ -116,19 +116,19 @@ public final class PlaygroundServer implements AutoCloseable {
         }
     }
 
-    private Response action(URI uri, Headers headers) throws Refusal, IOException, InterruptedException {
-        if (!uri.getPath().startsWith(PREFIX) || !headers.containsKey(ACTION_HEADER)) {
+    private Response handleAction(URI uri, Headers headers) throws Refusal, IOException, InterruptedException {
+        if (!uri.getPath().startsWith(PATH_PREFIX) || !headers.containsKey(ACTION_HEADER)) {
             return Response.message(
-                    403, "An action is a POST to " + PREFIX + " with the header " + ACTION_HEADER + ".");
+                    403, "An action is a POST to " + PATH_PREFIX + " with the header " + ACTION_HEADER + ".");
         }
-        PlaygroundActions actions = new PlaygroundActions(playground, nodes, uri.getRawQuery());
-        return new Response(200, JSON, Json.of(actions.run(uri.getPath().substring(PREFIX.length()))));
+        PlaygroundActions actions = new PlaygroundActions(playground, nodeCount, uri.getRawQuery());
+        return new Response(200, JSON, Json.format(actions.run(uri.getPath().substring(PATH_PREFIX.length()))));
     }
 
-    private Response page(URI uri) throws IOException, InterruptedException {
+    private Response handleGet(URI uri) throws IOException, InterruptedException {
         String path = uri.getPath();
-        if (path.equals(PREFIX + "state")) {
-            return new Response(200, JSON, Json.of(playground.state()));
+        if (path.equals(PATH_PREFIX + "state")) {
+            return new Response(200, JSON, Json.format(playground.state()));
         } else if (FORWARDED_PATHS.contains(path)) {
             return forwardToNode(path + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
         }
@@ -143,11 +143,11 @@ public final class PlaygroundServer implements AutoCloseable {
     }
 
     private Response forwardToNode(String pathAndQuery) throws InterruptedException {
-        for (int node = 0; node < nodes; node++) {
+        for (int node = 0; node < nodeCount; node++) {
             try {
-                HttpResponse<byte[]> answer = inspector.fetch(node, pathAndQuery);
-                String type = answer.headers().firstValue("Content-Type").orElse(TEXT);
-                return new Response(answer.statusCode(), type, new String(answer.body(), StandardCharsets.UTF_8));
+                HttpResponse<byte[]> nodeResponse = inspector.fetch(node, pathAndQuery);
+                String type = nodeResponse.headers().firstValue("Content-Type").orElse(TEXT);
+                return new Response(nodeResponse.statusCode(), type, new String(nodeResponse.body(), StandardCharsets.UTF_8));
             } catch (IOException _) {
                 // Try the next node.
             }
@@ -158,7 +158,7 @@ public final class PlaygroundServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        executor.shutdownNow();
         inspector.close();
     }
 }

@@ -46,56 +46,56 @@ final class RecoveryLog {
 
     private final int number;
     private final long startNanos = System.nanoTime();
-    private final List<PlaygroundState.Row> before;
+    private final List<PlaygroundState.Row> initialRows;
     private final BiPredicate<Integer, Integer> isAffected;
     private final List<PlaygroundState.Event> events = new ArrayList<>();
-    private final Set<Phase> seen = EnumSet.noneOf(Phase.class);
-    private List<PlaygroundState.Row> last;
+    private final Set<Phase> seenPhases = EnumSet.noneOf(Phase.class);
+    private List<PlaygroundState.Row> previousRows;
     private boolean isFinished;
 
     /// @param isAffected tests whether the fault had blocked the messages from one node to another
-    RecoveryLog(int number, List<PlaygroundState.Row> before, BiPredicate<Integer, Integer> isAffected) {
+    RecoveryLog(int number, List<PlaygroundState.Row> initialRows, BiPredicate<Integer, Integer> isAffected) {
         this.number = number;
-        this.before = List.copyOf(before);
-        this.last = this.before;
+        this.initialRows = List.copyOf(initialRows);
+        this.previousRows = this.initialRows;
         this.isAffected = isAffected;
     }
 
     /// Records a message that passed the proxy, if it is the first of its phase on an affected link.
-    synchronized void note(Transit transit) {
+    synchronized void record(Transit transit) {
         if (isFinished || !isAffected.test(transit.from(), transit.to())) {
             return;
         }
         for (MessageKind kind : transit.kinds()) {
             Phase phase = Phase.of(kind);
-            if (phase != null && seen.add(phase)) {
-                String word = phase.name().toLowerCase(Locale.ROOT);
-                events.add(new PlaygroundState.Event(millis(), word, transit.from(), transit.to(), null, null));
+            if (phase != null && seenPhases.add(phase)) {
+                String phaseName = phase.name().toLowerCase(Locale.ROOT);
+                events.add(new PlaygroundState.Event(elapsedMillis(), phaseName, transit.from(), transit.to(), null, null));
                 if (phase == Phase.MERKLE) {
                     // Earlier fetches were for `passive` writes. The fetches that result from the Merkle comparison
                     // are a separate step, so record them too.
-                    seen.removeAll(EnumSet.of(Phase.FETCH, Phase.REPAIR));
+                    seenPhases.removeAll(EnumSet.of(Phase.FETCH, Phase.REPAIR));
                 }
             }
         }
     }
 
     /// Records an event for each replica that has changed since the previous call.
-    synchronized void note(List<PlaygroundState.Row> rows) {
+    synchronized void record(List<PlaygroundState.Row> rows) {
         for (int row = 0; row < rows.size(); row++) {
             for (int node = 0; node < rows.get(row).cells().size(); node++) {
-                Inspector.Replica now = rows.get(row).cells().get(node);
-                Inspector.Replica earlier = last.get(row).cells().get(node);
-                if (now != null && (earlier == null || !now.values().equals(earlier.values()))) {
+                Inspector.Replica current = rows.get(row).cells().get(node);
+                Inspector.Replica previous = previousRows.get(row).cells().get(node);
+                if (current != null && (previous == null || !current.values().equals(previous.values()))) {
                     events.add(new PlaygroundState.Event(
-                            millis(), "stored", node, node, rows.get(row).protocol(), now));
+                            elapsedMillis(), "stored", node, node, rows.get(row).protocol(), current));
                 }
             }
         }
-        last = List.copyOf(rows);
+        previousRows = List.copyOf(rows);
     }
 
-    long millis() {
+    long elapsedMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 
@@ -107,7 +107,7 @@ final class RecoveryLog {
         return isFinished;
     }
 
-    synchronized PlaygroundState.Recovery shown() {
-        return new PlaygroundState.Recovery(number, isFinished, before, List.copyOf(events));
+    synchronized PlaygroundState.Recovery snapshot() {
+        return new PlaygroundState.Recovery(number, isFinished, initialRows, List.copyOf(events));
     }
 }

@@ -27,18 +27,18 @@ public final class Client implements AutoCloseable {
     ///
     /// @param value the value to write; null for a read
     /// @param refusal the reason why the command was not sent; null if it may have been sent
-    private record Sent(
+    private record PendingCommand(
             Item item,
             @Nullable String value,
             boolean isTraced,
-            long nanos,
+            long sentNanos,
             @Nullable String refusal) {}
 
     private final int node;
     private final int port;
     private final int valueBytes;
     private @Nullable RedisConnection connection;
-    private @Nullable Sent sent;
+    private @Nullable PendingCommand pending;
 
     /// @param node the index of the node, which is stored in each [Recorded] command
     /// @param valueBytes the size to which shorter values are padded
@@ -64,34 +64,34 @@ public final class Client implements AutoCloseable {
     /// @param isTraced whether to ask the node for a breakdown of the latency, with `KV.DELAYS`
     public void send(Item item, @Nullable String value, boolean isTraced) {
         List<String> command = new ArrayList<>(isTraced ? List.of("KV.DELAYS") : List.of());
-        command.addAll(value == null ? item.read() : item.write(padded(value)));
-        RedisConnection open;
+        command.addAll(value == null ? item.readCommand() : item.writeCommand(pad(value)));
+        RedisConnection openConnection;
         try {
-            open = connected();
+            openConnection = ensureConnected();
         } catch (IOException down) {
-            sent = new Sent(item, value, isTraced, System.nanoTime(), "The node is down.");
+            pending = new PendingCommand(item, value, isTraced, System.nanoTime(), "The node is down.");
             return;
         }
-        sent = new Sent(item, value, isTraced, System.nanoTime(), null);
+        pending = new PendingCommand(item, value, isTraced, System.nanoTime(), null);
         try {
-            open.send(command);
+            openConnection.send(command);
         } catch (IOException lost) {
             // Part of the command may have arrived, so `receive` reports the outcome as unknown.
             close();
         }
     }
 
-    private String padded(String value) {
+    private String pad(String value) {
         return value + String.valueOf(PADDING).repeat(Math.max(0, valueBytes - value.length()));
     }
 
     /// Removes the padding from a value.
-    static String unpadded(String value) {
+    static String unpad(String value) {
         int end = value.indexOf(PADDING);
         return end < 0 ? value : value.substring(0, end);
     }
 
-    private RedisConnection connected() throws IOException {
+    private RedisConnection ensureConnected() throws IOException {
         if (connection == null) {
             connection = new RedisConnection(port);
         }
@@ -100,88 +100,88 @@ public final class Client implements AutoCloseable {
 
     /// Sends a `PING` and waits for the reply.
     public void ping() throws IOException {
-        RedisConnection open = connected();
-        open.send(List.of("PING"));
-        var _ = open.receive();
+        RedisConnection openConnection = ensureConnected();
+        openConnection.send(List.of("PING"));
+        var _ = openConnection.receive();
     }
 
     /// Waits for the outcome of the command that was sent last.
     public Recorded receive() {
-        Sent command = Objects.requireNonNull(sent);
+        PendingCommand command = Objects.requireNonNull(pending);
         if (command.refusal() != null) {
-            return failed(command, Recorded.Outcome.REFUSED, command.refusal());
+            return recordFailure(command, Recorded.Outcome.REFUSED, command.refusal());
         }
         try {
             if (connection != null) {
-                return answered(command, connection.receive());
+                return recordReply(command, connection.receive());
             }
         } catch (IOException lost) {
             close();
         }
-        return failed(command, Recorded.Outcome.UNKNOWN, "The connection ended without a reply.");
+        return recordFailure(command, Recorded.Outcome.UNKNOWN, "The connection ended without a reply.");
     }
 
-    private Recorded answered(Sent command, Reply outer) {
+    private Recorded recordReply(PendingCommand command, Reply rawReply) {
         long endNanos = System.nanoTime();
-        boolean hasTrace = command.isTraced() && outer instanceof Reply.Array;
-        Reply reply = hasTrace ? fieldOf(outer, "reply") : outer;
+        boolean hasTrace = command.isTraced() && rawReply instanceof Reply.Array;
+        Reply reply = hasTrace ? fieldOf(rawReply, "reply") : rawReply;
         if (reply instanceof Reply.Failure failure) {
             boolean isUnknown = failure.code().equals("UNKNOWN");
-            return failed(command, isUnknown ? Recorded.Outcome.UNKNOWN : Recorded.Outcome.REFUSED, failure.text());
+            return recordFailure(command, isUnknown ? Recorded.Outcome.UNKNOWN : Recorded.Outcome.REFUSED, failure.text());
         }
-        String written = command.value();
+        String writtenValue = command.value();
         return new Recorded(
                 node,
                 command.item(),
-                written != null,
-                written != null
-                        ? List.of(written)
-                        : valuesIn(reply, command.item().protocol()),
-                command.nanos(),
+                writtenValue != null,
+                writtenValue != null
+                        ? List.of(writtenValue)
+                        : parseValues(reply, command.item().protocol()),
+                command.sentNanos(),
                 endNanos,
                 Recorded.Outcome.ACKNOWLEDGED,
                 "",
-                hasTrace ? delaysIn(outer) : null);
+                hasTrace ? parseDelays(rawReply) : null);
     }
 
-    private Recorded failed(Sent command, Recorded.Outcome outcome, String error) {
-        String written = command.value();
-        List<String> values = written == null ? List.of() : List.of(written);
+    private Recorded recordFailure(PendingCommand command, Recorded.Outcome outcome, String error) {
+        String writtenValue = command.value();
+        List<String> values = writtenValue == null ? List.of() : List.of(writtenValue);
         return new Recorded(
                 node,
                 command.item(),
-                written != null,
+                writtenValue != null,
                 values,
-                command.nanos(),
+                command.sentNanos(),
                 System.nanoTime(),
                 outcome,
                 error,
                 null);
     }
 
-    private static List<String> valuesIn(Reply reply, Protocol protocol) {
+    private static List<String> parseValues(Reply reply, Protocol protocol) {
         Reply values = protocol.isLeaderless() ? fieldOf(reply, "values") : reply;
         return (values instanceof Reply.Bulk ? List.of(values) : elementsOf(values))
                 .stream()
-                        .map(value -> value instanceof Reply.Bulk ? unpadded(value.toString()) : "")
+                        .map(value -> value instanceof Reply.Bulk ? unpad(value.toString()) : "")
                         .toList();
     }
 
     /// Sums the spans of a trace by kind of delay. Leaves out the commit round of a transaction, because only
     /// `KV.DELAYS` waits for that round.
-    private static Recorded.Delays delaysIn(Reply trace) {
-        Map<String, Double> byPart = new TreeMap<>();
+    private static Recorded.Delays parseDelays(Reply trace) {
+        Map<String, Double> millisByKind = new TreeMap<>();
         elementsOf(fieldOf(trace, "operations")).stream()
                 .flatMap(operation -> elementsOf(fieldOf(operation, "path")).stream())
                 .map(Client::elementsOf)
                 // A span is a list that starts with its stage, has the kind of delay third, and ends with its
                 // duration.
                 .filter(span -> !span.getFirst().toString().equals(Stage.COMMIT.text()))
-                .forEach(span -> byPart.merge(span.get(2).toString(), millisOf(span.getLast()), Double::sum));
+                .forEach(span -> millisByKind.merge(span.get(2).toString(), millisOf(span.getLast()), Double::sum));
         return new Recorded.Delays(
-                byPart.getOrDefault(TimeKind.NETWORK.text(), 0.0),
-                byPart.getOrDefault(TimeKind.PROCESSING.text(), 0.0),
-                byPart.getOrDefault(TimeKind.WAITING.text(), 0.0));
+                millisByKind.getOrDefault(TimeKind.NETWORK.text(), 0.0),
+                millisByKind.getOrDefault(TimeKind.PROCESSING.text(), 0.0),
+                millisByKind.getOrDefault(TimeKind.WAITING.text(), 0.0));
     }
 
     private static double millisOf(Reply micros) {
@@ -195,8 +195,8 @@ public final class Client implements AutoCloseable {
     /// Returns a field of a map, which RESP2 sends as a list of alternating names and values.
     private static Reply fieldOf(Reply map, String name) {
         List<Reply> elements = elementsOf(map);
-        int at = elements.indexOf(Reply.bulk(name));
-        return at < 0 ? Replies.NULL : elements.get(at + 1);
+        int nameIndex = elements.indexOf(Reply.bulk(name));
+        return nameIndex < 0 ? Replies.NULL : elements.get(nameIndex + 1);
     }
 
     /// Closes the connection. The next command opens a new one.

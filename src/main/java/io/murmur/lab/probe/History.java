@@ -23,7 +23,7 @@ import java.util.TreeMap;
 public final class History {
 
     /// Limits the linearizability search for one key to about a second.
-    private static final long RUNS_MAX = 300_000;
+    private static final long SEARCH_RUNS_MAX = 300_000;
 
     /// Whether the operations can be put in one order that respects real time.
     public enum Linearizable {
@@ -32,7 +32,7 @@ public final class History {
         UNDECIDED;
 
         @JsonValue
-        public String word() {
+        public String jsonName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -42,7 +42,7 @@ public final class History {
 
     /// An index for the staleness check. For each item, the key is the time at which a write was acknowledged. The
     /// value is the latest send time among the writes that were acknowledged by then.
-    private final Map<Item, NavigableMap<Long, Long>> newestSent = new HashMap<>();
+    private final Map<Item, NavigableMap<Long, Long>> latestSendByAckTime = new HashMap<>();
 
     public History(Collection<Recorded> operations) {
         this.operations = List.copyOf(operations);
@@ -53,10 +53,10 @@ public final class History {
         for (Recorded write : writes) {
             writesByValue.put(write.values().getFirst(), write);
             if (write.isAcknowledged()) {
-                NavigableMap<Long, Long> times = newestSent.computeIfAbsent(write.item(), _ -> new TreeMap<>());
-                long before =
+                NavigableMap<Long, Long> times = latestSendByAckTime.computeIfAbsent(write.item(), _ -> new TreeMap<>());
+                long latestSendNanos =
                         times.isEmpty() ? Long.MIN_VALUE : times.lastEntry().getValue();
-                times.put(write.endNanos(), Math.max(before, write.sentNanos()));
+                times.put(write.endNanos(), Math.max(latestSendNanos, write.sentNanos()));
             }
         }
     }
@@ -69,19 +69,19 @@ public final class History {
     /// Returns whether some write that was acknowledged before `nanos` is newer than all of `values`.
     public boolean lacksWrite(Item item, List<String> values, long nanos) {
         Map.Entry<Long, Long> newest =
-                newestSent.getOrDefault(item, Collections.emptyNavigableMap()).lowerEntry(nanos);
-        return newest != null && values.stream().allMatch(value -> isOlder(value, newest.getValue()));
+                latestSendByAckTime.getOrDefault(item, Collections.emptyNavigableMap()).lowerEntry(nanos);
+        return newest != null && values.stream().allMatch(value -> finishedBefore(value, newest.getValue()));
     }
 
     /// Returns whether the write of `value` had finished before `nanos`. A write with an unknown outcome never
     /// finishes, because it may take effect at any later time.
-    private boolean isOlder(String value, long nanos) {
+    private boolean finishedBefore(String value, long nanos) {
         Recorded write = writesByValue.get(value);
         return write == null || (write.outcome() != Recorded.Outcome.UNKNOWN && write.endNanos() < nanos);
     }
 
     /// Returns whether a write in this history has the value.
-    public boolean knows(String value) {
+    public boolean containsWrite(String value) {
         return writesByValue.containsKey(value);
     }
 
@@ -103,18 +103,18 @@ public final class History {
     /// Checks whether the history is linearizable. The keys must not have existed before the first operation. If a
     /// read returned concurrent values, only the first is checked, because `GET` would return that value.
     public Linearizable linearizable() {
-        List<Operation> history = operations.stream().map(History::operationOf).toList();
-        return switch (new LinearizabilityChecker(RUNS_MAX).check(history)) {
-            case Verdict.Right _ -> Linearizable.YES;
-            case Verdict.Wrong _ -> Linearizable.NO;
+        List<Operation> history = operations.stream().map(History::toOperation).toList();
+        return switch (new LinearizabilityChecker(SEARCH_RUNS_MAX).check(history)) {
+            case Verdict.Linearizable _ -> Linearizable.YES;
+            case Verdict.NotLinearizable _ -> Linearizable.NO;
             case Verdict.Undecided _ -> Linearizable.UNDECIDED;
         };
     }
 
-    private static Operation operationOf(Recorded recorded) {
+    private static Operation toOperation(Recorded recorded) {
         Item item = recorded.item();
-        List<String> read = item.protocol().isCommit() ? item.read() : List.of("GET", item.key());
-        List<String> command = recorded.isWrite() ? item.write(recorded.values().getFirst()) : read;
+        List<String> read = item.protocol().isCommitProtocol() ? item.readCommand() : List.of("GET", item.key());
+        List<String> command = recorded.isWrite() ? item.writeCommand(recorded.values().getFirst()) : read;
         Operation.Outcome outcome = switch (recorded.outcome()) {
             case ACKNOWLEDGED -> new Operation.Outcome.Answered(recorded.endNanos(), replyOf(recorded));
             case REFUSED -> new Operation.Outcome.Refused();
@@ -130,7 +130,7 @@ public final class History {
                 .toList();
         if (recorded.isWrite()) {
             return Replies.OK;
-        } else if (recorded.item().protocol().isCommit()) {
+        } else if (recorded.item().protocol().isCommitProtocol()) {
             return new Reply.Array(values);
         }
         return values.isEmpty() ? Replies.NULL : values.getFirst();

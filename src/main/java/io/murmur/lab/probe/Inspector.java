@@ -55,23 +55,23 @@ public final class Inspector implements AutoCloseable {
 
     /// Sends a GET request and returns the response, even if its status is an error.
     public HttpResponse<byte[]> fetch(int node, String path) throws IOException, InterruptedException {
-        return client.send(requestOf(node, path).build(), HttpResponse.BodyHandlers.ofByteArray());
+        return client.send(newRequest(node, path).build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    private HttpRequest.Builder requestOf(int node, String path) {
+    private HttpRequest.Builder newRequest(int node, String path) {
         return http.request(new Address(DevNode.HOST, nodes.get(node).ports().http()), path)
                 .timeout(TIMEOUT);
     }
 
     private byte[] get(int node, String path) throws IOException, InterruptedException {
         try {
-            return bodyOf(node, fetch(node, path));
+            return requireOkBody(node, fetch(node, path));
         } catch (ConnectException down) {
             throw new IOException(nodes.get(node).name() + " is not running", down);
         }
     }
 
-    private byte[] bodyOf(int node, HttpResponse<byte[]> response) throws IOException {
+    private byte[] requireOkBody(int node, HttpResponse<byte[]> response) throws IOException {
         if (response.statusCode() != OK) {
             throw new IOException(
                     nodes.get(node).name() + ": " + new String(response.body(), StandardCharsets.UTF_8).strip());
@@ -111,7 +111,7 @@ public final class Inspector implements AutoCloseable {
     public List<Integer> preferredLeaders(int node) throws IOException, InterruptedException {
         Partitions partitions = new Partitions(replicas(node).size());
         List<Reply> ports =
-                nodes.stream().map(one -> Reply.number(one.ports().redis())).toList();
+                nodes.stream().map(candidate -> Reply.number(candidate.ports().redis())).toList();
         NavigableMap<Long, Integer> byFirstSlot = new TreeMap<>();
         try (RedisConnection connection =
                 new RedisConnection(nodes.get(node).ports().redis())) {
@@ -158,30 +158,30 @@ public final class Inspector implements AutoCloseable {
     public void executePlanAction(int node, String action, List<String> arguments)
             throws IOException, InterruptedException {
         StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
-        arguments.forEach(word -> path.append("&word=").append(URLEncoder.encode(word, StandardCharsets.UTF_8)));
-        HttpRequest request = requestOf(node, path.toString())
+        arguments.forEach(argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
+        HttpRequest request = newRequest(node, path.toString())
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
-        var _ = bodyOf(node, client.send(request, HttpResponse.BodyHandlers.ofByteArray()));
+        var _ = requireOkBody(node, client.send(request, HttpResponse.BodyHandlers.ofByteArray()));
     }
 
     /// Reads a key from the local storage of one node. Unlike a client's read, this contacts no other node and
     /// repairs nothing.
     public Replica replica(int node, String key) throws IOException, InterruptedException {
         String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
-        Explanation found = StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
-        if (found.replicas().isEmpty()) {
+        Explanation explanation = StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
+        if (explanation.replicas().isEmpty()) {
             throw new IOException(nodes.get(node).name() + " cannot show its replica yet");
         }
-        Explanation.ConsensusDetails led = found.led();
-        Stream<@Nullable String> values = led == null
-                ? found.versions().stream()
-                        .filter(one -> one.kind().startsWith("value"))
+        Explanation.ConsensusDetails consensus = explanation.led();
+        Stream<@Nullable String> values = consensus == null
+                ? explanation.versions().stream()
+                        .filter(candidate -> candidate.kind().startsWith("value"))
                         .map(Explanation.Version::preview)
-                : led.rows().stream().map(Explanation.Row::value);
+                : consensus.rows().stream().map(Explanation.Row::value);
         return new Replica(
-                values.filter(Objects::nonNull).map(Client::unpadded).sorted().toList(),
-                led == null ? null : led.leader());
+                values.filter(Objects::nonNull).map(Client::unpad).sorted().toList(),
+                consensus == null ? null : consensus.leader());
     }
 
     @Override

@@ -13,7 +13,7 @@ public record Item(Protocol protocol, List<String> keys) {
     }
 
     /// Returns the key `namespace:{tag}name`, with a hash tag that puts the key into the given partition.
-    public static String keyIn(int partition, Partitions partitions, String namespace, String name) {
+    public static String keyInPartition(int partition, Partitions partitions, String namespace, String name) {
         for (int tag = 0; ; tag++) {
             String prefix = namespace + ":{" + tag + "}";
             if (partitions.of(Key.of(prefix)) == partition) {
@@ -28,16 +28,16 @@ public record Item(Protocol protocol, List<String> keys) {
     }
 
     /// Returns the command that sets all keys to `value`.
-    public List<String> write(String value) {
-        return protocol.isCommit()
+    public List<String> writeCommand(String value) {
+        return protocol.isCommitProtocol()
                 ? List.of("MSET", keys.getFirst(), value, keys.getLast(), value)
                 : List.of("SET", key(), value);
     }
 
     /// Returns the command that reads all keys. In leaderless namespaces, the command also returns concurrent
     /// values.
-    public List<String> read() {
-        return protocol.isCommit()
+    public List<String> readCommand() {
+        return protocol.isCommitProtocol()
                 ? List.of("MGET", keys.getFirst(), keys.getLast())
                 : List.of(protocol.isLeaderless() ? "KV.GET" : "GET", key());
     }

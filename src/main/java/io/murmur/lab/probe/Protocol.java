@@ -21,7 +21,7 @@ public enum Protocol {
 
     /// Returns the name that users see, such as `two-phase`.
     @JsonValue
-    public String word() {
+    public String displayName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -42,7 +42,7 @@ public enum Protocol {
 
     /// Returns whether this is two-phase or three-phase commit. These protocols run only for commands with keys in
     /// more than one Raft group.
-    public boolean isCommit() {
+    public boolean isCommitProtocol() {
         return this == TWO_PHASE || this == THREE_PHASE;
     }
 }

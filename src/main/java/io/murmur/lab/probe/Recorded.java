@@ -50,7 +50,7 @@ public record Recorded(
         return outcome == Outcome.ACKNOWLEDGED;
     }
 
-    public double millis() {
+    public double latencyMillis() {
         return (endNanos - sentNanos) / NANOS_PER_MILLI;
     }
 }

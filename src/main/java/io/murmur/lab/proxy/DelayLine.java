@@ -12,7 +12,7 @@ import java.util.concurrent.Semaphore;
 final class DelayLine {
 
     /// The maximum size of the queued messages. Beyond it, the sender blocks, as it would on a full TCP window.
-    private static final int WAITING_BYTES_MAX = 128 << 20;
+    private static final int QUEUED_BYTES_MAX = 128 << 20;
 
     /// The cap on one sample of [#lateNanos], so that a single long pause does not distort the average.
     private static final long LATE_NANOS_MAX = 500_000;
@@ -21,56 +21,56 @@ final class DelayLine {
     /// The empty message that marks the end of the stream.
     private static final ByteBuffer END = ByteBuffer.allocate(0);
 
-    private record Delayed(ByteBuffer message, long dueNanos) {}
+    private record DelayedMessage(ByteBuffer message, long dueNanos) {}
 
     private final Socket socket;
-    private final Runnable close;
-    private final BlockingQueue<Delayed> waiting = new LinkedBlockingQueue<>();
-    private final Semaphore capacity = new Semaphore(WAITING_BYTES_MAX);
+    private final Runnable closeConnection;
+    private final BlockingQueue<DelayedMessage> queue = new LinkedBlockingQueue<>();
+    private final Semaphore capacity = new Semaphore(QUEUED_BYTES_MAX);
 
     /// The moving average of how late the writer thread wakes up. The thread compensates by asking to be woken that
     /// much earlier.
     private long lateNanos;
 
-    /// @param close closes the connection. It is called once, after the last message or after a failed write
-    DelayLine(Socket socket, Runnable close) {
+    /// @param closeConnection closes the connection. It is called once, after the last message or after a failed write
+    DelayLine(Socket socket, Runnable closeConnection) {
         this.socket = socket;
-        this.close = close;
+        this.closeConnection = closeConnection;
         FaultProxy.startThread(this::drain);
     }
 
     void send(byte[] message, long delayNanos) throws IOException {
-        if (delayNanos == 0 && capacity.availablePermits() == WAITING_BYTES_MAX) {
+        if (delayNanos == 0 && capacity.availablePermits() == QUEUED_BYTES_MAX) {
             // No message is queued or being written, so this thread can write the message directly.
             socket.getOutputStream().write(message);
         } else {
             capacity.acquireUninterruptibly(message.length);
-            waiting.add(new Delayed(ByteBuffer.wrap(message), System.nanoTime() + delayNanos));
+            queue.add(new DelayedMessage(ByteBuffer.wrap(message), System.nanoTime() + delayNanos));
         }
     }
 
     /// Closes the connection after the queued messages have been written and this delay has passed.
-    void end(long delayNanos) {
-        waiting.add(new Delayed(END, System.nanoTime() + delayNanos));
+    void closeAfter(long delayNanos) {
+        queue.add(new DelayedMessage(END, System.nanoTime() + delayNanos));
     }
 
     private void drain() {
         try {
-            for (Delayed next = takeWhenDue(); next.message().hasRemaining(); next = takeWhenDue()) {
+            for (DelayedMessage next = takeWhenDue(); next.message().hasRemaining(); next = takeWhenDue()) {
                 socket.getOutputStream().write(next.message().array());
                 capacity.release(next.message().remaining());
             }
         } catch (IOException | InterruptedException _) {
             // The receiver has disconnected. Unblock a sender that waits for queue capacity. It will find its own
             // socket closed.
-            capacity.release(2 * WAITING_BYTES_MAX);
+            capacity.release(2 * QUEUED_BYTES_MAX);
         } finally {
-            close.run();
+            closeConnection.run();
         }
     }
 
-    private Delayed takeWhenDue() throws InterruptedException {
-        Delayed next = waiting.take();
+    private DelayedMessage takeWhenDue() throws InterruptedException {
+        DelayedMessage next = queue.take();
         long wakeNanos = next.dueNanos() - lateNanos;
         if (wakeNanos - System.nanoTime() > 0) {
             Pause.until(wakeNanos);

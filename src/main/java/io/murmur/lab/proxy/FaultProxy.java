@@ -32,7 +32,7 @@ public final class FaultProxy implements AutoCloseable {
     private final Senders senders;
     /// The quality of each direction of each link, as a matrix with the sender as the row and the receiver as the
     /// column.
-    private final AtomicReferenceArray<LinkQuality> qualities;
+    private final AtomicReferenceArray<LinkQuality> linkQualities;
     private final Map<Integer, List<ServerSocket>> listeners = new TreeMap<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
     private volatile Consumer<Transit> observer = _ -> {};
@@ -41,7 +41,7 @@ public final class FaultProxy implements AutoCloseable {
     public FaultProxy(List<Route> routes) {
         this.routes = List.copyOf(routes);
         this.senders = new Senders(routes.stream().map(Route::links).toList());
-        this.qualities =
+        this.linkQualities =
                 new AtomicReferenceArray<>(Collections.nCopies(routes.size() * routes.size(), LinkQuality.PERFECT)
                         .toArray(LinkQuality[]::new));
     }
@@ -59,30 +59,30 @@ public final class FaultProxy implements AutoCloseable {
         List<ServerSocket> sockets = List.of(new ServerSocket(), new ServerSocket());
         listeners.put(node, sockets);
         try {
-            serve(
+            bindAndAccept(
                     sockets.getFirst(),
                     route.internal(),
                     Framing.REMOTING,
                     node,
                     route.behind().internal());
-            serve(
+            bindAndAccept(
                     sockets.getLast(),
                     route.links(),
                     Framing.LINK,
                     node,
                     route.behind().links());
-        } catch (IOException taken) {
+        } catch (IOException portInUse) {
             stopListening(node);
-            throw taken;
+            throw portInUse;
         }
     }
 
-    private void serve(ServerSocket listener, int port, Framing framing, int node, int behind) throws IOException {
+    private void bindAndAccept(ServerSocket listener, int port, Framing framing, int node, int behind) throws IOException {
         try {
             listener.setReuseAddress(true);
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        } catch (IOException taken) {
-            throw new IOException("the proxy cannot listen on port " + port + ": " + taken.getMessage(), taken);
+        } catch (IOException portInUse) {
+            throw new IOException("the proxy cannot listen on port " + port + ": " + portInUse.getMessage(), portInUse);
         }
         startThread(() -> accept(listener, framing, node, behind));
     }
@@ -107,20 +107,20 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     public LinkQuality quality(int from, int to) {
-        return qualities.get(from * routes.size() + to);
+        return linkQualities.get(from * routes.size() + to);
     }
 
     /// Sets the quality of the link between two nodes, in both directions.
-    public void set(int one, int other, LinkQuality quality) {
-        qualities.set(one * routes.size() + other, quality);
-        qualities.set(other * routes.size() + one, quality);
+    public void setQuality(int one, int other, LinkQuality quality) {
+        linkQualities.set(one * routes.size() + other, quality);
+        linkQualities.set(other * routes.size() + one, quality);
     }
 
     /// Cuts or connects all links of a node.
     public void isolate(int node, boolean isCut) {
         for (int other = 0; other < routes.size(); other++) {
             if (other != node) {
-                set(node, other, quality(node, other).cut(isCut));
+                setQuality(node, other, quality(node, other).cut(isCut));
             }
         }
     }
@@ -128,15 +128,15 @@ public final class FaultProxy implements AutoCloseable {
     /// Runs a task while all messages to the node are dropped. Messages from the node still arrive.
     public void whileDroppingInbound(int node, Interruptible task) throws IOException, InterruptedException {
         int size = routes.size();
-        List<LinkQuality> before =
+        List<LinkQuality> previousQualities =
                 IntStream.range(0, size).mapToObj(from -> quality(from, node)).toList();
         IntStream.range(0, size)
                 .forEach(from ->
-                        qualities.set(from * size + node, before.get(from).cut(true)));
+                        linkQualities.set(from * size + node, previousQualities.get(from).cut(true)));
         try {
             task.run();
         } finally {
-            IntStream.range(0, size).forEach(from -> qualities.set(from * size + node, before.get(from)));
+            IntStream.range(0, size).forEach(from -> linkQualities.set(from * size + node, previousQualities.get(from)));
         }
     }
 
@@ -148,7 +148,7 @@ public final class FaultProxy implements AutoCloseable {
 
     /// Sets the observer that is notified of each forwarded frame. The observer runs on the proxy's threads and
     /// must not block.
-    public void observe(Consumer<Transit> newObserver) {
+    public void setObserver(Consumer<Transit> newObserver) {
         observer = newObserver;
     }
 
@@ -166,7 +166,7 @@ public final class FaultProxy implements AutoCloseable {
         observer.accept(transit);
     }
 
-    void forget(Relay relay) {
+    void removeRelay(Relay relay) {
         relays.remove(relay);
     }
 

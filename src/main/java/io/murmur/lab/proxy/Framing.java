@@ -21,9 +21,9 @@ enum Framing {
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
     // Offsets of fields in an envelope, counted from the start of its length prefix. See Pekko's EnvelopeBuffer.
-    private static final int PROCESS_AT = Integer.BYTES + 4;
-    private static final int SERIALIZER_AT = Integer.BYTES + 12;
-    private static final int MANIFEST_TAG_AT = Integer.BYTES + 24;
+    private static final int PROCESS_ID_OFFSET = Integer.BYTES + 4;
+    private static final int SERIALIZER_OFFSET = Integer.BYTES + 12;
+    private static final int MANIFEST_TAG_OFFSET = Integer.BYTES + 24;
 
     private final int greetingBytes;
     private final boolean isBigEndian;
@@ -40,13 +40,13 @@ enum Framing {
 
     /// Reads the next message, including its length prefix.
     byte[] read(DataInputStream in) throws IOException {
-        byte[] head = new byte[Integer.BYTES];
-        in.readFully(head);
-        int length = viewOf(head).getInt();
+        byte[] lengthPrefix = new byte[Integer.BYTES];
+        in.readFully(lengthPrefix);
+        int length = viewOf(lengthPrefix).getInt();
         if (length < 0 || length > MESSAGE_BYTES_MAX) {
             throw new IOException("a message cannot have " + length + " bytes");
         }
-        byte[] message = Arrays.copyOf(head, Integer.BYTES + length);
+        byte[] message = Arrays.copyOf(lengthPrefix, Integer.BYTES + length);
         in.readFully(message, Integer.BYTES, length);
         return message;
     }
@@ -56,36 +56,36 @@ enum Framing {
     }
 
     private boolean isEnvelope(byte[] message) {
-        return this == REMOTING && message.length >= MANIFEST_TAG_AT + Integer.BYTES;
+        return this == REMOTING && message.length >= MANIFEST_TAG_OFFSET + Integer.BYTES;
     }
 
     /// Returns the random id of the Pekko process that sent the message, or null if the message is not a Pekko
     /// envelope.
     @Nullable
-    Long processOf(byte[] message) {
-        return isEnvelope(message) ? viewOf(message).getLong(PROCESS_AT) : null;
+    Long processIdOf(byte[] message) {
+        return isEnvelope(message) ? viewOf(message).getLong(PROCESS_ID_OFFSET) : null;
     }
 
     /// Returns the frame in a message, or null if the message carries something else.
     @Nullable
     FrameOutline frameIn(byte[] message) {
-        int start = this == LINK ? Integer.BYTES : payloadAt(message);
-        return start < message.length ? FrameOutline.of(message, start, message.length - start) : null;
+        int start = this == LINK ? Integer.BYTES : payloadOffset(message);
+        return start < message.length ? FrameOutline.tryParse(message, start, message.length - start) : null;
     }
 
     /// Returns the offset of the frame in an envelope, or the length of the message if it has no frame. The frame
     /// follows the manifest, which nodes never compress.
-    private int payloadAt(byte[] message) {
+    private int payloadOffset(byte[] message) {
         ByteBuffer view = viewOf(message);
-        if (!isEnvelope(message) || view.getInt(SERIALIZER_AT) != FrameSerializer.IDENTIFIER) {
+        if (!isEnvelope(message) || view.getInt(SERIALIZER_OFFSET) != FrameSerializer.IDENTIFIER) {
             return message.length;
         }
-        int manifestAt = view.getInt(MANIFEST_TAG_AT);
-        if (manifestAt < 0 || manifestAt > message.length - Integer.BYTES - Short.BYTES) {
+        int manifestOffset = view.getInt(MANIFEST_TAG_OFFSET);
+        if (manifestOffset < 0 || manifestOffset > message.length - Integer.BYTES - Short.BYTES) {
             return message.length;
         }
         // The manifest is a two-byte length and its text. Its offset does not count the length prefix of the message.
-        int manifestBytes = Short.toUnsignedInt(view.getShort(Integer.BYTES + manifestAt));
-        return Integer.BYTES + manifestAt + Short.BYTES + manifestBytes;
+        int manifestBytes = Short.toUnsignedInt(view.getShort(Integer.BYTES + manifestOffset));
+        return Integer.BYTES + manifestOffset + Short.BYTES + manifestBytes;
     }
 }

@@ -30,8 +30,8 @@ public record LinkQuality(double roundTripMillis, double jitterMillis, double lo
     long delayNanos(int bytes, RandomGenerator random) {
         double millis = Math.max(0, roundTripMillis + jitterMillis * random.nextDouble(-1, 1)) / 2;
         // The probability that none of the message's packets is lost.
-        double arrives = Math.pow(1 - loss, Math.ceil(bytes / PACKET_BYTES));
-        if (random.nextDouble() >= arrives) {
+        double deliveryProbability = Math.pow(1 - loss, Math.ceil(bytes / PACKET_BYTES));
+        if (random.nextDouble() >= deliveryProbability) {
             millis += roundTripMillis + RETRANSMIT_MILLIS;
         }
         return Math.round(millis * NANOS_PER_MILLI);

@@ -20,75 +20,75 @@ final class Relay {
 
     private final FaultProxy proxy;
     private final Framing framing;
-    private final int callee;
-    private final Socket front;
-    private final Socket back = new Socket();
-    private volatile int caller = Senders.UNKNOWN;
+    private final int targetNode;
+    private final Socket sourceSocket;
+    private final Socket targetSocket = new Socket();
+    private volatile int sourceNode = Senders.UNKNOWN;
 
-    /// @param front the connection from the source node
-    Relay(FaultProxy proxy, Framing framing, int callee, Socket front) {
+    /// @param sourceSocket the connection from the source node
+    Relay(FaultProxy proxy, Framing framing, int targetNode, Socket sourceSocket) {
         this.proxy = proxy;
         this.framing = framing;
-        this.callee = callee;
-        this.front = front;
+        this.targetNode = targetNode;
+        this.sourceSocket = sourceSocket;
     }
 
     /// Connects to the port on which the target node listens, and forwards until either side closes.
     void run(int port) {
         try {
-            back.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            back.setTcpNoDelay(true);
-            front.setTcpNoDelay(true);
-            back.getOutputStream().write(front.getInputStream().readNBytes(framing.greetingBytes()));
+            targetSocket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            targetSocket.setTcpNoDelay(true);
+            sourceSocket.setTcpNoDelay(true);
+            targetSocket.getOutputStream().write(sourceSocket.getInputStream().readNBytes(framing.greetingBytes()));
         } catch (IOException notListening) {
             close();
             return;
         }
-        FaultProxy.startThread(() -> forward(back, front, false));
-        forward(front, back, true);
+        FaultProxy.startThread(() -> forward(targetSocket, sourceSocket, false));
+        forward(sourceSocket, targetSocket, true);
     }
 
-    private void forward(Socket source, Socket sink, boolean isFromCaller) {
-        DelayLine line = new DelayLine(sink, this::close);
+    private void forward(Socket source, Socket sink, boolean isFromSource) {
+        DelayLine delayLine = new DelayLine(sink, this::close);
         RandomGenerator random = new SplittableRandom();
         try {
             DataInputStream in = new DataInputStream(new BufferedInputStream(source.getInputStream()));
             while (true) {
-                pass(framing.read(in), isFromCaller, line, random);
+                forwardMessage(framing.read(in), isFromSource, delayLine, random);
             }
         } catch (IOException ended) {
             // The end of the stream is delayed like a message, so that it does not overtake queued ones.
-            line.end(quality(isFromCaller).delayNanos(0, random));
+            delayLine.closeAfter(quality(isFromSource).delayNanos(0, random));
         }
     }
 
-    private void pass(byte[] message, boolean isFromCaller, DelayLine line, RandomGenerator random) throws IOException {
+    private void forwardMessage(byte[] message, boolean isFromSource, DelayLine delayLine, RandomGenerator random) throws IOException {
         FrameOutline frame = framing.frameIn(message);
-        int sender = isFromCaller ? proxy.senders().identify(frame, framing.processOf(message)) : Senders.UNKNOWN;
+        int sender = isFromSource ? proxy.senders().identify(frame, framing.processIdOf(message)) : Senders.UNKNOWN;
         if (sender != Senders.UNKNOWN) {
-            caller = sender;
+            sourceNode = sender;
         }
-        LinkQuality quality = quality(isFromCaller);
+        LinkQuality quality = quality(isFromSource);
         if (quality.isCut()) {
             return;
         }
         if (frame != null && sender != Senders.UNKNOWN) {
-            proxy.report(new Transit(sender, callee, message.length, frame.kinds()));
+            proxy.report(new Transit(sender, targetNode, message.length, frame.kinds()));
         }
-        line.send(message, quality.delayNanos(message.length, random));
+        delayLine.send(message, quality.delayNanos(message.length, random));
     }
 
-    private LinkQuality quality(boolean isFromCaller) {
-        int known = caller;
-        if (known == Senders.UNKNOWN) {
+    private LinkQuality quality(boolean isFromSource) {
+        int knownSource = sourceNode;
+        if (knownSource == Senders.UNKNOWN) {
             return LinkQuality.PERFECT;
         }
-        return isFromCaller ? proxy.quality(known, callee) : proxy.quality(callee, known);
+        return isFromSource ? proxy.quality(knownSource, targetNode) : proxy.quality(targetNode, knownSource);
     }
 
     void close() {
-        FaultProxy.closeQuietly(front);
-        FaultProxy.closeQuietly(back);
-        proxy.forget(this);
+        FaultProxy.closeQuietly(sourceSocket);
+        FaultProxy.closeQuietly(targetSocket);
+        proxy.removeRelay(this);
     }
 }

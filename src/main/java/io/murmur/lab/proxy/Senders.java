@@ -17,8 +17,8 @@ final class Senders {
     static final int UNKNOWN = -1;
 
     private final List<Integer> linkPorts;
-    private final Map<NodeId, Integer> byId = new ConcurrentHashMap<>();
-    private final Map<Long, Integer> byProcess = new ConcurrentHashMap<>();
+    private final Map<NodeId, Integer> nodeIndexById = new ConcurrentHashMap<>();
+    private final Map<Long, Integer> nodeIndexByProcessId = new ConcurrentHashMap<>();
 
     /// @param linkPorts the link port of each node, by node index
     Senders(List<Integer> linkPorts) {
@@ -26,20 +26,20 @@ final class Senders {
     }
 
     /// Returns the index of the sending node, or [#UNKNOWN].
-    int identify(@Nullable FrameOutline frame, @Nullable Long process) {
+    int identify(@Nullable FrameOutline frame, @Nullable Long processId) {
         int sender = frame == null ? UNKNOWN : senderOf(frame);
-        if (process == null) {
+        if (processId == null) {
             return sender;
         } else if (sender != UNKNOWN) {
-            byProcess.put(process, sender);
+            nodeIndexByProcessId.put(processId, sender);
         }
-        return byProcess.getOrDefault(process, UNKNOWN);
+        return nodeIndexByProcessId.getOrDefault(processId, UNKNOWN);
     }
 
     private int senderOf(FrameOutline frame) {
         if (linkPorts.contains(frame.linkPort())) {
-            byId.put(frame.sender(), linkPorts.indexOf(frame.linkPort()));
+            nodeIndexById.put(frame.sender(), linkPorts.indexOf(frame.linkPort()));
         }
-        return byId.getOrDefault(frame.sender(), UNKNOWN);
+        return nodeIndexById.getOrDefault(frame.sender(), UNKNOWN);
     }
 }

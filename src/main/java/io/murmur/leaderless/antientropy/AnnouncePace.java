@@ -15,12 +15,12 @@ import java.util.TreeSet;
 /// grow while a peer is unreachable or behind, so replicas converge soon after a network partition.
 public final class AnnouncePace {
 
-    private static final int INTERVALS_MAX = 8;
+    private static final int BACKOFF_FACTOR_MAX = 8;
 
     private final long intervalMillis;
-    private final Set<NodeId> agreed = new TreeSet<>();
-    private int intervals = 1;
-    private long changes;
+    private final Set<NodeId> agreedPeers = new TreeSet<>();
+    private int backoffFactor = 1;
+    private long lastChangeCount;
     private long dueNanos;
 
     /// @param intervalMillis the shortest interval
@@ -28,38 +28,38 @@ public final class AnnouncePace {
         this.intervalMillis = intervalMillis;
     }
 
-    /// Schedules the first announcement after `phaseMillis`.
-    public void begin(long phaseMillis, Now now) {
-        dueNanos = now.nanosAfterMillis(phaseMillis);
+    /// Schedules the first announcement after `initialDelayMillis`.
+    public void begin(long initialDelayMillis, Now now) {
+        dueNanos = now.nanosAfterMillis(initialDelayMillis);
     }
 
     /// Returns whether an announcement is due, and if so schedules the next one.
     ///
-    /// @param seen a number that changes whenever this node's replicas or the set of reachable nodes change
+    /// @param changeCount a number that changes whenever this node's replicas or the set of reachable nodes change
     /// @param peers the nodes that share partitions with this node
-    public boolean takeTurn(long seen, List<NodeId> peers, Now now) {
-        if (seen != changes) {
-            changes = seen;
-            differs(now);
+    public boolean pollDue(long changeCount, List<NodeId> peers, Now now) {
+        if (changeCount != lastChangeCount) {
+            lastChangeCount = changeCount;
+            recordDifference(now);
         }
         if (!now.hasReached(dueNanos)) {
             return false;
         }
-        intervals = agreed.containsAll(peers) ? Math.min(INTERVALS_MAX, 2 * intervals) : 1;
-        dueNanos = now.nanosAfterMillis(intervals * intervalMillis);
+        backoffFactor = agreedPeers.containsAll(peers) ? Math.min(BACKOFF_FACTOR_MAX, 2 * backoffFactor) : 1;
+        dueNanos = now.nanosAfterMillis(backoffFactor * intervalMillis);
         return true;
     }
 
     /// Records that `peer` holds the same data as this node.
-    public void agrees(NodeId peer) {
-        agreed.add(peer);
+    public void recordAgreement(NodeId peer) {
+        agreedPeers.add(peer);
     }
 
     /// Records a difference, and resets the interval.
-    public void differs(Now now) {
-        agreed.clear();
-        if (intervals > 1) {
-            intervals = 1;
+    public void recordDifference(Now now) {
+        agreedPeers.clear();
+        if (backoffFactor > 1) {
+            backoffFactor = 1;
             // Announce within one base interval. Compare durations, because monotonic times may overflow.
             dueNanos = Math.min(dueNanos - now.nanos(), intervalMillis * 1_000_000) + now.nanos();
         }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClockCatchUp implements ExchangePhase {
 
     /// The maximum number of adoption requests that an exchange sends to the lanes at once.
-    private static final int ADOPTIONS_AT_ONCE = 256;
+    private static final int ADOPTION_BATCH_SIZE = 256;
 
     private static final long REFRESH_MILLIS = 2_000;
 
@@ -61,20 +61,20 @@ public final class ClockCatchUp implements ExchangePhase {
     private final TreeMap<Integer, PartitionProgress> remaining = new TreeMap<>();
     /// Dots to adopt once all pages so far are stored.
     private final ArrayDeque<FetchedObjects.Adoption> adoptions = new ArrayDeque<>();
-    private final TreeMap<Integer, FetchedObjects.ReplicaEpochs> standings = new TreeMap<>();
+    private final TreeMap<Integer, FetchedObjects.ReplicaEpochs> replicaEpochs = new TreeMap<>();
     private final List<Integer> caughtUp = new ArrayList<>();
-    private final List<Integer> alike = new ArrayList<>();
+    private final List<Integer> inSync = new ArrayList<>();
     private final List<Integer> differentDespiteClocks = new ArrayList<>();
     private final List<Integer> unexplained = new ArrayList<>();
     private Phase phase = Phase.SETTLING;
     /// A received page that waits until the previous page is stored.
-    private SyncReply.@Nullable MissingSent held;
+    private SyncReply.@Nullable MissingSent pendingPage;
     /// The time at which this node's clocks are read again.
-    private long askSelfNanos;
+    private long nextClockReadNanos;
 
     /// The progress of one partition in which events may be missing.
     private static final class PartitionProgress {
-        private ReplicaClock own;
+        private ReplicaClock localClock;
         /// The dots that the peer need not send: those that this node has, and those in `looked`.
         private PartitionClock known = new PartitionClock();
         /// The dots that the peer has looked up so far. It has sent the objects of those that are still live.
@@ -84,21 +84,21 @@ public final class ClockCatchUp implements ExchangePhase {
 
         private final @Nullable PartitionClock copied;
 
-        PartitionProgress(ReplicaClock own, @Nullable PartitionClock copied) {
+        PartitionProgress(ReplicaClock localClock, @Nullable PartitionClock copied) {
             this.copied = copied;
-            this.own = own;
-            refresh(own);
+            this.localClock = localClock;
+            refresh(localClock);
         }
 
-        void refresh(ReplicaClock fresh) {
-            own = fresh;
-            known = (copied == null ? fresh.clock() : copied).copy();
+        void refresh(ReplicaClock latestClock) {
+            localClock = latestClock;
+            known = (copied == null ? latestClock.clock() : copied).copy();
             known.addAll(looked);
         }
 
-        ReplicaClock asKnown() {
+        ReplicaClock toRequestClock() {
             // The peer ignores the Merkle root and the purge epoch of a request, so both are 0.
-            return new ReplicaClock(own.partition(), own.epoch(), 0, 0, known.copy());
+            return new ReplicaClock(localClock.partition(), localClock.epoch(), 0, 0, known.copy());
         }
     }
 
@@ -117,21 +117,21 @@ public final class ClockCatchUp implements ExchangePhase {
 
     @Override
     public void begin(Now now, Outputs<ExchangeNotice> out) {
-        askSelfNanos = now.nanosAfterMillis(context.settings().settleMillis());
+        nextClockReadNanos = now.nanosAfterMillis(context.settings().settleMillis());
     }
 
     @Override
-    public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+    public void onReply(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (phase == Phase.ASKING_SELF && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
-            askSelfNanos = now.nanosAfterMillis(REFRESH_MILLIS);
-            clocks.forEach(this::updateOwnClock);
+            nextClockReadNanos = now.nanosAfterMillis(REFRESH_MILLIS);
+            clocks.forEach(this::updateLocalClock);
             fetchNext(now, out);
-        } else if (phase == Phase.FETCHING && reply instanceof SyncReply.MissingSent sent) {
-            held = sent;
+        } else if (phase == Phase.FETCHING && reply instanceof SyncReply.MissingSent page) {
+            pendingPage = page;
             phase = Phase.HOLDING;
             advance(now, out);
         } else {
-            context.requests().reject(reply);
+            context.requests().failOnUnexpectedReply(reply);
         }
     }
 
@@ -139,14 +139,14 @@ public final class ClockCatchUp implements ExchangePhase {
     public void advance(Now now, Outputs<ExchangeNotice> out) {
         switch (phase) {
             case SETTLING -> {
-                if (now.hasReached(askSelfNanos)) {
-                    askSelf(partitions, now, out);
+                if (now.hasReached(nextClockReadNanos)) {
+                    requestLocalClocks(partitions, now, out);
                 }
             }
             case WAITING_FOR_BUDGET -> fetchNext(now, out);
             case HOLDING -> {
-                if (held != null && hasStoredAll(now, out)) {
-                    store(held, now, out);
+                if (pendingPage != null && drainAdoptions(now, out)) {
+                    store(pendingPage, now, out);
                 }
             }
             case STORING -> {
@@ -156,7 +156,7 @@ public final class ClockCatchUp implements ExchangePhase {
                 }
             }
             case ENDING -> {
-                if (hasStoredAll(now, out) && context.stores().isDone()) {
+                if (drainAdoptions(now, out) && context.stores().isDone()) {
                     phase = Phase.DONE;
                     if (copied != null && !caughtUp().isEmpty()) {
                         copied.addAll(fetched);
@@ -167,14 +167,14 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    private void askSelf(List<Integer> of, Now now, Outputs<ExchangeNotice> out) {
+    private void requestLocalClocks(List<Integer> partitionsToRead, Now now, Outputs<ExchangeNotice> out) {
         phase = Phase.ASKING_SELF;
-        var request = new SyncRequest.ShowClocks(context.requests().correlation(), of);
-        context.requests().ask(context.self(), request, now, out);
+        var request = new SyncRequest.ShowClocks(context.requests().nextCorrelation(), partitionsToRead);
+        context.requests().send(context.self(), request, now, out);
     }
 
-    private void updateOwnClock(ReplicaClock clock) {
-        standings.put(clock.partition(), FetchedObjects.ReplicaEpochs.of(clock));
+    private void updateLocalClock(ReplicaClock clock) {
+        replicaEpochs.put(clock.partition(), FetchedObjects.ReplicaEpochs.of(clock));
         PartitionProgress progress = remaining.get(clock.partition());
         if (progress == null) {
             remaining.put(clock.partition(), new PartitionProgress(clock, copied));
@@ -189,43 +189,43 @@ public final class ClockCatchUp implements ExchangePhase {
             advance(now, out);
         } else if (!context.budget().mayProceed(now)) {
             phase = Phase.WAITING_FOR_BUDGET;
-        } else if (now.hasReached(askSelfNanos)) {
-            askSelf(List.copyOf(remaining.keySet()), now, out);
+        } else if (now.hasReached(nextClockReadNanos)) {
+            requestLocalClocks(List.copyOf(remaining.keySet()), now, out);
         } else {
             phase = Phase.FETCHING;
             List<ReplicaClock> known =
-                    remaining.values().stream().map(PartitionProgress::asKnown).toList();
+                    remaining.values().stream().map(PartitionProgress::toRequestClock).toList();
             int bytes = context.budget().begin(context.settings().pageBytes(), now);
-            var request = new SyncRequest.SendMissing(context.requests().correlation(), known, bytes);
-            context.requests().ask(context.peer(), request, now, out);
+            var request = new SyncRequest.SendMissing(context.requests().nextCorrelation(), known, bytes);
+            context.requests().send(context.peer(), request, now, out);
         }
     }
 
-    private void store(SyncReply.MissingSent sent, Now now, Outputs<ExchangeNotice> out) {
-        held = null;
+    private void store(SyncReply.MissingSent page, Now now, Outputs<ExchangeNotice> out) {
+        pendingPage = null;
         long bytes = 0;
-        for (KeyedObject fetched : sent.objects()) {
+        for (KeyedObject fetched : page.objects()) {
             PartitionProgress progress = remaining.get(fetched.partition());
             if (progress == null) {
                 context.requests().fail("the peer sent an object that was not asked for");
                 return;
             }
             bytes += fetched.object().encoded().length;
-            context.stores().merge(fetched, FetchedObjects.ReplicaEpochs.of(progress.own), now, out);
+            context.stores().merge(fetched, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
             fetched.object().siblings().forEach(sibling -> progress.merged.add(sibling.dot()));
         }
         context.budget().spend(bytes);
-        if (!sent.objects().isEmpty()) {
+        if (!page.objects().isEmpty()) {
             out.publish(
-                    new ExchangeNotice.Fetched(context.peer(), sent.objects().size(), bytes, true));
+                    new ExchangeNotice.Fetched(context.peer(), page.objects().size(), bytes, true));
         }
-        sent.replicas().forEach(this::note);
+        page.replicas().forEach(this::recordLookup);
         // The peer is in another epoch of the partition map, or is no longer a replica.
-        if (sent.replicas().isEmpty()) {
+        if (page.replicas().isEmpty()) {
             remaining.clear();
         }
         if (!context.settings().safeguards().has(Safeguard.ADOPT_WHEN_STORED)) {
-            adopt(now, out);
+            sendAdoptions(now, out);
         }
         // On an idle node, request the next page while this one is being stored.
         if (context.budget().hasNoClients()) {
@@ -236,7 +236,7 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    private void note(SyncReply.Looked looked) {
+    private void recordLookup(SyncReply.Looked looked) {
         PartitionProgress progress = remaining.get(looked.partition());
         if (progress == null) {
             return;
@@ -246,9 +246,9 @@ public final class ClockCatchUp implements ExchangePhase {
         if (copied != null) {
             fetched.addAll(looked.dots());
         }
-        boolean adopts = looked.complete() || !context.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
-        if (adopts) {
-            planToAdopt(progress);
+        boolean shouldAdopt = looked.complete() || !context.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
+        if (shouldAdopt) {
+            queueAdoptions(progress);
         }
         if (looked.complete()) {
             classify(progress, looked);
@@ -267,35 +267,35 @@ public final class ClockCatchUp implements ExchangePhase {
         caughtUp.add(partition);
         if (!sameClock) {
             unexplained.add(partition);
-        } else if (progress.own.root() == looked.root()) {
-            alike.add(partition);
+        } else if (progress.localClock.root() == looked.root()) {
+            inSync.add(partition);
         } else {
             differentDespiteClocks.add(partition);
         }
     }
 
-    private void planToAdopt(PartitionProgress progress) {
-        ReplicaClock own = progress.own;
+    private void queueAdoptions(PartitionProgress progress) {
+        ReplicaClock localClock = progress.localClock;
         progress.looked.minus(progress.merged).byActor().forEach((actor, counters) -> {
-            for (int i = 0; i < counters.intervals(); i++) {
+            for (int i = 0; i < counters.intervalCount(); i++) {
                 long from = counters.from(i);
-                adoptions.add(new FetchedObjects.Adoption(own.partition(), own.epoch(), actor, from, counters.to(i)));
+                adoptions.add(new FetchedObjects.Adoption(localClock.partition(), localClock.epoch(), actor, from, counters.to(i)));
             }
         });
     }
 
     /// Returns whether all pages so far are stored and no adoption is left to send. Once the pages are stored, it
     /// sends the adoptions of finished partitions.
-    private boolean hasStoredAll(Now now, Outputs<ExchangeNotice> out) {
+    private boolean drainAdoptions(Now now, Outputs<ExchangeNotice> out) {
         if (context.stores().isDone()) {
-            adopt(now, out);
+            sendAdoptions(now, out);
             return adoptions.isEmpty();
         }
         return false;
     }
 
-    private void adopt(Now now, Outputs<ExchangeNotice> out) {
-        for (int i = 0; i < ADOPTIONS_AT_ONCE && !adoptions.isEmpty(); i++) {
+    private void sendAdoptions(Now now, Outputs<ExchangeNotice> out) {
+        for (int i = 0; i < ADOPTION_BATCH_SIZE && !adoptions.isEmpty(); i++) {
             FetchedObjects.Adoption next = adoptions.remove();
             if (!context.stores().isIncomplete(next.partition())) {
                 context.stores().adopt(next, now, out);
@@ -310,13 +310,13 @@ public final class ClockCatchUp implements ExchangePhase {
     }
 
     /// Returns the state of this node's replicas when it was last read.
-    SortedMap<Integer, FetchedObjects.ReplicaEpochs> standings() {
-        return standings;
+    SortedMap<Integer, FetchedObjects.ReplicaEpochs> replicaEpochs() {
+        return replicaEpochs;
     }
 
     /// Returns the partitions whose clocks and contents were equal.
-    List<Integer> alike() {
-        return alike;
+    List<Integer> inSync() {
+        return inSync;
     }
 
     /// Returns the partitions with equal clocks but different contents.

@@ -20,85 +20,85 @@ import org.jspecify.annotations.Nullable;
 /// changed.
 final class Comparison implements ExchangePhase {
 
-    static final int SYMBOLS_FIRST = 8;
+    static final int INITIAL_SYMBOLS = 8;
 
     /// The factor by which the number of symbols grows if a sketch gives no estimate of the difference.
-    private static final int GROWTH = 8;
+    private static final int GROWTH_FACTOR = 8;
 
     private static final int SYMBOLS_MAX = 8192;
 
     private final Context context;
-    private final Scope ownScope;
+    private final Scope localScope;
     private final Scope peerScope;
-    private ItemList mine = new ItemList();
-    private boolean isListed;
-    private int symbols;
+    private ItemList localItems = new ItemList();
+    private boolean hasLocalItems;
+    private int requestedSymbols;
     private boolean isTooLarge;
     private @Nullable ItemList difference;
 
-    /// @param ownScope the scope for the request to this node
+    /// @param localScope the scope for the request to this node
     /// @param peerScope the scope for the request to the peer
-    Comparison(Context context, Scope ownScope, Scope peerScope) {
+    Comparison(Context context, Scope localScope, Scope peerScope) {
         this.context = context;
-        this.ownScope = ownScope;
+        this.localScope = localScope;
         this.peerScope = peerScope;
     }
 
     @Override
     public void begin(Now now, Outputs<ExchangeNotice> out) {
-        ask(true, SyncRequest.LIST_WHOLE, now, out);
+        requestItems(true, SyncRequest.LIST_WHOLE, now, out);
     }
 
-    private void ask(boolean self, int wanted, Now now, Outputs<ExchangeNotice> out) {
+    private void requestItems(boolean isLocal, int symbolCount, Now now, Outputs<ExchangeNotice> out) {
         var request =
-                new SyncRequest.DescribeHoldings(context.requests().correlation(), self ? ownScope : peerScope, wanted);
-        context.requests().ask(self ? context.self() : context.peer(), request, now, out);
+                new SyncRequest.DescribeHoldings(context.requests().nextCorrelation(), isLocal ? localScope : peerScope, symbolCount);
+        context.requests().send(isLocal ? context.self() : context.peer(), request, now, out);
     }
 
     @Override
-    public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+    public void onReply(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (reply instanceof SyncReply.HoldingsListed(_, var items, _)) {
             // The first list is this node's. A second list comes from the peer.
-            if (isListed) {
-                difference = ItemList.difference(mine, items);
+            if (hasLocalItems) {
+                difference = ItemList.difference(localItems, items);
             } else {
-                mine = items;
-                isListed = true;
-                askPeer(SYMBOLS_FIRST, now, out);
+                localItems = items;
+                hasLocalItems = true;
+                requestPeerItems(INITIAL_SYMBOLS, now, out);
             }
-        } else if (reply instanceof SyncReply.HoldingsSketched(_, var theirs)) {
-            compare(theirs, now, out);
+        } else if (reply instanceof SyncReply.HoldingsSketched(_, var peerSketch)) {
+            compare(peerSketch, now, out);
         } else if (reply instanceof SyncReply.Declined(_, var reason) && reason == Refusal.OVERLOADED) {
             isTooLarge = true;
         } else {
-            context.requests().reject(reply);
+            context.requests().failOnUnexpectedReply(reply);
         }
     }
 
-    private void askPeer(int wanted, Now now, Outputs<ExchangeNotice> out) {
-        boolean listIsShorter = wanted * (long) Sketch.SYMBOL_BYTES >= mine.size() * (long) Long.BYTES;
-        boolean lists = wanted > SYMBOLS_FIRST && (listIsShorter || wanted > SYMBOLS_MAX);
-        if (lists && mine.size() > Responder.ITEMS_MAX) {
+    private void requestPeerItems(int symbolCount, Now now, Outputs<ExchangeNotice> out) {
+        boolean listIsShorter = symbolCount * (long) Sketch.SYMBOL_BYTES >= localItems.size() * (long) Long.BYTES;
+        boolean shouldRequestList = symbolCount > INITIAL_SYMBOLS && (listIsShorter || symbolCount > SYMBOLS_MAX);
+        if (shouldRequestList && localItems.size() > Responder.ITEMS_MAX) {
             isTooLarge = true;
         } else {
             // A request for 0 symbols asks for the plain list.
-            symbols = lists ? 0 : wanted;
-            ask(false, symbols, now, out);
+            requestedSymbols = shouldRequestList ? 0 : symbolCount;
+            requestItems(false, requestedSymbols, now, out);
         }
     }
 
-    private void compare(Sketch theirs, Now now, Outputs<ExchangeNotice> out) {
-        if (theirs.symbols() != symbols) {
-            context.requests().fail("a sketch has " + theirs.symbols() + " symbols, not " + symbols);
+    private void compare(Sketch peerSketch, Now now, Outputs<ExchangeNotice> out) {
+        if (peerSketch.symbols() != requestedSymbols) {
+            context.requests().fail("a sketch has " + peerSketch.symbols() + " symbols, not " + requestedSymbols);
             return;
         }
-        Sketch.Difference found = Sketch.of(mine.toArray(), theirs.symbols()).minus(theirs);
-        if (found.complete()) {
-            difference = found.items();
+        Sketch.Difference decoded = Sketch.of(localItems.toArray(), peerSketch.symbols()).minus(peerSketch);
+        if (decoded.complete()) {
+            difference = decoded.items();
         } else {
             // Decoding needs 1.4 to 1.7 symbols for each item. Add a few more, because the estimate is not exact.
-            int needed = found.estimate() == 0 ? symbols * GROWTH : found.estimate() * 8 / 5 + SYMBOLS_FIRST;
-            askPeer(Math.max(needed, symbols + symbols / 2), now, out);
+            int symbolsNeeded = decoded.estimate() == 0 ? requestedSymbols * GROWTH_FACTOR : decoded.estimate() * 8 / 5 + INITIAL_SYMBOLS;
+            requestPeerItems(Math.max(symbolsNeeded, requestedSymbols + requestedSymbols / 2), now, out);
         }
     }
 
@@ -123,7 +123,7 @@ final class Comparison implements ExchangePhase {
     }
 
     /// Returns the items of this node.
-    ItemList mine() {
-        return mine;
+    ItemList localItems() {
+        return localItems;
     }
 }

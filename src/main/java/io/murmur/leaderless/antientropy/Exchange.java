@@ -32,7 +32,7 @@ final class Exchange {
     private final ClusterState cluster;
     private ExchangePhase phase;
     private boolean done;
-    private int differing;
+    private int differingCount;
     /// The partitions whose differences the clocks may not explain. [KeyCatchUp] compares their keys.
     private final TreeMap<Integer, FetchedObjects.ReplicaEpochs> suspects = new TreeMap<>();
 
@@ -53,15 +53,15 @@ final class Exchange {
         phase.begin(now, out);
     }
 
-    void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (!done && context.requests().isAnsweredBy(from, reply)) {
-            phase.answered(reply, now, out);
+    void onReply(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (!done && context.requests().acceptReply(from, reply)) {
+            phase.onReply(reply, now, out);
             endPhaseIfDone(now, out);
         }
     }
 
-    void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (!done && context.stored(reply)) {
+    void onStored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (!done && context.onStored(reply)) {
             advance(now, out);
         }
     }
@@ -87,7 +87,7 @@ final class Exchange {
             done = true;
             out.publish(new ExchangeNotice.GivenUp(context.peer(), failure));
         } else if (phase.isDone()) {
-            next(now, out);
+            startNextPhase(now, out);
         }
     }
 
@@ -97,14 +97,14 @@ final class Exchange {
                 : context.failure(now);
     }
 
-    private void next(Now now, Outputs<ExchangeNotice> out) {
+    private void startNextPhase(Now now, Outputs<ExchangeNotice> out) {
         switch (phase) {
             case Comparison partitions -> afterPartitions(partitions, now, out);
             case ClockCatchUp clocks -> afterClocks(clocks, now, out);
             case PurgedKeyCleanup cleanup -> afterCleanup(cleanup, now, out);
             case KeyCatchUp keys -> {
-                if (keys.isAlike()) {
-                    agree(
+                if (keys.isInSync()) {
+                    reportAgreement(
                             keys.partitions().stream()
                                     .filter(partition -> !notCleaned.contains(partition))
                                     .toList(),
@@ -117,15 +117,15 @@ final class Exchange {
     }
 
     private void afterPartitions(Comparison comparison, Now now, Outputs<ExchangeNotice> out) {
-        SortedSet<Integer> differ = partitionsOf(comparison.difference());
-        SortedSet<Integer> agreed = partitionsOf(comparison.mine());
-        agreed.removeAll(differ);
-        agree(agreed, now, out);
-        differing = differ.size();
-        if (differ.isEmpty()) {
+        SortedSet<Integer> differingPartitions = partitionsOf(comparison.difference());
+        SortedSet<Integer> agreed = partitionsOf(comparison.localItems());
+        agreed.removeAll(differingPartitions);
+        reportAgreement(agreed, now, out);
+        differingCount = differingPartitions.size();
+        if (differingPartitions.isEmpty()) {
             end(out);
         } else {
-            begin(new ClockCatchUp(context, List.copyOf(differ)), now, out);
+            begin(new ClockCatchUp(context, List.copyOf(differingPartitions)), now, out);
         }
     }
 
@@ -137,31 +137,31 @@ final class Exchange {
         return partitions;
     }
 
-    private void agree(Collection<Integer> partitions, Now now, Outputs<ExchangeNotice> out) {
+    private void reportAgreement(Collection<Integer> partitions, Now now, Outputs<ExchangeNotice> out) {
         if (!partitions.isEmpty()) {
-            context.agreements().note(context.peer(), partitions, now);
+            context.agreements().recordAgreement(context.peer(), partitions, now);
             out.publish(new ExchangeNotice.Agreed(context.peer(), List.copyOf(partitions)));
         }
     }
 
-    private void begin(ExchangePhase following, Now now, Outputs<ExchangeNotice> out) {
-        phase = following;
+    private void begin(ExchangePhase nextPhase, Now now, Outputs<ExchangeNotice> out) {
+        phase = nextPhase;
         phase.begin(now, out);
     }
 
     private void afterClocks(ClockCatchUp clocks, Now now, Outputs<ExchangeNotice> out) {
-        agree(clocks.alike(), now, out);
+        reportAgreement(clocks.inSync(), now, out);
         if (!clocks.caughtUp().isEmpty()) {
             out.publish(new ExchangeNotice.CaughtUp(context.peer(), clocks.caughtUp()));
         }
         for (Integer partition : clocks.differentDespiteClocks()) {
-            suspect(partition, clocks);
+            addSuspect(partition, clocks);
         }
         // Under constant writes the clocks always differ and could hide damage, so compare the keys from time to
         // time.
         for (Integer partition : clocks.unexplained()) {
             if (context.agreements().isOverdue(context.peer(), partition, now)) {
-                suspect(partition, clocks);
+                addSuspect(partition, clocks);
             }
         }
         context.agreements().limit(context.peer(), suspects, context.settings().partitionsMax());
@@ -176,7 +176,7 @@ final class Exchange {
 
     private void afterCleanup(PurgedKeyCleanup cleanup, Now now, Outputs<ExchangeNotice> out) {
         List<Integer> compared = cleanup.partitions();
-        compared.forEach(partition -> context.purgeEvidence().noteAsked(context.peer(), partition));
+        compared.forEach(partition -> context.purgeEvidence().recordAsked(context.peer(), partition));
         List<Integer> cleaned =
                 compared.stream().filter(cleanup::hasAskedEnough).toList();
         out.publish(new ExchangeNotice.PurgedRemoved(context.peer(), compared, cleaned));
@@ -187,10 +187,10 @@ final class Exchange {
         catchUpByKeys(now, out);
     }
 
-    private void suspect(Integer partition, ClockCatchUp clocks) {
-        FetchedObjects.ReplicaEpochs standing = clocks.standings().get(partition);
-        if (standing != null) {
-            suspects.put(partition, standing);
+    private void addSuspect(Integer partition, ClockCatchUp clocks) {
+        FetchedObjects.ReplicaEpochs epochs = clocks.replicaEpochs().get(partition);
+        if (epochs != null) {
+            suspects.put(partition, epochs);
         }
     }
 
@@ -204,7 +204,7 @@ final class Exchange {
 
     private void end(Outputs<ExchangeNotice> out) {
         done = true;
-        out.publish(new ExchangeNotice.Ended(context.peer(), differing));
+        out.publish(new ExchangeNotice.Ended(context.peer(), differingCount));
     }
 
     NodeId peer() {

@@ -36,27 +36,27 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     private final SyncTimes agreements;
     private final DialogueTable dialogues;
     /// For each peer, the number of its announcements that were ignored in a row.
-    private final TreeMap<NodeId, Integer> skipped = new TreeMap<>();
-    private final TreeMap<Long, Purpose> purposes = new TreeMap<>();
+    private final TreeMap<NodeId, Integer> skipCounts = new TreeMap<>();
+    private final TreeMap<Long, DigestRequest> digestRequests = new TreeMap<>();
     /// The peers that announced a different digest while an exchange with another peer was running. Without this
     /// queue, a peer whose announcements always arrive at such a moment would never get an exchange.
-    private final LinkedHashSet<NodeId> waiting = new LinkedHashSet<>();
+    private final LinkedHashSet<NodeId> waitingPeers = new LinkedHashSet<>();
 
     private final PurgeEvidence purgeEvidence = new PurgeEvidence();
     private int sourcesNeeded;
     private @Nullable Exchange exchange;
     private final AnnouncePace pace;
     private ClusterState cluster;
-    private int nextPeer;
+    private int nextPeerIndex;
     private boolean isStarted;
 
     /// The reason for a pending request for this node's own digest. The digest is either announced to `peer`, or
     /// compared with the announcement of `peer`.
     ///
     /// @param announced the announcement of `peer`, or null if this node is about to announce
-    private record Purpose(NodeId peer, SyncMessage.@Nullable Announced announced) {
+    private record DigestRequest(NodeId peer, SyncMessage.@Nullable Announced announced) {
 
-        boolean replaces(Purpose other) {
+        boolean replaces(DigestRequest other) {
             return peer.equals(other.peer) && (announced == null) == (other.announced == null);
         }
     }
@@ -76,29 +76,29 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     }
 
     @Override
-    public void on(ExchangeInput input, ClusterState known, Now now, Outputs<ExchangeNotice> out) {
-        cluster = known;
+    public void on(ExchangeInput input, ClusterState currentCluster, Now now, Outputs<ExchangeNotice> out) {
+        cluster = currentCluster;
         switch (input) {
             case ExchangeInput.Announced(var from, var announcement) -> onAnnouncement(from, announcement, out);
-            case ExchangeInput.Answered(var from, var reply) -> answered(from, reply, now, out);
+            case ExchangeInput.Answered(var from, var reply) -> onReply(from, reply, now, out);
             case ExchangeInput.Stored(var reply) -> {
                 if (exchange != null) {
-                    exchange.stored(reply, now, out);
+                    exchange.onStored(reply, now, out);
                 }
             }
             case ExchangeInput.Ticked(var needed, var clients, var changes) -> {
                 sourcesNeeded = needed;
                 budget.tick(clients);
                 if (needed == 0) {
-                    purgeEvidence.forget();
+                    purgeEvidence.clear();
                 }
                 tick(changes, now, out);
             }
         }
         if (exchange != null && exchange.isDone()) {
             exchange = null;
-            if (!waiting.isEmpty()) {
-                start(waiting.getFirst(), now, out);
+            if (!waitingPeers.isEmpty()) {
+                startExchange(waitingPeers.getFirst(), now, out);
             }
         }
     }
@@ -113,13 +113,13 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
             isStarted = true;
             // Use a pseudo-random offset, so that nodes that start together do not always announce at the same
             // moments.
-            long phase = Math.floorMod(MerkleTree.itemOf(self.bits(), dialogues.asker()), settings.intervalMillis());
-            pace.begin(phase, now);
+            long offsetMillis = Math.floorMod(MerkleTree.itemOf(self.bits(), dialogues.requester()), settings.intervalMillis());
+            pace.begin(offsetMillis, now);
         }
         List<NodeId> peers = cluster.peers();
-        if (!peers.isEmpty() && pace.takeTurn(changes, peers, now)) {
-            askHoldings(new Purpose(peers.get(nextPeer % peers.size()), null), out);
-            nextPeer = (nextPeer + 1) % peers.size();
+        if (!peers.isEmpty() && pace.pollDue(changes, peers, now)) {
+            requestLocalDigest(new DigestRequest(peers.get(nextPeerIndex % peers.size()), null), out);
+            nextPeerIndex = (nextPeerIndex + 1) % peers.size();
         }
         if (exchange != null) {
             exchange.tick(now, out);
@@ -128,73 +128,73 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
 
     private void onAnnouncement(NodeId from, SyncMessage.Announced announcement, Outputs<ExchangeNotice> out) {
         if (cluster.peers().contains(from)) {
-            askHoldings(new Purpose(from, announcement), out);
+            requestLocalDigest(new DigestRequest(from, announcement), out);
         }
     }
 
     /// Requests the digest of this node's replicas. A lost reply does no harm: the next announcement replaces the
     /// pending request.
-    private void askHoldings(Purpose purpose, Outputs<ExchangeNotice> out) {
-        purposes.values().removeIf(purpose::replaces);
+    private void requestLocalDigest(DigestRequest request, Outputs<ExchangeNotice> out) {
+        digestRequests.values().removeIf(request::replaces);
         long correlation = dialogues.open().next();
-        purposes.put(correlation, purpose);
+        digestRequests.put(correlation, request);
         // Asking for 0 symbols returns the plain list, with one item for each shared partition.
-        out.send(self, new SyncRequest.DescribeHoldings(correlation, new Scope.Shared(purpose.peer()), 0));
+        out.send(self, new SyncRequest.DescribeHoldings(correlation, new Scope.Shared(request.peer()), 0));
     }
 
-    private void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
-        Purpose purpose = from.equals(self) ? purposes.remove(reply.correlation()) : null;
-        if (purpose != null && reply instanceof SyncReply.HoldingsListed holdings) {
-            onOwnDigest(purpose, holdings, now, out);
+    private void onReply(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        DigestRequest request = from.equals(self) ? digestRequests.remove(reply.correlation()) : null;
+        if (request != null && reply instanceof SyncReply.HoldingsListed holdings) {
+            onLocalDigest(request, holdings, now, out);
         } else if (exchange != null) {
-            exchange.answered(from, reply, now, out);
+            exchange.onReply(from, reply, now, out);
         }
     }
 
-    private void onOwnDigest(Purpose purpose, SyncReply.HoldingsListed holdings, Now now, Outputs<ExchangeNotice> out) {
+    private void onLocalDigest(DigestRequest request, SyncReply.HoldingsListed holdings, Now now, Outputs<ExchangeNotice> out) {
         long sum = Items.sumOf(holdings.items());
-        NodeId peer = purpose.peer();
-        SyncMessage.Announced theirs = purpose.announced();
-        if (theirs == null) {
+        NodeId peer = request.peer();
+        SyncMessage.Announced peerAnnouncement = request.announced();
+        if (peerAnnouncement == null) {
             out.send(peer, new SyncMessage.Announced(0, sum, holdings.applied()));
-        } else if (sum == theirs.sum()) {
-            List<Integer> all = new ArrayList<>();
+        } else if (sum == peerAnnouncement.sum()) {
+            List<Integer> partitions = new ArrayList<>();
             for (int i = 0; i < holdings.items().size(); i++) {
-                all.add(Items.partitionOf(holdings.items().get(i)));
+                partitions.add(Items.partitionOf(holdings.items().get(i)));
             }
-            waiting.remove(peer);
-            pace.agrees(peer);
-            agreements.note(peer, all, now);
-            out.publish(new ExchangeNotice.Agreed(peer, all));
+            waitingPeers.remove(peer);
+            pace.recordAgreement(peer);
+            agreements.recordAgreement(peer, partitions, now);
+            out.publish(new ExchangeNotice.Agreed(peer, partitions));
         } else {
-            pace.differs(now);
-            startOrQueue(peer, holdings.applied() > theirs.applied(), now, out);
+            pace.recordDifference(now);
+            startOrQueue(peer, holdings.applied() > peerAnnouncement.applied(), now, out);
         }
     }
 
     private void startOrQueue(NodeId peer, boolean isAhead, Now now, Outputs<ExchangeNotice> out) {
-        if (!isWorthAsking(peer, isAhead)) {
+        if (!shouldExchangeWith(peer, isAhead)) {
             return;
         }
         if (exchange == null) {
-            start(peer, now, out);
+            startExchange(peer, now, out);
         } else if (!peer.equals(exchange.peer())) {
-            waiting.add(peer);
+            waitingPeers.add(peer);
         }
     }
 
     /// Returns whether to start an exchange with `peer`. If this node has applied more events, it probably lacks
     /// nothing, and the peer will fetch from it. But both nodes may lack events, so the peer is skipped at most
     /// [#SKIPS_MAX] times in a row.
-    private boolean isWorthAsking(NodeId peer, boolean isAhead) {
-        int before = skipped.getOrDefault(peer, 0);
-        boolean skips = isAhead && before < SKIPS_MAX;
-        skipped.put(peer, skips ? before + 1 : 0);
-        return !skips;
+    private boolean shouldExchangeWith(NodeId peer, boolean isAhead) {
+        int skipCount = skipCounts.getOrDefault(peer, 0);
+        boolean shouldSkip = isAhead && skipCount < SKIPS_MAX;
+        skipCounts.put(peer, shouldSkip ? skipCount + 1 : 0);
+        return !shouldSkip;
     }
 
-    private void start(NodeId peer, Now now, Outputs<ExchangeNotice> out) {
-        var requests = new RequestSender(settings.askAgainMillis(), settings.asksMax(), dialogues.open());
+    private void startExchange(NodeId peer, Now now, Outputs<ExchangeNotice> out) {
+        var requests = new RequestSender(settings.retryMillis(), settings.attemptsMax(), dialogues.open());
         var context = new ExchangePhase.Context(
                 self,
                 peer,
@@ -205,7 +205,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
                 agreements,
                 purgeEvidence,
                 sourcesNeeded);
-        waiting.remove(peer);
+        waitingPeers.remove(peer);
         exchange = new Exchange(context, cluster);
         exchange.begin(now, out);
     }

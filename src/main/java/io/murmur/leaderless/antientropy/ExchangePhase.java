@@ -29,7 +29,7 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
         /// Creates the context for a phase that runs alone, without comparison and cleanup.
         ///
         /// @param requests a sender with its own correlation ids
-        public static Context ofOne(
+        public static Context forSinglePhase(
                 NodeId self, NodeId peer, ExchangeSettings settings, RequestSender requests, Budget budget) {
             FetchedObjects stores = new FetchedObjects(self, requests);
             SyncTimes agreements = new SyncTimes(settings.compareAllMillis());
@@ -39,8 +39,8 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
         /// Handles a reply from a replica of this node.
         ///
         /// @return whether the reply belongs to a request of this exchange
-        public boolean stored(ReplicaReply reply) {
-            return stores.on(reply);
+        public boolean onStored(ReplicaReply reply) {
+            return stores.onReply(reply);
         }
 
         /// Returns why the exchange cannot continue, for example because a request timed out or an object was
@@ -60,7 +60,7 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
     void begin(Now now, Outputs<ExchangeNotice> out);
 
     /// Handles the reply to the pending request.
-    void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out);
+    void onReply(SyncReply reply, Now now, Outputs<ExchangeNotice> out);
 
     /// Continues the phase after an object was stored or time has passed.
     void advance(Now now, Outputs<ExchangeNotice> out);

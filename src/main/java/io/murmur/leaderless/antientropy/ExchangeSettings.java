@@ -7,8 +7,8 @@ import io.murmur.machine.Safeguards;
 /// @param intervalMillis the time between two announcements, each of which goes to the next peer
 /// @param settleMillis how long a difference must last before data is fetched. Most missing writes are only still in
 ///     flight
-/// @param askAgainMillis the timeout after which a request is retried
-/// @param asksMax the number of attempts before an exchange fails
+/// @param retryMillis the timeout after which a request is retried
+/// @param attemptsMax the number of attempts before an exchange fails
 /// @param pageBytes the total size of the objects that are requested at a time
 /// @param bytesPerSecond the rate limit of all exchanges together
 /// @param compareAllMillis the time without agreement after which the Merkle trees of a partition are compared, even
@@ -19,8 +19,8 @@ import io.murmur.machine.Safeguards;
 public record ExchangeSettings(
         long intervalMillis,
         long settleMillis,
-        long askAgainMillis,
-        int asksMax,
+        long retryMillis,
+        int attemptsMax,
         int pageBytes,
         long bytesPerSecond,
         long compareAllMillis,
@@ -29,12 +29,12 @@ public record ExchangeSettings(
         Safeguards safeguards) {
 
     /// Returns the same settings with another `settleMillis`.
-    public ExchangeSettings settlingFor(long millis) {
+    public ExchangeSettings withSettleMillis(long millis) {
         return new ExchangeSettings(
                 intervalMillis,
                 millis,
-                askAgainMillis,
-                asksMax,
+                retryMillis,
+                attemptsMax,
                 pageBytes,
                 bytesPerSecond,
                 compareAllMillis,

@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 final class FetchedObjects {
 
     /// Timeout of a request to a lane, which may wait for a slow disk.
-    private static final long WAIT_MILLIS = 10_000;
+    private static final long TIMEOUT_MILLIS = 10_000;
 
     /// A purge epoch that no replica has.
-    private static final long OUTDATED = -2;
+    private static final long OUTDATED_PURGE_EPOCH = -2;
 
     private final NodeId self;
     private final RequestSender requests;
     /// The partition of each unanswered request, by correlation id.
-    private final TreeMap<Long, Integer> waiting = new TreeMap<>();
+    private final TreeMap<Long, Integer> pendingRequests = new TreeMap<>();
     private final TreeSet<Integer> incompletePartitions = new TreeSet<>();
-    private long untilNanos;
+    private long deadlineNanos;
     private @Nullable Refusal refusal;
 
     FetchedObjects(NodeId self, RequestSender requests) {
@@ -50,17 +50,17 @@ final class FetchedObjects {
 
         /// Returns a state that makes the replica reject objects that it has seen purged. While this node lacks
         /// data, the peer may lack data too, and may still hold purged objects.
-        ReplicaEpochs outdated() {
-            return new ReplicaEpochs(epoch, OUTDATED);
+        ReplicaEpochs withOutdatedPurgeEpoch() {
+            return new ReplicaEpochs(epoch, OUTDATED_PURGE_EPOCH);
         }
     }
 
     /// Sends an object to the replica of its partition, to be merged.
-    void merge(KeyedObject fetched, ReplicaEpochs asked, Now now, Outputs<?> out) {
-        Routing routing = routing(fetched.partition(), asked.epoch(), now);
+    void merge(KeyedObject fetched, ReplicaEpochs epochsAtRequest, Now now, Outputs<?> out) {
+        Routing routing = routing(fetched.partition(), epochsAtRequest.epoch(), now);
         out.send(
                 self,
-                new ReplicaRequest.Merge(routing, fetched.key(), fetched.object(), List.of(), asked.purgeEpoch()));
+                new ReplicaRequest.Merge(routing, fetched.key(), fetched.object(), List.of(), epochsAtRequest.purgeEpoch()));
     }
 
     /// Events of a key that other nodes know to be purged.
@@ -82,23 +82,23 @@ final class FetchedObjects {
     }
 
     /// Notifies the replica that it has finished joining the other replicas.
-    void joined(int partition, long epoch, Now now, Outputs<?> out) {
+    void notifyJoined(int partition, long epoch, Now now, Outputs<?> out) {
         out.send(self, new ReplicaRequest.Joined(routing(partition, epoch, now)));
     }
 
     /// Returns the routing of a new request, records that request as pending, and restarts the timeout.
     private Routing routing(int partition, long epoch, Now now) {
-        long correlation = requests.correlation();
-        waiting.put(correlation, partition);
-        untilNanos = now.nanosAfterMillis(WAIT_MILLIS);
+        long correlation = requests.nextCorrelation();
+        pendingRequests.put(correlation, partition);
+        deadlineNanos = now.nanosAfterMillis(TIMEOUT_MILLIS);
         return new Routing(correlation, partition, epoch);
     }
 
     /// Handles a reply from a replica of this node.
     ///
     /// @return whether the reply belongs to a request of this object
-    boolean on(ReplicaReply reply) {
-        Integer partition = waiting.remove(reply.correlation());
+    boolean onReply(ReplicaReply reply) {
+        Integer partition = pendingRequests.remove(reply.correlation());
         if (partition == null) {
             return false;
         }
@@ -124,7 +124,7 @@ final class FetchedObjects {
     }
 
     boolean isDone() {
-        return waiting.isEmpty();
+        return pendingRequests.isEmpty();
     }
 
     /// Returns why an object could not be stored, or null if nothing has failed so far.
@@ -133,6 +133,6 @@ final class FetchedObjects {
         if (refusal != null) {
             return "this node rejected fetched data: " + refusal;
         }
-        return !waiting.isEmpty() && now.hasReached(untilNanos) ? "this node did not store the fetched data" : null;
+        return !pendingRequests.isEmpty() && now.hasReached(deadlineNanos) ? "this node did not store the fetched data" : null;
     }
 }

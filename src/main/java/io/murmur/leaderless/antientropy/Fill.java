@@ -31,7 +31,7 @@ final class Fill {
     private final ClusterState cluster;
     private ExchangePhase phase;
     /// Whether all phases are done, so that only replies of the local replica are outstanding.
-    private boolean isEnding;
+    private boolean isFinishing;
     private boolean failed;
 
     Fill(ExchangePhase.Context context, Task task, ClusterState cluster) {
@@ -46,15 +46,15 @@ final class Fill {
         advance(now, out);
     }
 
-    void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (context.requests().isAnsweredBy(from, reply)) {
-            phase.answered(reply, now, out);
+    void onReply(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (context.requests().acceptReply(from, reply)) {
+            phase.onReply(reply, now, out);
             advance(now, out);
         }
     }
 
-    void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (context.stored(reply)) {
+    void onStored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (context.onStored(reply)) {
             advance(now, out);
         }
     }
@@ -67,25 +67,25 @@ final class Fill {
     /// Checks for failures first: an object that could not be stored must not count as stored.
     private void advance(Now now, Outputs<ExchangeNotice> out) {
         failed |= context.failure(now) != null;
-        if (failed || isEnding) {
+        if (failed || isFinishing) {
             return;
         }
         phase.advance(now, out);
         if (!phase.isDone()) {
             return;
         }
-        List<Integer> done =
+        List<Integer> completedPartitions =
                 phase instanceof PurgedKeyCleanup cleanup ? cleanup.partitions() : ((ClockCatchUp) phase).caughtUp();
         // A fill has a single partition, so an empty list means that the phase could not complete it.
-        if (done.isEmpty()) {
+        if (completedPartitions.isEmpty()) {
             failed = true;
         } else if (task.needsCleanup() && phase instanceof ClockCatchUp) {
-            phase = new PurgedKeyCleanup(context, done, cluster);
+            phase = new PurgedKeyCleanup(context, completedPartitions, cluster);
             phase.begin(now, out);
         } else {
-            isEnding = true;
+            isFinishing = true;
             if (task.needsCleanup() && task.isLast()) {
-                context.stores().joined(task.partition(), task.epoch(), now, out);
+                context.stores().notifyJoined(task.partition(), task.epoch(), now, out);
             }
         }
     }
@@ -103,6 +103,6 @@ final class Fill {
     }
 
     boolean isDone() {
-        return failed || (isEnding && context.stores().isDone());
+        return failed || (isFinishing && context.stores().isDone());
     }
 }

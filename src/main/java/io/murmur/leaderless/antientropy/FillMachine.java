@@ -48,7 +48,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     /// The maximum number of partitions that catch up concurrently. The initial copy runs for only one partition at
     /// a time. Catching up needs many round trips but few bytes, and a partition tolerates one failure less until
     /// it has finished, so several partitions catch up at once.
-    private static final int CATCHING_UP_MAX = 8;
+    private static final int CONCURRENT_FILLS_MAX = 8;
 
     /// The inputs of the machine.
     public sealed interface Input {
@@ -69,15 +69,15 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
 
     /// The progress of one partition.
     private static final class Progress {
-        private final long since;
+        private final long moveStartEpoch;
         private final PartitionClock copied = new PartitionClock();
         private final Set<NodeId> sources = new TreeSet<>();
         private PurgeEvidence purgeEvidence = new PurgeEvidence();
         private long epoch;
         private int failures;
 
-        private Progress(long since) {
-            this.since = since;
+        private Progress(long moveStartEpoch) {
+            this.moveStartEpoch = moveStartEpoch;
         }
 
         /// Forgets which peers this node has caught up with. The copied events are kept.
@@ -91,9 +91,9 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     private final NamespaceSource namespaces;
     private final DialogueTable dialogues;
     private final Budget budget;
-    private final TreeMap<Integer, Progress> open = new TreeMap<>();
+    private final TreeMap<Integer, Progress> progressByPartition = new TreeMap<>();
     private final TreeMap<Integer, Long> caughtUp = new TreeMap<>();
-    private @Nullable PartitionMap followed;
+    private @Nullable PartitionMap lastSeenMap;
     private boolean catchesUpAll;
     private final TreeMap<Integer, Fill> running = new TreeMap<>();
     private int nextPartition;
@@ -101,7 +101,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     private boolean isPaused;
 
     public FillMachine(ExchangeSettings settings, NamespaceSource namespaces, DialogueTable dialogues) {
-        this.settings = settings.settlingFor(0);
+        this.settings = settings.withSettleMillis(0);
         this.namespaces = namespaces;
         this.dialogues = dialogues;
         this.budget = new Budget(settings.bytesPerSecond());
@@ -120,7 +120,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
 
     /// Returns whether any partition still has to catch up.
     public boolean isBusy() {
-        return open.size() > caughtUp.size();
+        return progressByPartition.size() > caughtUp.size();
     }
 
     @Override
@@ -128,51 +128,51 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         if (input instanceof Input.Ticked(var clients, var all)) {
             budget.tick(Math.min(clients, CLIENTS_MAX));
             // When a quorum change begins or ends, forget the map, so that all partitions are examined again.
-            followed = all == catchesUpAll ? followed : null;
+            lastSeenMap = all == catchesUpAll ? lastSeenMap : null;
             catchesUpAll = all;
             isPaused &= !now.hasReached(pausedUntilNanos);
         }
-        follow(cluster);
+        updateProgress(cluster);
         for (Fill fill : List.copyOf(running.values())) {
             switch (input) {
-                case Input.Answered(var from, var reply) -> fill.answered(from, reply, now, out);
-                case Input.Stored(var reply) -> fill.stored(reply, now, out);
+                case Input.Answered(var from, var reply) -> fill.onReply(from, reply, now, out);
+                case Input.Stored(var reply) -> fill.onStored(reply, now, out);
                 case Input.Ticked _ -> fill.tick(now, out);
             }
             if (fill.isDone()) {
-                end(fill, now, out);
+                finishFill(fill, now, out);
             }
         }
-        if (!isPaused && running.size() < Math.min(CATCHING_UP_MAX, open.size() - caughtUp.size())) {
-            beginNext(cluster, now, out);
+        if (!isPaused && running.size() < Math.min(CONCURRENT_FILLS_MAX, progressByPartition.size() - caughtUp.size())) {
+            startNextFills(cluster, now, out);
         }
     }
 
     @SuppressWarnings("ReferenceEquality") // A map that does not change stays the same object.
-    private void follow(ClusterState cluster) {
-        if (cluster.partitionMap() == followed) {
+    private void updateProgress(ClusterState cluster) {
+        if (cluster.partitionMap() == lastSeenMap) {
             return;
         }
-        followed = cluster.partitionMap();
-        for (int partition = 0; partition < followed.partitions().count(); partition++) {
+        lastSeenMap = cluster.partitionMap();
+        for (int partition = 0; partition < lastSeenMap.partitions().count(); partition++) {
             PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
-            if (cluster.self().equals(replicas.catchingUp()) || (catchesUpAll && cluster.isReplica(partition))) {
-                follow(partition, replicas);
+            if (cluster.self().equals(replicas.nodeToCatchUp()) || (catchesUpAll && cluster.isReplica(partition))) {
+                updateProgress(partition, replicas);
             } else {
-                open.remove(partition);
+                progressByPartition.remove(partition);
                 caughtUp.remove(partition);
             }
         }
         running.values().removeIf(fill -> !isCurrent(fill.task()));
     }
 
-    private void follow(int partition, PartitionMap.ReplicaSet replicas) {
+    private void updateProgress(int partition, PartitionMap.ReplicaSet replicas) {
         Move move = replicas.move();
-        long since = move == null ? 0 : move.since();
-        Progress progress = open.get(partition);
-        if (progress == null || progress.since != since) {
-            progress = new Progress(since);
-            open.put(partition, progress);
+        long moveStartEpoch = move == null ? 0 : move.startEpoch();
+        Progress progress = progressByPartition.get(partition);
+        if (progress == null || progress.moveStartEpoch != moveStartEpoch) {
+            progress = new Progress(moveStartEpoch);
+            progressByPartition.put(partition, progress);
         }
         if (progress.epoch != replicas.epoch()) {
             progress.epoch = replicas.epoch();
@@ -182,14 +182,14 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     }
 
     private boolean isCurrent(Fill.Task task) {
-        Progress progress = open.get(task.partition());
+        Progress progress = progressByPartition.get(task.partition());
         return progress != null && progress.epoch == task.epoch();
     }
 
-    private void end(Fill fill, Now now, Outputs<ExchangeNotice> out) {
+    private void finishFill(Fill fill, Now now, Outputs<ExchangeNotice> out) {
         Fill.Task task = fill.task();
         running.remove(task.partition());
-        Progress progress = Objects.requireNonNull(open.get(task.partition()));
+        Progress progress = Objects.requireNonNull(progressByPartition.get(task.partition()));
         if (fill.hasFailed()) {
             progress.failures++;
             nextPartition = task.partition() + 1;
@@ -199,8 +199,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
         progress.sources.add(fill.peer());
         if (task.needsCleanup()) {
-            List<Integer> one = List.of(task.partition());
-            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), one, task.isLast() ? one : List.of()));
+            List<Integer> partitions = List.of(task.partition());
+            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), partitions, task.isLast() ? partitions : List.of()));
         }
         if (task.isLast()) {
             caughtUp.put(task.partition(), task.epoch());
@@ -208,33 +208,33 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     }
 
     /// Starts the next fills. Partitions in the joint stage go first, because their quorums are larger.
-    private void beginNext(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+    private void startNextFills(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         // Round-robin order: a partition that has just failed comes last.
-        List<Integer> inTurn = new ArrayList<>(open.tailMap(nextPartition).keySet());
-        inTurn.addAll(open.headMap(nextPartition).keySet());
-        inTurn.removeIf(partition -> caughtUp.containsKey(partition) || running.containsKey(partition));
-        inTurn.sort(
-                Comparator.comparing(partition -> !cluster.replicasOf(partition).isIn(Move.Stage.JOINT)));
-        for (int partition : inTurn) {
-            boolean isCopied = cluster.replicasOf(partition).isIn(Move.Stage.COPYING);
-            if (running.size() < (isCopied ? 1 : CATCHING_UP_MAX)) {
-                begin(partition, Objects.requireNonNull(open.get(partition)), cluster, now, out);
+        List<Integer> candidates = new ArrayList<>(progressByPartition.tailMap(nextPartition).keySet());
+        candidates.addAll(progressByPartition.headMap(nextPartition).keySet());
+        candidates.removeIf(partition -> caughtUp.containsKey(partition) || running.containsKey(partition));
+        candidates.sort(
+                Comparator.comparing(partition -> !cluster.replicasOf(partition).isInStage(Move.Stage.JOINT)));
+        for (int partition : candidates) {
+            boolean isCopying = cluster.replicasOf(partition).isInStage(Move.Stage.COPYING);
+            if (running.size() < (isCopying ? 1 : CONCURRENT_FILLS_MAX)) {
+                startFill(partition, Objects.requireNonNull(progressByPartition.get(partition)), cluster, now, out);
             }
         }
     }
 
-    private void begin(int partition, Progress progress, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+    private void startFill(int partition, Progress progress, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         boolean isJoining = cluster.isJoining(partition);
         // Prefer the last replica. It is the leaving node, or otherwise the node with the least client load.
         List<NodeId> sources = new ArrayList<>(replicas.nodes().reversed());
         sources.removeIf(node -> node.equals(cluster.self()) || cluster.isLost(node));
-        int needed = Math.min(sources.size(), sourcesNeeded(replicas, isJoining));
-        if (needed == 0) {
+        int requiredSources = Math.min(sources.size(), sourcesNeeded(replicas, isJoining));
+        if (requiredSources == 0) {
             caughtUp.put(partition, progress.epoch);
             return;
         }
-        if (progress.sources.size() >= needed || progress.sources.stream().anyMatch(cluster::isLost)) {
+        if (progress.sources.size() >= requiredSources || progress.sources.stream().anyMatch(cluster::isLost)) {
             // A replica was declared lost in the meantime, so start again with the remaining replicas.
             progress.resetSources();
         }
@@ -247,9 +247,9 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 partition,
                 progress.epoch,
                 isFromScratch ? progress.copied : null,
-                isJoining && replicas.isIn(Move.Stage.JOINT),
-                progress.sources.size() + 1 >= needed);
-        var requests = new RequestSender(settings.askAgainMillis(), settings.asksMax(), dialogues.open());
+                isJoining && replicas.isInStage(Move.Stage.JOINT),
+                progress.sources.size() + 1 >= requiredSources);
+        var requests = new RequestSender(settings.retryMillis(), settings.attemptsMax(), dialogues.open());
         var context = new ExchangePhase.Context(
                 cluster.self(),
                 // Each failure moves on to another peer.
@@ -260,7 +260,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 budget,
                 new SyncTimes(settings.compareAllMillis()),
                 progress.purgeEvidence,
-                needed);
+                requiredSources);
         Fill fill = new Fill(context, task, cluster);
         running.put(partition, fill);
         fill.begin(now, out);
@@ -270,9 +270,9 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     /// as one of the required replicas itself.
     private int sourcesNeeded(PartitionMap.ReplicaSet replicas, boolean isJoining) {
         int size = replicas.nodes().size();
-        boolean needsMany =
-                !replicas.isIn(Move.Stage.COPYING) && settings.safeguards().has(Safeguard.FILL_FROM_ENOUGH);
-        int all = needsMany
+        boolean needsQuorum =
+                !replicas.isInStage(Move.Stage.COPYING) && settings.safeguards().has(Safeguard.FILL_FROM_ENOUGH);
+        int all = needsQuorum
                 ? Quorums.intersecting(size, Math.min(size, namespaces.current().quorumMin()))
                 : 1;
         return isJoining ? all : all - 1;

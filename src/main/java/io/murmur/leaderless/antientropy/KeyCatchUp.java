@@ -45,23 +45,23 @@ final class KeyCatchUp implements ExchangePhase {
     }
 
     private final Context context;
-    private final SortedMap<Integer, FetchedObjects.ReplicaEpochs> standings;
+    private final SortedMap<Integer, FetchedObjects.ReplicaEpochs> replicaEpochs;
     private List<Integer> partitions;
-    private final List<Scope.Segment> segmentsLeft = new ArrayList<>();
+    private final List<Scope.Segment> remainingSegments = new ArrayList<>();
     private List<Scope.Segment> segments = List.of();
     private int segmentsMax;
     private Phase phase = Phase.COMPARING_SEGMENTS;
     private Comparison comparison;
-    private long settledNanos;
-    private final TreeSet<Long> wanted = new TreeSet<>();
-    private long[] differedBefore = new long[0];
-    private boolean isAlike = true;
+    private long settleDeadlineNanos;
+    private final TreeSet<Long> wantedItems = new TreeSet<>();
+    private long[] firstDifference = new long[0];
+    private boolean isInSync = true;
 
-    /// @param standings the state of this node's replicas in the partitions to compare
-    KeyCatchUp(Context context, SortedMap<Integer, FetchedObjects.ReplicaEpochs> standings) {
+    /// @param replicaEpochs the state of this node's replicas in the partitions to compare
+    KeyCatchUp(Context context, SortedMap<Integer, FetchedObjects.ReplicaEpochs> replicaEpochs) {
         this.context = context;
-        this.standings = standings;
-        this.partitions = List.copyOf(standings.keySet());
+        this.replicaEpochs = replicaEpochs;
+        this.partitions = List.copyOf(replicaEpochs.keySet());
         this.segmentsMax = context.settings().segmentsMax();
         this.comparison = new Comparison(context, new Scope.Segments(partitions), new Scope.Segments(partitions));
     }
@@ -72,47 +72,47 @@ final class KeyCatchUp implements ExchangePhase {
     }
 
     @Override
-    public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+    public void onReply(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         switch (phase) {
             case COMPARING_SEGMENTS, COMPARING_KEYS, COMPARING_AGAIN -> {
-                comparison.answered(reply, now, out);
+                comparison.onReply(reply, now, out);
                 if (comparison.isDone()) {
-                    compared(now, out);
+                    onComparisonDone(now, out);
                 }
             }
-            case FETCHING -> fetched(reply, now, out);
+            case FETCHING -> onObjectsReceived(reply, now, out);
             case SETTLING, WAITING_FOR_BUDGET, STORING, DONE ->
-                context.requests().reject(reply);
+                context.requests().failOnUnexpectedReply(reply);
         }
     }
 
-    private void compared(Now now, Outputs<ExchangeNotice> out) {
+    private void onComparisonDone(Now now, Outputs<ExchangeNotice> out) {
         ItemList difference = comparison.difference();
         if (comparison.isTooLarge()) {
-            compareLess(now, out);
+            halveScope(now, out);
         } else if (phase == Phase.COMPARING_SEGMENTS) {
-            segmentsLeft.addAll(Items.segmentsOf(difference));
-            segmentsLeft.removeIf(segment -> !standings.containsKey(segment.partition()));
+            remainingSegments.addAll(Items.segmentsOf(difference));
+            remainingSegments.removeIf(segment -> !replicaEpochs.containsKey(segment.partition()));
             compareNext(now, out);
         } else if (phase == Phase.COMPARING_KEYS) {
-            differedBefore = difference.sorted();
-            settledNanos = now.nanosAfterMillis(context.settings().settleMillis());
+            firstDifference = difference.sorted();
+            settleDeadlineNanos = now.nanosAfterMillis(context.settings().settleMillis());
             phase = Phase.SETTLING;
         } else {
-            wantWhatThePeerHas(difference);
+            selectItemsToFetch(difference);
             fetchNext(now, out);
         }
     }
 
-    private void compareLess(Now now, Outputs<ExchangeNotice> out) {
+    private void halveScope(Now now, Outputs<ExchangeNotice> out) {
         if (phase == Phase.COMPARING_SEGMENTS && partitions.size() > 1) {
             partitions = partitions.subList(0, partitions.size() / 2);
-            Scope fewer = new Scope.Segments(partitions);
-            comparison = new Comparison(context, fewer, fewer);
+            Scope smallerScope = new Scope.Segments(partitions);
+            comparison = new Comparison(context, smallerScope, smallerScope);
             comparison.begin(now, out);
         } else if (phase != Phase.COMPARING_SEGMENTS && segments.size() > 1) {
             segmentsMax = segments.size() / 2;
-            segmentsLeft.addAll(0, segments);
+            remainingSegments.addAll(0, segments);
             compareNext(now, out);
         } else {
             context.requests().fail("one segment has too many differences to compare at once");
@@ -120,70 +120,70 @@ final class KeyCatchUp implements ExchangePhase {
     }
 
     private void compareNext(Now now, Outputs<ExchangeNotice> out) {
-        if (segmentsLeft.isEmpty()) {
+        if (remainingSegments.isEmpty()) {
             phase = Phase.DONE;
             return;
         }
-        List<Scope.Segment> next = segmentsLeft.subList(0, Math.min(segmentsMax, segmentsLeft.size()));
+        List<Scope.Segment> next = remainingSegments.subList(0, Math.min(segmentsMax, remainingSegments.size()));
         segments = List.copyOf(next);
         next.clear();
         compareKeys(Phase.COMPARING_KEYS, now, out);
     }
 
-    private void compareKeys(Phase as, Now now, Outputs<ExchangeNotice> out) {
-        phase = as;
+    private void compareKeys(Phase nextPhase, Now now, Outputs<ExchangeNotice> out) {
+        phase = nextPhase;
         comparison = new Comparison(context, new Scope.Keys(segments), new Scope.Keys(segments));
         comparison.begin(now, out);
     }
 
-    private void wantWhatThePeerHas(ItemList difference) {
-        long[] mine = comparison.mine().sorted();
+    private void selectItemsToFetch(ItemList difference) {
+        long[] localItems = comparison.localItems().sorted();
         for (int i = 0; i < difference.size(); i++) {
             long item = difference.get(i);
             // Only an item that differed in both comparisons counts. It is fetched if it is the peer's item.
-            if (Arrays.binarySearch(differedBefore, item) >= 0) {
-                isAlike = false;
-                if (Arrays.binarySearch(mine, item) < 0) {
-                    wanted.add(item);
+            if (Arrays.binarySearch(firstDifference, item) >= 0) {
+                isInSync = false;
+                if (Arrays.binarySearch(localItems, item) < 0) {
+                    wantedItems.add(item);
                 }
             }
         }
     }
 
     private void fetchNext(Now now, Outputs<ExchangeNotice> out) {
-        if (wanted.isEmpty()) {
+        if (wantedItems.isEmpty()) {
             compareNext(now, out);
         } else if (!context.budget().mayProceed(now)) {
             phase = Phase.WAITING_FOR_BUDGET;
         } else {
             phase = Phase.FETCHING;
             ItemList page = new ItemList();
-            wanted.stream().limit(ITEMS_PER_PAGE).forEach(page::add);
+            wantedItems.stream().limit(ITEMS_PER_PAGE).forEach(page::add);
             var request = new SyncRequest.SendObjects(
-                    context.requests().correlation(),
+                    context.requests().nextCorrelation(),
                     segments,
                     page,
                     context.budget().begin(context.settings().pageBytes(), now));
-            context.requests().ask(context.peer(), request, now, out);
+            context.requests().send(context.peer(), request, now, out);
         }
     }
 
-    private void fetched(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+    private void onObjectsReceived(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.ObjectsSent(_, var objects, var complete))) {
-            context.requests().reject(reply);
+            context.requests().failOnUnexpectedReply(reply);
             return;
         }
         long bytes = 0;
-        int before = wanted.size();
+        int previousWantedCount = wantedItems.size();
         for (KeyedObject object : objects) {
-            FetchedObjects.ReplicaEpochs asked = standings.get(object.partition());
-            if (asked == null) {
+            FetchedObjects.ReplicaEpochs epochs = replicaEpochs.get(object.partition());
+            if (epochs == null) {
                 context.requests().fail("the peer sent an object of another partition");
                 return;
             }
             bytes += object.object().encoded().length;
-            wanted.remove(MerkleTree.itemOf(object.key().hash(), ObjectDigest.contentOf(object.object())));
-            context.stores().merge(object, context.hasLostNoData() ? asked : asked.outdated(), now, out);
+            wantedItems.remove(MerkleTree.itemOf(object.key().hash(), ObjectDigest.contentOf(object.object())));
+            context.stores().merge(object, context.hasLostNoData() ? epochs : epochs.withOutdatedPurgeEpoch(), now, out);
         }
         context.budget().spend(bytes);
         if (!objects.isEmpty()) {
@@ -192,19 +192,19 @@ final class KeyCatchUp implements ExchangePhase {
         // If the peer did not send a requested object, the object has changed in the meantime, and its new version
         // has another digest. This phase requests neither version again.
         if (complete) {
-            forgetPage(before);
-        } else if (wanted.size() == before) {
-            wanted.clear();
+            dropRestOfPage(previousWantedCount);
+        } else if (wantedItems.size() == previousWantedCount) {
+            wantedItems.clear();
         }
         phase = Phase.STORING;
         advance(now, out);
     }
 
-    private void forgetPage(int before) {
-        int page = Math.min(ITEMS_PER_PAGE, before);
+    private void dropRestOfPage(int previousWantedCount) {
+        int page = Math.min(ITEMS_PER_PAGE, previousWantedCount);
         // The received items are already removed. The other items of the page are the first in the set.
-        for (int left = page - (before - wanted.size()); left > 0; left--) {
-            wanted.removeFirst();
+        for (int remaining = page - (previousWantedCount - wantedItems.size()); remaining > 0; remaining--) {
+            wantedItems.removeFirst();
         }
     }
 
@@ -212,7 +212,7 @@ final class KeyCatchUp implements ExchangePhase {
     public void advance(Now now, Outputs<ExchangeNotice> out) {
         switch (phase) {
             case SETTLING -> {
-                if (now.hasReached(settledNanos)) {
+                if (now.hasReached(settleDeadlineNanos)) {
                     compareKeys(Phase.COMPARING_AGAIN, now, out);
                 }
             }
@@ -233,8 +233,8 @@ final class KeyCatchUp implements ExchangePhase {
     }
 
     /// Returns whether the only differences were writes in flight.
-    boolean isAlike() {
-        return isAlike;
+    boolean isInSync() {
+        return isInSync;
     }
 
     @Override

@@ -11,35 +11,35 @@ import java.util.TreeSet;
 final class PurgeEvidence {
 
     /// For each key and event, the peers that know that the event was purged.
-    private final TreeMap<Key, TreeMap<Dot, TreeSet<NodeId>>> peers = new TreeMap<>();
-    private final TreeMap<Integer, TreeSet<NodeId>> asked = new TreeMap<>();
+    private final TreeMap<Key, TreeMap<Dot, TreeSet<NodeId>>> witnesses = new TreeMap<>();
+    private final TreeMap<Integer, TreeSet<NodeId>> askedPeers = new TreeMap<>();
 
     /// Records that `peer` has been asked about all keys of `partition`.
-    void noteAsked(NodeId peer, int partition) {
-        asked.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer);
+    void recordAsked(NodeId peer, int partition) {
+        askedPeers.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer);
     }
 
     /// Returns the number of peers that have been asked about all keys of `partition`.
-    int asked(int partition) {
-        return asked.getOrDefault(partition, new TreeSet<>()).size();
+    int askedPeers(int partition) {
+        return askedPeers.getOrDefault(partition, new TreeSet<>()).size();
     }
 
-    void note(NodeId peer, Key key, Dot dot) {
-        peers.computeIfAbsent(key, _ -> new TreeMap<>())
+    void recordWitness(NodeId peer, Key key, Dot dot) {
+        witnesses.computeIfAbsent(key, _ -> new TreeMap<>())
                 .computeIfAbsent(dot, _ -> new TreeSet<>())
                 .add(peer);
     }
 
     /// Returns the number of peers that know that `dot` was purged.
-    int count(Key key, Dot dot) {
-        return peers.getOrDefault(key, new TreeMap<>())
+    int witnessCount(Key key, Dot dot) {
+        return witnesses.getOrDefault(key, new TreeMap<>())
                 .getOrDefault(dot, new TreeSet<>())
                 .size();
     }
 
     /// Removes all records.
-    void forget() {
-        peers.clear();
-        asked.clear();
+    void clear() {
+        witnesses.clear();
+        askedPeers.clear();
     }
 }

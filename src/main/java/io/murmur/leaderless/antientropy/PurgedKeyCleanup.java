@@ -45,9 +45,9 @@ final class PurgedKeyCleanup implements ExchangePhase {
 
     /// The number of partitions compared at once. It is small enough that their segments always fit into a plain
     /// list.
-    private static final int PARTITIONS_AT_ONCE = 16;
+    private static final int PARTITION_BATCH_SIZE = 16;
 
-    private static final int SEGMENTS_AT_ONCE = 32;
+    private static final int SEGMENT_BATCH_SIZE = 32;
 
     private enum Phase {
         COMPARING,
@@ -64,30 +64,30 @@ final class PurgedKeyCleanup implements ExchangePhase {
     private final Context context;
     private final SortedSet<Integer> partitions;
     private final ClusterState cluster;
-    private final ArrayDeque<Integer> partitionsLeft;
-    private final ArrayDeque<Scope.Segment> segmentsLeft = new ArrayDeque<>();
-    private final ArrayDeque<ListedKey> keysLeft = new ArrayDeque<>();
-    private final TreeMap<Key, ListedKey> ownKeys = new TreeMap<>();
+    private final ArrayDeque<Integer> remainingPartitions;
+    private final ArrayDeque<Scope.Segment> remainingSegments = new ArrayDeque<>();
+    private final ArrayDeque<ListedKey> remainingKeys = new ArrayDeque<>();
+    private final TreeMap<Key, ListedKey> localKeys = new TreeMap<>();
     private List<Scope.Segment> segments = List.of();
     private Comparison comparison;
     private Phase phase = Phase.COMPARING;
-    private StoredObject own = StoredObject.ABSENT;
-    private FetchedObjects.@Nullable ReplicaEpochs standing;
+    private StoredObject localObject = StoredObject.ABSENT;
+    private FetchedObjects.@Nullable ReplicaEpochs localEpochs;
 
     PurgedKeyCleanup(Context context, List<Integer> partitions, ClusterState cluster) {
         this.context = context;
         this.partitions = new TreeSet<>(partitions);
         this.cluster = cluster;
-        this.partitionsLeft = new ArrayDeque<>(partitions);
+        this.remainingPartitions = new ArrayDeque<>(partitions);
         this.comparison = nextComparison();
     }
 
     private Comparison nextComparison() {
-        List<Integer> some = new ArrayList<>();
-        while (some.size() < PARTITIONS_AT_ONCE && !partitionsLeft.isEmpty()) {
-            some.add(partitionsLeft.remove());
+        List<Integer> batch = new ArrayList<>();
+        while (batch.size() < PARTITION_BATCH_SIZE && !remainingPartitions.isEmpty()) {
+            batch.add(remainingPartitions.remove());
         }
-        return new Comparison(context, new Scope.Segments(some), new Scope.Segments(some));
+        return new Comparison(context, new Scope.Segments(batch), new Scope.Segments(batch));
     }
 
     @Override
@@ -96,26 +96,26 @@ final class PurgedKeyCleanup implements ExchangePhase {
     }
 
     @Override
-    public void answered(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+    public void onReply(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         switch (phase) {
             case COMPARING -> {
-                comparison.answered(reply, now, out);
+                comparison.onReply(reply, now, out);
                 if (comparison.isTooLarge()) {
                     context.requests().fail("too many segments differ to be listed");
                 } else if (comparison.isDone()) {
-                    segmentsLeft.addAll(Items.segmentsOf(comparison.difference()));
+                    remainingSegments.addAll(Items.segmentsOf(comparison.difference()));
                     listNext(now, out);
                 }
             }
-            case LISTING_OWN, LISTING_PEERS -> listed(reply, now, out);
-            case SHOWING_OWN, SHOWING_PEERS -> shown(reply, now, out);
-            case DROPPING, DONE -> context.requests().reject(reply);
+            case LISTING_OWN, LISTING_PEERS -> onKeysListed(reply, now, out);
+            case SHOWING_OWN, SHOWING_PEERS -> onObjectReceived(reply, now, out);
+            case DROPPING, DONE -> context.requests().failOnUnexpectedReply(reply);
         }
     }
 
     private void listNext(Now now, Outputs<ExchangeNotice> out) {
-        if (segmentsLeft.isEmpty()) {
-            if (partitionsLeft.isEmpty()) {
+        if (remainingSegments.isEmpty()) {
+            if (remainingPartitions.isEmpty()) {
                 phase = Phase.DONE;
             } else {
                 phase = Phase.COMPARING;
@@ -124,90 +124,90 @@ final class PurgedKeyCleanup implements ExchangePhase {
             }
             return;
         }
-        List<Scope.Segment> some = new ArrayList<>();
-        while (some.size() < SEGMENTS_AT_ONCE && !segmentsLeft.isEmpty()) {
-            some.add(segmentsLeft.remove());
+        List<Scope.Segment> batch = new ArrayList<>();
+        while (batch.size() < SEGMENT_BATCH_SIZE && !remainingSegments.isEmpty()) {
+            batch.add(remainingSegments.remove());
         }
-        segments = List.copyOf(some);
+        segments = List.copyOf(batch);
         phase = Phase.LISTING_OWN;
         context.requests()
-                .ask(context.self(), new SyncRequest.ListKeys(context.requests().correlation(), segments), now, out);
+                .send(context.self(), new SyncRequest.ListKeys(context.requests().nextCorrelation(), segments), now, out);
     }
 
-    private void listed(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+    private void onKeysListed(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.KeysListed(_, var keys))) {
-            context.requests().reject(reply);
+            context.requests().failOnUnexpectedReply(reply);
         } else if (phase == Phase.LISTING_OWN) {
-            ownKeys.clear();
-            keys.forEach(key -> ownKeys.put(key.key(), key));
+            localKeys.clear();
+            keys.forEach(key -> localKeys.put(key.key(), key));
             phase = Phase.LISTING_PEERS;
             context.requests()
-                    .ask(
+                    .send(
                             context.peer(),
-                            new SyncRequest.ListKeys(context.requests().correlation(), segments),
+                            new SyncRequest.ListKeys(context.requests().nextCorrelation(), segments),
                             now,
                             out);
         } else {
             // Skip the keys that have the same digest on both nodes.
-            keys.forEach(key -> ownKeys.remove(key.key(), key));
-            keysLeft.addAll(ownKeys.values());
-            showNext(now, out);
+            keys.forEach(key -> localKeys.remove(key.key(), key));
+            remainingKeys.addAll(localKeys.values());
+            readNextKey(now, out);
         }
     }
 
-    private void showNext(Now now, Outputs<ExchangeNotice> out) {
-        if (keysLeft.isEmpty()) {
+    private void readNextKey(Now now, Outputs<ExchangeNotice> out) {
+        if (remainingKeys.isEmpty()) {
             listNext(now, out);
         } else {
             phase = Phase.SHOWING_OWN;
-            show(keysLeft.getFirst(), true, now, out);
+            requestObject(remainingKeys.getFirst(), true, now, out);
         }
     }
 
-    private void show(ListedKey key, boolean self, Now now, Outputs<ExchangeNotice> out) {
-        var request = new SyncRequest.ShowKey(context.requests().correlation(), key.partition(), key.key());
-        context.requests().ask(self ? context.self() : context.peer(), request, now, out);
+    private void requestObject(ListedKey key, boolean isLocal, Now now, Outputs<ExchangeNotice> out) {
+        var request = new SyncRequest.ShowKey(context.requests().nextCorrelation(), key.partition(), key.key());
+        context.requests().send(isLocal ? context.self() : context.peer(), request, now, out);
     }
 
-    private void shown(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+    private void onObjectReceived(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.KeyShown(_, var object, var clock))) {
-            context.requests().reject(reply);
-        } else if (object == null || (phase == Phase.SHOWING_PEERS && !isOfReplica(clock))) {
+            context.requests().failOnUnexpectedReply(reply);
+        } else if (object == null || (phase == Phase.SHOWING_PEERS && !isPeerCurrentReplica(clock))) {
             // A node that cannot read the object, or that may have handed it off, gives no evidence. The partition
             // therefore does not count as compared.
-            partitions.remove(keysLeft.remove().partition());
-            showNext(now, out);
+            partitions.remove(remainingKeys.remove().partition());
+            readNextKey(now, out);
         } else if (phase == Phase.SHOWING_OWN) {
-            own = object;
-            standing = FetchedObjects.ReplicaEpochs.of(clock);
+            localObject = object;
+            localEpochs = FetchedObjects.ReplicaEpochs.of(clock);
             phase = Phase.SHOWING_PEERS;
-            show(keysLeft.getFirst(), false, now, out);
+            requestObject(remainingKeys.getFirst(), false, now, out);
         } else {
-            ListedKey key = keysLeft.remove();
-            if (standing != null && supersedesSome(object)) {
-                context.stores().merge(new KeyedObject(key.partition(), key.key(), object), standing, now, out);
+            ListedKey key = remainingKeys.remove();
+            if (localEpochs != null && supersedesLocalSibling(object)) {
+                context.stores().merge(new KeyedObject(key.partition(), key.key(), object), localEpochs, now, out);
             }
-            drop(key, PurgeRule.seenBefore(object, own, clock.clock()), now, out);
+            removeConfirmedPurges(key, PurgeRule.seenBefore(object, localObject, clock.clock()), now, out);
         }
     }
 
-    private boolean isOfReplica(ReplicaClock peers) {
-        return peers.epoch() == cluster.epochOf(peers.partition())
-                && cluster.partitionMap().isReplica(context.peer(), peers.partition());
+    private boolean isPeerCurrentReplica(ReplicaClock peerState) {
+        return peerState.epoch() == cluster.epochOf(peerState.partition())
+                && cluster.partitionMap().isReplica(context.peer(), peerState.partition());
     }
 
-    private boolean supersedesSome(StoredObject peers) {
-        return own.siblings().stream()
+    private boolean supersedesLocalSibling(StoredObject peerState) {
+        return localObject.siblings().stream()
                 .map(Sibling::dot)
-                .anyMatch(dot -> peers.context().covers(dot) && !peers.holds(dot));
+                .anyMatch(dot -> peerState.context().covers(dot) && !peerState.holds(dot));
     }
 
-    private void drop(ListedKey key, List<Sibling> purged, Now now, Outputs<ExchangeNotice> out) {
+    private void removeConfirmedPurges(ListedKey key, List<Sibling> purged, Now now, Outputs<ExchangeNotice> out) {
         List<Dot> dropped = new ArrayList<>();
         for (Sibling sibling : purged) {
             Dot dot = sibling.dot();
-            context.purgeEvidence().note(context.peer(), key.key(), dot);
-            if (context.purgeEvidence().count(key.key(), dot) >= confirmationsNeeded(key.partition())) {
+            context.purgeEvidence().recordWitness(context.peer(), key.key(), dot);
+            if (context.purgeEvidence().witnessCount(key.key(), dot) >= confirmationsNeeded(key.partition())) {
                 dropped.add(dot);
             }
         }
@@ -224,16 +224,16 @@ final class PurgedKeyCleanup implements ExchangePhase {
     /// Returns the number of peers that must know that an event was purged. A partition may have fewer replicas
     /// than others while the replication factor changes, and lost nodes do not count.
     private long confirmationsNeeded(int partition) {
-        long others = cluster.replicasOf(partition).nodes().stream()
+        long otherReplicas = cluster.replicasOf(partition).nodes().stream()
                 .filter(node -> !node.equals(context.self()) && !cluster.isLost(node))
                 .count();
-        return Math.min(others, context.sourcesNeeded());
+        return Math.min(otherReplicas, context.sourcesNeeded());
     }
 
     @Override
     public void advance(Now now, Outputs<ExchangeNotice> out) {
         if (phase == Phase.DROPPING && context.stores().isDone()) {
-            showNext(now, out);
+            readNextKey(now, out);
         }
     }
 
@@ -247,7 +247,7 @@ final class PurgedKeyCleanup implements ExchangePhase {
     /// Returns whether enough peers have been asked, so that every key that they have purged is removed from this
     /// node.
     boolean hasAskedEnough(int partition) {
-        return context.purgeEvidence().asked(partition) >= confirmationsNeeded(partition);
+        return context.purgeEvidence().askedPeers(partition) >= confirmationsNeeded(partition);
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class Rebuild {
     ///
     /// @param survivors the nodes that still had their data directories
     /// @param isComplete tests whether a node's data is complete
-    public static Rebuild among(Set<NodeId> survivors, Predicate<NodeId> isComplete, Safeguards safeguards) {
+    public static Rebuild fromSurvivors(Set<NodeId> survivors, Predicate<NodeId> isComplete, Safeguards safeguards) {
         return new Rebuild(() -> 1, survivors, isComplete, safeguards);
     }
 
@@ -80,20 +80,20 @@ public final class Rebuild {
     }
 
     /// Records the result of an exchange.
-    public void note(ExchangeNotice notice) {
+    public void recordProgress(ExchangeNotice notice) {
         switch (notice) {
             // Equal data means that the partitions are both caught up and free of purged keys.
-            case ExchangeNotice.Agreed(var peer, var partitions) -> note(peer, partitions, partitions);
+            case ExchangeNotice.Agreed(var peer, var partitions) -> recordProgress(peer, partitions, partitions);
             case ExchangeNotice.CaughtUp(var peer, var partitions) -> {
                 // Normally this is not enough, because purged keys may remain. Only tests disable the safeguard.
                 if (!safeguards.has(Safeguard.DROP_PURGED_AFTER_LOSS)) {
-                    note(peer, partitions, partitions);
+                    recordProgress(peer, partitions, partitions);
                 }
             }
-            case ExchangeNotice.PurgedRemoved(var peer, var partitions, var enough) -> {
+            case ExchangeNotice.PurgedRemoved(var peer, var partitions, var fullyCleaned) -> {
                 boolean oneIsEnough = survivors != null || !safeguards.has(Safeguard.DROP_PURGED_WITH_QUORUM);
                 if (isComplete.test(peer)) {
-                    note(peer, partitions, oneIsEnough ? partitions : enough);
+                    recordProgress(peer, partitions, oneIsEnough ? partitions : fullyCleaned);
                 }
             }
             case ExchangeNotice.Fetched _,
@@ -103,8 +103,8 @@ public final class Rebuild {
         }
     }
 
-    private void note(NodeId peer, List<Integer> partitions, List<Integer> clean) {
-        cleaned.addAll(clean);
+    private void recordProgress(NodeId peer, List<Integer> partitions, List<Integer> cleanedPartitions) {
+        cleaned.addAll(cleanedPartitions);
         partitions.forEach(partition ->
                 caughtUp.computeIfAbsent(partition, _ -> new TreeSet<>()).add(peer));
     }
@@ -118,9 +118,9 @@ public final class Rebuild {
 
     /// Returns whether this node may still lack data of `partition`. A partition without other replicas counts as
     /// complete.
-    private boolean isLacking(int partition, ClusterState cluster) {
+    private boolean mayLackData(int partition, ClusterState cluster) {
         List<NodeId> sources = sourcesOf(partition, cluster);
-        int needed = neededOf(sources, cluster);
+        int needed = requiredSourceCount(sources, cluster);
         sources.retainAll(caughtUp.getOrDefault(partition, Collections.emptySet()));
         return sources.size() < needed || (needed > 0 && !cleaned.contains(partition));
     }
@@ -134,7 +134,7 @@ public final class Rebuild {
         return sources;
     }
 
-    private int neededOf(List<NodeId> sources, ClusterState cluster) {
+    private int requiredSourceCount(List<NodeId> sources, ClusterState cluster) {
         boolean needsAll = survivors != null && safeguards.has(Safeguard.RECOVER_FROM_ALL);
         return needsAll ? sources.size() : Math.min(sources.size(), sourcesNeeded(cluster));
     }
@@ -142,9 +142,9 @@ public final class Rebuild {
     /// Returns whether enough complete replicas are reachable to finish the rebuild.
     public boolean isPossible(ClusterState cluster) {
         return cluster.partitions().stream()
-                .filter(partition -> isLacking(partition, cluster))
+                .filter(partition -> mayLackData(partition, cluster))
                 .map(partition -> sourcesOf(partition, cluster))
-                .allMatch(sources -> cluster.reachableOf(sources) >= neededOf(sources, cluster));
+                .allMatch(sources -> cluster.countReachable(sources) >= requiredSourceCount(sources, cluster));
     }
 
     /// Returns whether the rebuild is complete. This includes the partitions in which this node is about to become
@@ -153,7 +153,7 @@ public final class Rebuild {
         return IntStream.range(0, cluster.partitionMap().partitions().count())
                 .filter(partition -> cluster.isReplica(partition)
                         || (cluster.isJoining(partition)
-                                && cluster.replicasOf(partition).isIn(Move.Stage.JOINT)))
-                .noneMatch(partition -> isLacking(partition, cluster));
+                                && cluster.replicasOf(partition).isInStage(Move.Stage.JOINT)))
+                .noneMatch(partition -> mayLackData(partition, cluster));
     }
 }

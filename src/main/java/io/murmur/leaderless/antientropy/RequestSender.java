@@ -25,50 +25,50 @@ public final class RequestSender {
 
     /// Creates a sender without a pending request.
     ///
-    /// @param askAgainMillis the timeout of the first attempt
-    /// @param asksMax the number of attempts
-    public RequestSender(long askAgainMillis, int asksMax, Correlations correlations) {
-        this.retryPolicy = new RetryPolicy(askAgainMillis, BACKOFF_FACTOR_MAX * askAgainMillis, asksMax);
+    /// @param retryMillis the timeout of the first attempt
+    /// @param attemptsMax the number of attempts
+    public RequestSender(long retryMillis, int attemptsMax, Correlations correlations) {
+        this.retryPolicy = new RetryPolicy(retryMillis, BACKOFF_FACTOR_MAX * retryMillis, attemptsMax);
         this.correlations = correlations;
         // A placeholder without recipients, so that the field is never null.
         this.poll = new Poll(List.of(), 1, retryPolicy);
     }
 
     /// Returns a new correlation id.
-    public long correlation() {
+    public long nextCorrelation() {
         return correlations.next();
     }
 
-    public void ask(NodeId node, SyncRequest request, Now now, Outputs<?> out) {
+    public void send(NodeId node, SyncRequest request, Now now, Outputs<?> out) {
         poll = new Poll(List.of(node), 1, retryPolicy);
         pending = request;
-        poll.askWithTimeout(request, now, out);
+        poll.sendWithTimeout(request, now, out);
     }
 
     /// Returns whether `reply` belongs to the pending request. If so, the request is no longer pending.
-    public boolean isAnsweredBy(NodeId from, SyncReply reply) {
-        boolean fits = pending != null && poll.includes(from) && pending.correlation() == reply.correlation();
-        if (fits) {
+    public boolean acceptReply(NodeId from, SyncReply reply) {
+        boolean matches = pending != null && poll.includes(from) && pending.correlation() == reply.correlation();
+        if (matches) {
             pending = null;
         }
-        return fits;
+        return matches;
     }
 
     public void tick(Now now, Outputs<?> out) {
         if (pending != null && poll.tick(now)) {
-            poll.askWithTimeout(pending, now, out);
+            poll.sendWithTimeout(pending, now, out);
         }
     }
 
     /// Marks the exchange as failed.
     ///
-    /// @param why the reason, for the log
-    void fail(String why) {
-        failure = why;
+    /// @param message the reason, for the log
+    void fail(String message) {
+        failure = message;
     }
 
     /// Marks the exchange as failed because of an unexpected reply.
-    void reject(SyncReply reply) {
+    void failOnUnexpectedReply(SyncReply reply) {
         fail(
                 reply instanceof SyncReply.Declined(_, var reason)
                         ? "no answer: " + reason

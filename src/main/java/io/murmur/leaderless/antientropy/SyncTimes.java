@@ -12,17 +12,17 @@ import java.util.TreeMap;
 final class SyncTimes {
 
     private final long overdueMillis;
-    private final TreeMap<NodeId, TreeMap<Integer, Long>> sinceNanos = new TreeMap<>();
+    private final TreeMap<NodeId, TreeMap<Integer, Long>> lastAgreedNanos = new TreeMap<>();
 
-    private final TreeMap<NodeId, Integer> turns = new TreeMap<>();
+    private final TreeMap<NodeId, Integer> nextPartitionByPeer = new TreeMap<>();
 
     SyncTimes(long overdueMillis) {
         this.overdueMillis = overdueMillis;
     }
 
-    void note(NodeId peer, Iterable<Integer> partitions, Now now) {
-        TreeMap<Integer, Long> since = sinceNanos.computeIfAbsent(peer, _ -> new TreeMap<>());
-        partitions.forEach(partition -> since.put(partition, now.nanos()));
+    void recordAgreement(NodeId peer, Iterable<Integer> partitions, Now now) {
+        TreeMap<Integer, Long> lastAgreed = lastAgreedNanos.computeIfAbsent(peer, _ -> new TreeMap<>());
+        partitions.forEach(partition -> lastAgreed.put(partition, now.nanos()));
     }
 
     /// Removes partitions from `suspects` until at most `max` remain. The selection rotates, so that every
@@ -31,9 +31,9 @@ final class SyncTimes {
         if (suspects.size() > max) {
             // Start at the partition where the previous selection stopped, and wrap around.
             List<Integer> ordered = new ArrayList<>(
-                    suspects.tailMap(turns.getOrDefault(peer, 0)).keySet());
+                    suspects.tailMap(nextPartitionByPeer.getOrDefault(peer, 0)).keySet());
             suspects.keySet().stream().limit(suspects.size() - ordered.size()).forEach(ordered::add);
-            turns.put(peer, ordered.get(max));
+            nextPartitionByPeer.put(peer, ordered.get(max));
             ordered.subList(max, ordered.size()).forEach(suspects::remove);
         }
     }
@@ -41,8 +41,8 @@ final class SyncTimes {
     /// Returns whether this node and `peer` have not agreed on `partition` for too long. If they never agreed, the
     /// time counts from the first call.
     boolean isOverdue(NodeId peer, int partition, Now now) {
-        long since =
-                sinceNanos.computeIfAbsent(peer, _ -> new TreeMap<>()).computeIfAbsent(partition, _ -> now.nanos());
-        return now.nanos() - since >= overdueMillis * 1_000_000;
+        long lastAgreed =
+                lastAgreedNanos.computeIfAbsent(peer, _ -> new TreeMap<>()).computeIfAbsent(partition, _ -> now.nanos());
+        return now.nanos() - lastAgreed >= overdueMillis * 1_000_000;
     }
 }

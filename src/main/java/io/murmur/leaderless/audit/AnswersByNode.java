@@ -20,7 +20,7 @@ final class AnswersByNode<P extends Comparable<P>> {
     private final SortedMap<NodeId, SortedMap<P, Long>> valuesByNode = new TreeMap<>();
 
     /// Records that `node` has replied. An item that it does not report does not exist on that node.
-    void replied(NodeId node) {
+    void recordReply(NodeId node) {
         valuesByNode.putIfAbsent(node, new TreeMap<>());
     }
 
@@ -30,29 +30,29 @@ final class AnswersByNode<P extends Comparable<P>> {
 
     /// Returns the value of an item on each replica that replied. The value is null if the item does not exist on
     /// that replica.
-    SortedMap<NodeId, @Nullable Long> of(P item, Predicate<NodeId> isReplica) {
-        SortedMap<NodeId, @Nullable Long> here = new TreeMap<>();
+    SortedMap<NodeId, @Nullable Long> valuesOf(P item, Predicate<NodeId> isReplica) {
+        SortedMap<NodeId, @Nullable Long> values = new TreeMap<>();
         for (Map.Entry<NodeId, SortedMap<P, Long>> node : valuesByNode.entrySet()) {
             if (isReplica.test(node.getKey())) {
-                here.put(node.getKey(), node.getValue().get(item));
+                values.put(node.getKey(), node.getValue().get(item));
             }
         }
-        return here;
+        return values;
     }
 
-    /// Returns the items on which the replicas differ in the same way as in `before`.
-    SortedSet<P> lasting(AnswersByNode<P> before, Function<P, Predicate<NodeId>> replicas) {
+    /// Returns the items on which the replicas differ in the same way as in `previous`.
+    SortedSet<P> persistentDifferences(AnswersByNode<P> previous, Function<P, Predicate<NodeId>> replicas) {
         SortedSet<P> items = new TreeSet<>();
-        valuesByNode.values().forEach(here -> items.addAll(here.keySet()));
-        SortedSet<P> lasting = new TreeSet<>();
+        valuesByNode.values().forEach(values -> items.addAll(values.keySet()));
+        SortedSet<P> persistentDifferences = new TreeSet<>();
         for (P item : items) {
-            SortedMap<NodeId, @Nullable Long> here = of(item, replicas.apply(item));
-            boolean differ = here.values().stream().distinct().count() > 1;
+            SortedMap<NodeId, @Nullable Long> values = valuesOf(item, replicas.apply(item));
+            boolean replicasDiffer = values.values().stream().distinct().count() > 1;
             // A difference that has changed since the previous listing comes from a write in flight.
-            if (differ && Objects.equals(here, before.of(item, replicas.apply(item)))) {
-                lasting.add(item);
+            if (replicasDiffer && Objects.equals(values, previous.valuesOf(item, replicas.apply(item)))) {
+                persistentDifferences.add(item);
             }
         }
-        return lasting;
+        return persistentDifferences;
     }
 }

@@ -24,7 +24,7 @@ public final class Audit implements PeerInquiry<AuditReport> {
         SortedSet<NodeId> nodes = new TreeSet<>();
         plan.partitions().forEach(partition -> nodes.addAll(plan.partitionMap().replicasOf(partition)));
         this.context = new AuditPhase.Context(
-                settings, new AuditRequests(nodes, plan.away(), settings, correlations), new AuditFindings(plan));
+                settings, new AuditRequests(nodes, plan.unreachable(), settings, correlations), new AuditFindings(plan));
         this.phase = new ClockComparison(context);
     }
 
@@ -35,9 +35,9 @@ public final class Audit implements PeerInquiry<AuditReport> {
     }
 
     @Override
-    public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
-        if (!isDone && context.requests().isAnsweredBy(from, reply)) {
-            phase.answered(from, reply, now, out);
+    public void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+        if (!isDone && context.requests().acceptReply(from, reply)) {
+            phase.onReply(from, reply, now, out);
             advancePhases(now, out);
         }
     }
@@ -65,19 +65,19 @@ public final class Audit implements PeerInquiry<AuditReport> {
 
     private @Nullable AuditPhase nextPhase() {
         return switch (phase) {
-            case ClockComparison _ when plan.reads() -> new RowReadCheck(context);
+            case ClockComparison _ when plan.readsRows() -> new RowReadCheck(context);
             case ClockComparison _, RowReadCheck _ -> new DifferingKeySearch(context);
             case DifferingKeySearch _ -> null;
         };
     }
 
     @Override
-    public void breakOff() {
-        if (phase instanceof RowReadCheck reading) {
-            reading.breakOff();
-        } else if (phase instanceof ClockComparison && plan.reads()) {
+    public void abort() {
+        if (phase instanceof RowReadCheck rowCheck) {
+            rowCheck.abort();
+        } else if (phase instanceof ClockComparison && plan.readsRows()) {
             // The row check was requested but has not begun, so no partition counts as read.
-            context.findings().cases().forEach(AuditFindings.PartitionFindings::leaveUnread);
+            context.findings().partitionFindings().forEach(AuditFindings.PartitionFindings::markUnread);
         }
     }
 

@@ -20,7 +20,7 @@ final class AuditFindings {
     private static final int FLAWS_MAX = 64;
 
     private final AuditPlan plan;
-    private final SortedMap<Integer, PartitionFindings> cases = new TreeMap<>();
+    private final SortedMap<Integer, PartitionFindings> partitionFindings = new TreeMap<>();
     private final SortedMap<NodeId, Refusal> declined = new TreeMap<>();
 
     /// The results of one partition.
@@ -34,7 +34,7 @@ final class AuditFindings {
         private boolean isChanging;
         private boolean isUnread;
         private boolean isSearchDone;
-        private long moreFlaws;
+        private long omittedFlaws;
         private long rows;
         private long bytes;
 
@@ -48,9 +48,9 @@ final class AuditFindings {
 
         /// Records the clock that a replica reported. If the replica reported a different clock before, clients
         /// are writing to the partition.
-        void state(Statement statement) {
-            Statement before = statements.put(statement.replica(), statement);
-            isChanging |= before != null && before.clock() != statement.clock();
+        void recordStatement(Statement statement) {
+            Statement previous = statements.put(statement.replica(), statement);
+            isChanging |= previous != null && previous.clock() != statement.clock();
         }
 
         void setVerdict(Verdict found) {
@@ -61,21 +61,21 @@ final class AuditFindings {
             return verdict;
         }
 
-        void read(int moreRows, long moreBytes) {
-            rows += moreRows;
-            bytes += moreBytes;
+        void addRowsRead(int rowCount, long byteCount) {
+            rows += rowCount;
+            bytes += byteCount;
         }
 
-        void add(NodeId replica, Flaw flaw) {
+        void addFlaw(NodeId replica, Flaw flaw) {
             if (flaws.size() < FLAWS_MAX) {
                 flaws.add(new Found(replica, flaw));
             } else {
-                moreFlaws++;
+                omittedFlaws++;
             }
         }
 
         /// Records that a replica has not read all its rows.
-        void leaveUnread() {
+        void markUnread() {
             isUnread = true;
         }
 
@@ -89,12 +89,12 @@ final class AuditFindings {
 
         /// Records the result of the search for differing keys.
         ///
-        /// @param isLasting whether the Merkle trees differed, and still differed in the same way after a pause
-        void recordDifferingKeys(List<DifferingKey> differing, boolean isLasting) {
+        /// @param isPersistent whether the Merkle trees differed, and still differed in the same way after a pause
+        void recordDifferingKeys(List<DifferingKey> differing, boolean isPersistent) {
             isSearchDone = true;
             keys = differing;
             // Nothing differed for long, and the clocks kept moving: client writes explain the difference.
-            if (!isLasting && differing.isEmpty() && verdict == Verdict.DIFFERENT && isChanging) {
+            if (!isPersistent && differing.isEmpty() && verdict == Verdict.DIFFERENT && isChanging) {
                 verdict = Verdict.UNSETTLED;
             }
         }
@@ -107,8 +107,8 @@ final class AuditFindings {
                 return Verdict.DAMAGED;
             }
             // A difference that was not examined may consist only of writes in flight.
-            boolean isOpen = verdict == Verdict.DIFFERENT || (verdict == Verdict.AGREED && isUnread);
-            return isOpen ? Verdict.INCOMPLETE : verdict;
+            boolean isUndecided = verdict == Verdict.DIFFERENT || (verdict == Verdict.AGREED && isUnread);
+            return isUndecided ? Verdict.INCOMPLETE : verdict;
         }
 
         private AuditReport.Partition report() {
@@ -118,28 +118,28 @@ final class AuditFindings {
                     List.copyOf(statements.values()),
                     keys,
                     flaws,
-                    new AuditReport.Counts(rows, bytes, moreFlaws));
+                    new AuditReport.Counts(rows, bytes, omittedFlaws));
         }
     }
 
     AuditFindings(AuditPlan plan) {
         this.plan = plan;
-        plan.partitions().forEach(partition -> cases.put(partition, new PartitionFindings(partition)));
+        plan.partitions().forEach(partition -> partitionFindings.put(partition, new PartitionFindings(partition)));
     }
 
-    List<PartitionFindings> cases() {
-        return List.copyOf(cases.values());
+    List<PartitionFindings> partitionFindings() {
+        return List.copyOf(partitionFindings.values());
     }
 
-    PartitionFindings of(int partition) {
-        return cases.computeIfAbsent(partition, PartitionFindings::new);
+    PartitionFindings forPartition(int partition) {
+        return partitionFindings.computeIfAbsent(partition, PartitionFindings::new);
     }
 
     List<NodeId> replicasOf(int partition) {
         return plan.partitionMap().replicasOf(partition);
     }
 
-    void decline(NodeId node, Refusal reason) {
+    void recordRejection(NodeId node, Refusal reason) {
         declined.put(node, reason);
     }
 
@@ -149,7 +149,7 @@ final class AuditFindings {
 
     AuditReport report(SortedSet<NodeId> silent, boolean isFinished) {
         List<AuditReport.Partition> found =
-                cases.values().stream().map(PartitionFindings::report).toList();
+                partitionFindings.values().stream().map(PartitionFindings::report).toList();
         return new AuditReport(found, List.copyOf(silent), declined, isFinished);
     }
 }

@@ -20,7 +20,7 @@ sealed interface AuditPhase permits ClockComparison, RowReadCheck, DifferingKeyS
     void begin(Now now, Outputs<?> out);
 
     /// Handles the reply of `from` to its pending request.
-    void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out);
+    void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out);
 
     /// Continues the phase after time has passed or a node has stopped replying.
     void tick(Now now, Outputs<?> out);

@@ -11,12 +11,12 @@ import java.util.TreeSet;
 ///
 /// @param partitionMap the replicas of each partition
 /// @param partitions the partitions to verify, sorted
-/// @param reads whether each replica also reads all its rows
-/// @param away the nodes that are known to be unreachable. They count as silent without being asked
-public record AuditPlan(PartitionMap partitionMap, List<Integer> partitions, boolean reads, Set<NodeId> away) {
+/// @param readsRows whether each replica also reads all its rows
+/// @param unreachable the nodes that are known to be unreachable. They count as silent without being asked
+public record AuditPlan(PartitionMap partitionMap, List<Integer> partitions, boolean readsRows, Set<NodeId> unreachable) {
 
     public AuditPlan {
         partitions = List.copyOf(partitions);
-        away = Collections.unmodifiableSet(new TreeSet<>(away));
+        unreachable = Collections.unmodifiableSet(new TreeSet<>(unreachable));
     }
 }

@@ -19,36 +19,36 @@ import java.util.function.LongFunction;
 /// counts as *silent*, and gets no further requests.
 final class AuditRequests {
 
-    private final TreeMap<NodeId, RequestSender> requests = new TreeMap<>();
+    private final TreeMap<NodeId, RequestSender> senders = new TreeMap<>();
     private final SortedSet<NodeId> silent = new TreeSet<>();
 
-    /// @param away nodes that count as silent from the beginning
-    AuditRequests(Collection<NodeId> nodes, Set<NodeId> away, AuditSettings settings, Correlations correlations) {
+    /// @param unreachable nodes that count as silent from the beginning
+    AuditRequests(Collection<NodeId> nodes, Set<NodeId> unreachable, AuditSettings settings, Correlations correlations) {
         for (NodeId node : nodes) {
-            requests.put(node, new RequestSender(settings.askAgainMillis(), settings.asksMax(), correlations));
-            if (away.contains(node)) {
+            senders.put(node, new RequestSender(settings.retryMillis(), settings.attemptsMax(), correlations));
+            if (unreachable.contains(node)) {
                 silent.add(node);
             }
         }
     }
 
     /// Sends a request to `node`, which must not be silent.
-    void ask(NodeId node, LongFunction<SyncRequest> request, Now now, Outputs<?> out) {
-        RequestSender sender = requests.get(node);
+    void send(NodeId node, LongFunction<SyncRequest> requestFactory, Now now, Outputs<?> out) {
+        RequestSender sender = senders.get(node);
         if (sender != null) {
-            sender.ask(node, request.apply(sender.correlation()), now, out);
+            sender.send(node, requestFactory.apply(sender.nextCorrelation()), now, out);
         }
     }
 
     /// Returns whether `reply` belongs to the pending request to `from`.
-    boolean isAnsweredBy(NodeId from, SyncReply reply) {
-        RequestSender sender = requests.get(from);
-        return sender != null && !silent.contains(from) && sender.isAnsweredBy(from, reply);
+    boolean acceptReply(NodeId from, SyncReply reply) {
+        RequestSender sender = senders.get(from);
+        return sender != null && !silent.contains(from) && sender.acceptReply(from, reply);
     }
 
     /// Retries the requests that have timed out, and marks a node as silent once all attempts have failed.
     void tick(Now now, Outputs<?> out) {
-        requests.forEach((node, sender) -> {
+        senders.forEach((node, sender) -> {
             if (!silent.contains(node)) {
                 sender.tick(now, out);
             }

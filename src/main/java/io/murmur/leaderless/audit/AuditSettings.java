@@ -2,8 +2,8 @@ package io.murmur.leaderless.audit;
 
 /// The settings of an audit.
 ///
-/// @param askAgainMillis the timeout after which a request is retried
-/// @param asksMax the number of attempts after which a node counts as silent
+/// @param retryMillis the timeout after which a request is retried
+/// @param attemptsMax the number of attempts after which a node counts as silent
 /// @param clockTimeoutMillis how long to wait for equal clocks after all nodes have replied. Writes may still be in
 ///     flight
 /// @param pauseMillis the time between two requests for clocks
@@ -12,8 +12,8 @@ package io.murmur.leaderless.audit;
 /// @param segmentsMax the maximum number of segments of a partition whose keys are compared
 /// @param keysMax the maximum number of differing keys that are listed for a partition
 public record AuditSettings(
-        long askAgainMillis,
-        int asksMax,
+        long retryMillis,
+        int attemptsMax,
         long clockTimeoutMillis,
         long pauseMillis,
         long settleMillis,

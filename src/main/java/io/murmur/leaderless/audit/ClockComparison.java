@@ -26,91 +26,91 @@ final class ClockComparison implements AuditPhase {
     private final Context context;
     private final SortedSet<Integer> remaining = new TreeSet<>();
     private final SortedSet<NodeId> waitingFor = new TreeSet<>();
-    private final SortedMap<Integer, SortedMap<NodeId, Statement>> round = new TreeMap<>();
-    private long untilNanos;
+    private final SortedMap<Integer, SortedMap<NodeId, Statement>> roundStatements = new TreeMap<>();
+    private long deadlineNanos;
     private long nextRoundNanos;
-    private boolean hasLooked;
+    private boolean hasDeadline;
     private boolean isDone;
 
     ClockComparison(Context context) {
         this.context = context;
-        context.findings().cases().forEach(each -> remaining.add(each.partition()));
+        context.findings().partitionFindings().forEach(findings -> remaining.add(findings.partition()));
     }
 
     @Override
     public void begin(Now now, Outputs<?> out) {
-        askAll(now, out);
+        startRound(now, out);
     }
 
-    private void askAll(Now now, Outputs<?> out) {
-        round.clear();
-        SortedMap<NodeId, SortedSet<Integer>> owned = new TreeMap<>();
+    private void startRound(Now now, Outputs<?> out) {
+        roundStatements.clear();
+        SortedMap<NodeId, SortedSet<Integer>> partitionsByReplica = new TreeMap<>();
         for (Integer partition : remaining) {
             for (NodeId replica : context.findings().replicasOf(partition)) {
                 if (context.isResponsive(replica)) {
-                    owned.computeIfAbsent(replica, _ -> new TreeSet<>()).add(partition);
+                    partitionsByReplica.computeIfAbsent(replica, _ -> new TreeSet<>()).add(partition);
                 }
             }
         }
-        waitingFor.addAll(owned.keySet());
-        for (Map.Entry<NodeId, SortedSet<Integer>> entry : owned.entrySet()) {
+        waitingFor.addAll(partitionsByReplica.keySet());
+        for (Map.Entry<NodeId, SortedSet<Integer>> entry : partitionsByReplica.entrySet()) {
             List<Integer> partitions = List.copyOf(entry.getValue());
             context.requests()
-                    .ask(entry.getKey(), correlation -> new SyncRequest.ShowClocks(correlation, partitions), now, out);
+                    .send(entry.getKey(), correlation -> new SyncRequest.ShowClocks(correlation, partitions), now, out);
         }
-        judgeWhenComplete(now);
+        evaluateIfComplete(now);
     }
 
     @Override
-    public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+    public void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
         waitingFor.remove(from);
         if (reply instanceof SyncReply.ClocksShown(_, var clocks)) {
-            clocks.forEach(clock -> note(from, clock));
+            clocks.forEach(clock -> recordClock(from, clock));
         } else if (reply instanceof SyncReply.Declined(_, var reason)) {
-            context.findings().decline(from, reason);
+            context.findings().recordRejection(from, reason);
         }
-        judgeWhenComplete(now);
+        evaluateIfComplete(now);
     }
 
-    private void note(NodeId from, ReplicaClock clock) {
+    private void recordClock(NodeId from, ReplicaClock clock) {
         if (remaining.contains(clock.partition())) {
             PartitionClock applied = clock.clock();
             var statement = new Statement(from, clock.epoch(), applied.digest(), applied.size(), clock.root());
-            round.computeIfAbsent(clock.partition(), _ -> new TreeMap<>()).put(from, statement);
-            context.findings().of(clock.partition()).state(statement);
+            roundStatements.computeIfAbsent(clock.partition(), _ -> new TreeMap<>()).put(from, statement);
+            context.findings().forPartition(clock.partition()).recordStatement(statement);
         }
     }
 
-    private void judgeWhenComplete(Now now) {
+    private void evaluateIfComplete(Now now) {
         if (!waitingFor.isEmpty()) {
             return;
         }
         // The timeout starts after the first round, so that waiting for a silent node does not use it up.
-        if (!hasLooked) {
-            hasLooked = true;
-            untilNanos = now.nanosAfterMillis(context.settings().clockTimeoutMillis());
+        if (!hasDeadline) {
+            hasDeadline = true;
+            deadlineNanos = now.nanosAfterMillis(context.settings().clockTimeoutMillis());
         }
-        remaining.removeIf(this::isJudged);
-        isDone = remaining.isEmpty() || now.hasReached(untilNanos);
+        remaining.removeIf(this::decideIfEqual);
+        isDone = remaining.isEmpty() || now.hasReached(deadlineNanos);
         nextRoundNanos = now.nanosAfterMillis(context.settings().pauseMillis());
     }
 
     /// Sets the partition's verdict and returns true if all replicas that replied in this round have equal data.
-    private boolean isJudged(Integer partition) {
-        var statement = round.getOrDefault(partition, new TreeMap<>()).values();
-        long states = statement.stream()
-                .map(ClockComparison::withoutReplica)
+    private boolean decideIfEqual(Integer partition) {
+        var statement = roundStatements.getOrDefault(partition, new TreeMap<>()).values();
+        long distinctStates = statement.stream()
+                .map(ClockComparison::comparableState)
                 .distinct()
                 .count();
-        boolean all =
+        boolean allReplied =
                 statement.size() == context.findings().replicasOf(partition).size();
-        if (states <= 1) {
-            context.findings().of(partition).setVerdict(all ? Verdict.AGREED : Verdict.INCOMPLETE);
+        if (distinctStates <= 1) {
+            context.findings().forPartition(partition).setVerdict(allReplied ? Verdict.AGREED : Verdict.INCOMPLETE);
         }
-        return states <= 1;
+        return distinctStates <= 1;
     }
 
-    private static List<Long> withoutReplica(Statement statement) {
+    private static List<Long> comparableState(Statement statement) {
         return List.of(statement.epoch(), statement.clock(), statement.root());
     }
 
@@ -118,10 +118,10 @@ final class ClockComparison implements AuditPhase {
     public void tick(Now now, Outputs<?> out) {
         if (waitingFor.isEmpty()) {
             if (!isDone && now.hasReached(nextRoundNanos)) {
-                askAll(now, out);
+                startRound(now, out);
             }
         } else if (waitingFor.removeIf(node -> !context.isResponsive(node))) {
-            judgeWhenComplete(now);
+            evaluateIfComplete(now);
         }
     }
 

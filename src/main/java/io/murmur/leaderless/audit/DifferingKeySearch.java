@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 final class DifferingKeySearch implements AuditPhase {
 
     /// The number of partitions whose segments always fit into one list.
-    private static final int PARTITIONS_AT_ONCE = 8;
+    private static final int PARTITION_BATCH_SIZE = 8;
 
     private enum Phase {
         SEGMENTS,
@@ -47,19 +47,19 @@ final class DifferingKeySearch implements AuditPhase {
     private final ArrayDeque<AuditFindings.PartitionFindings> remaining = new ArrayDeque<>();
     private final SortedMap<Integer, AuditFindings.PartitionFindings> batch = new TreeMap<>();
     private final SortedSet<NodeId> waitingFor = new TreeSet<>();
-    private AnswersByNode<Place<Integer>> segments = new AnswersByNode<>();
-    private AnswersByNode<Place<Integer>> segmentsBefore = new AnswersByNode<>();
-    private AnswersByNode<Place<Key>> keys = new AnswersByNode<>();
-    private AnswersByNode<Place<Key>> keysBefore = new AnswersByNode<>();
-    private SortedSet<Place<Integer>> lasting = new TreeSet<>();
-    private SortedSet<Place<Integer>> wanted = new TreeSet<>();
+    private AnswersByNode<Location<Integer>> segments = new AnswersByNode<>();
+    private AnswersByNode<Location<Integer>> previousSegments = new AnswersByNode<>();
+    private AnswersByNode<Location<Key>> keys = new AnswersByNode<>();
+    private AnswersByNode<Location<Key>> previousKeys = new AnswersByNode<>();
+    private SortedSet<Location<Integer>> differingSegments = new TreeSet<>();
+    private SortedSet<Location<Integer>> selectedSegments = new TreeSet<>();
     private Phase phase = Phase.SEGMENTS;
-    private long settledNanos;
+    private long settleDeadlineNanos;
 
     /// A segment or a key of a partition.
-    private record Place<T extends Comparable<T>>(int partition, T item) implements Comparable<Place<T>> {
+    private record Location<T extends Comparable<T>>(int partition, T item) implements Comparable<Location<T>> {
         @Override
-        public int compareTo(Place<T> other) {
+        public int compareTo(Location<T> other) {
             int byPartition = Integer.compare(partition, other.partition);
             return byPartition != 0 ? byPartition : item.compareTo(other.item);
         }
@@ -67,9 +67,9 @@ final class DifferingKeySearch implements AuditPhase {
 
     DifferingKeySearch(Context context) {
         this.context = context;
-        for (AuditFindings.PartitionFindings each : context.findings().cases()) {
-            if (each.verdict() == Verdict.DIFFERENT || !each.flawedSegments().isEmpty()) {
-                remaining.add(each);
+        for (AuditFindings.PartitionFindings findings : context.findings().partitionFindings()) {
+            if (findings.verdict() == Verdict.DIFFERENT || !findings.flawedSegments().isEmpty()) {
+                remaining.add(findings);
             }
         }
     }
@@ -81,7 +81,7 @@ final class DifferingKeySearch implements AuditPhase {
 
     private void nextBatch(Now now, Outputs<?> out) {
         batch.clear();
-        while (batch.size() < PARTITIONS_AT_ONCE && !remaining.isEmpty()) {
+        while (batch.size() < PARTITION_BATCH_SIZE && !remaining.isEmpty()) {
             AuditFindings.PartitionFindings next = remaining.remove();
             batch.put(next.partition(), next);
         }
@@ -92,30 +92,30 @@ final class DifferingKeySearch implements AuditPhase {
         }
     }
 
-    private void listSegments(Phase as, Now now, Outputs<?> out) {
-        phase = as;
+    private void listSegments(Phase nextPhase, Now now, Outputs<?> out) {
+        phase = nextPhase;
         segments = new AnswersByNode<>();
         for (NodeId replica : waitForReplicasOf(batch.keySet())) {
             Scope scope = new Scope.Segments(
                     batch.keySet().stream().filter(isOwnedBy(replica)).toList());
             // Asking for 0 symbols returns the plain list of segments instead of a sketch.
             context.requests()
-                    .ask(replica, correlation -> new SyncRequest.DescribeHoldings(correlation, scope, 0), now, out);
+                    .send(replica, correlation -> new SyncRequest.DescribeHoldings(correlation, scope, 0), now, out);
         }
         advanceWhenComplete(now, out);
     }
 
-    private void listKeys(Phase as, Now now, Outputs<?> out) {
-        phase = as;
+    private void listKeys(Phase nextPhase, Now now, Outputs<?> out) {
+        phase = nextPhase;
         keys = new AnswersByNode<>();
         SortedSet<Integer> partitions = new TreeSet<>();
-        wanted.forEach(place -> partitions.add(place.partition()));
+        selectedSegments.forEach(location -> partitions.add(location.partition()));
         for (NodeId replica : waitForReplicasOf(partitions)) {
-            List<Scope.Segment> owned = wanted.stream()
-                    .filter(place -> isOwnedBy(replica).test(place.partition()))
-                    .map(place -> new Scope.Segment(place.partition(), place.item()))
+            List<Scope.Segment> ownedSegments = selectedSegments.stream()
+                    .filter(location -> isOwnedBy(replica).test(location.partition()))
+                    .map(location -> new Scope.Segment(location.partition(), location.item()))
                     .toList();
-            context.requests().ask(replica, correlation -> new SyncRequest.ListKeys(correlation, owned), now, out);
+            context.requests().send(replica, correlation -> new SyncRequest.ListKeys(correlation, ownedSegments), now, out);
         }
         advanceWhenComplete(now, out);
     }
@@ -138,18 +138,18 @@ final class DifferingKeySearch implements AuditPhase {
 
     /// A node that declines because it cannot read part of the data is left out of the comparison.
     @Override
-    public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+    public void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
         waitingFor.remove(from);
         if (reply instanceof SyncReply.HoldingsListed(_, var items, _)) {
-            segments.replied(from);
+            segments.recordReply(from);
             for (int i = 0; i < items.size(); i++) {
                 long item = items.get(i);
-                segments.add(from, new Place<>(Items.partitionOf(item), Items.segmentOf(item)), item);
+                segments.add(from, new Location<>(Items.partitionOf(item), Items.segmentOf(item)), item);
             }
         } else if (reply instanceof SyncReply.KeysListed(_, var listed)) {
-            keys.replied(from);
+            keys.recordReply(from);
             for (ListedKey key : listed) {
-                keys.add(from, new Place<>(key.partition(), key.key()), key.digest());
+                keys.add(from, new Location<>(key.partition(), key.key()), key.digest());
             }
         }
         advanceWhenComplete(now, out);
@@ -161,24 +161,24 @@ final class DifferingKeySearch implements AuditPhase {
         }
         switch (phase) {
             case SEGMENTS -> {
-                segmentsBefore = segments;
-                settle(Phase.SEGMENTS_SETTLING, now);
+                previousSegments = segments;
+                startPause(Phase.SEGMENTS_SETTLING, now);
             }
             case SEGMENTS_AGAIN -> {
-                lasting = segments.lasting(segmentsBefore, place -> isOwnedBy(place.partition()));
-                wanted = segmentsToList();
-                if (wanted.isEmpty()) {
-                    finish(List.of(), now, out);
+                differingSegments = segments.persistentDifferences(previousSegments, location -> isOwnedBy(location.partition()));
+                selectedSegments = segmentsToList();
+                if (selectedSegments.isEmpty()) {
+                    finishBatch(List.of(), now, out);
                 } else {
                     listKeys(Phase.KEYS, now, out);
                 }
             }
             case KEYS -> {
-                keysBefore = keys;
-                settle(Phase.KEYS_SETTLING, now);
+                previousKeys = keys;
+                startPause(Phase.KEYS_SETTLING, now);
             }
             case KEYS_AGAIN ->
-                finish(List.copyOf(keys.lasting(keysBefore, key -> isOwnedBy(key.partition()))), now, out);
+                finishBatch(List.copyOf(keys.persistentDifferences(previousKeys, key -> isOwnedBy(key.partition()))), now, out);
             case SEGMENTS_SETTLING, KEYS_SETTLING, DONE -> {}
         }
     }
@@ -187,45 +187,45 @@ final class DifferingKeySearch implements AuditPhase {
         return context.findings().replicasOf(partition)::contains;
     }
 
-    private void settle(Phase as, Now now) {
-        phase = as;
-        settledNanos = now.nanosAfterMillis(context.settings().settleMillis());
+    private void startPause(Phase nextPhase, Now now) {
+        phase = nextPhase;
+        settleDeadlineNanos = now.nanosAfterMillis(context.settings().settleMillis());
     }
 
-    private void finish(List<Place<Key>> named, Now now, Outputs<?> out) {
-        for (AuditFindings.PartitionFindings each : batch.values()) {
+    private void finishBatch(List<Location<Key>> differingKeys, Now now, Outputs<?> out) {
+        for (AuditFindings.PartitionFindings findings : batch.values()) {
             List<DifferingKey> differing = new ArrayList<>();
-            for (Place<Key> key : named) {
-                if (key.partition() == each.partition()
+            for (Location<Key> key : differingKeys) {
+                if (key.partition() == findings.partition()
                         && differing.size() < context.settings().keysMax()) {
-                    differing.add(new DifferingKey(key.item(), keys.of(key, isOwnedBy(key.partition()))));
+                    differing.add(new DifferingKey(key.item(), keys.valuesOf(key, isOwnedBy(key.partition()))));
                 }
             }
-            boolean isLasting = lasting.stream().anyMatch(place -> place.partition() == each.partition());
-            each.recordDifferingKeys(differing, isLasting);
+            boolean isPersistent = differingSegments.stream().anyMatch(location -> location.partition() == findings.partition());
+            findings.recordDifferingKeys(differing, isPersistent);
         }
         nextBatch(now, out);
     }
 
     /// Selects the segments whose keys are listed: those with damage and those that still differ, up to a limit for
     /// each partition.
-    private SortedSet<Place<Integer>> segmentsToList() {
-        SortedSet<Place<Integer>> found = new TreeSet<>();
-        for (AuditFindings.PartitionFindings each : batch.values()) {
-            SortedSet<Integer> inside = new TreeSet<>(each.flawedSegments());
-            lasting.stream()
-                    .filter(place -> place.partition() == each.partition())
-                    .forEach(place -> inside.add(place.item()));
-            inside.stream()
+    private SortedSet<Location<Integer>> segmentsToList() {
+        SortedSet<Location<Integer>> selected = new TreeSet<>();
+        for (AuditFindings.PartitionFindings findings : batch.values()) {
+            SortedSet<Integer> segmentNumbers = new TreeSet<>(findings.flawedSegments());
+            differingSegments.stream()
+                    .filter(location -> location.partition() == findings.partition())
+                    .forEach(location -> segmentNumbers.add(location.item()));
+            segmentNumbers.stream()
                     .limit(context.settings().segmentsMax())
-                    .forEach(segment -> found.add(new Place<>(each.partition(), segment)));
+                    .forEach(segment -> selected.add(new Location<>(findings.partition(), segment)));
         }
-        return found;
+        return selected;
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
-        boolean isSettled = now.hasReached(settledNanos);
+        boolean isSettled = now.hasReached(settleDeadlineNanos);
         if (phase == Phase.SEGMENTS_SETTLING && isSettled) {
             listSegments(Phase.SEGMENTS_AGAIN, now, out);
         } else if (phase == Phase.KEYS_SETTLING && isSettled) {

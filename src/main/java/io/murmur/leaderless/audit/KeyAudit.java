@@ -23,7 +23,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     private final List<NodeId> replicas;
     private final AuditRequests requests;
     private final SortedSet<NodeId> waitingFor = new TreeSet<>();
-    private final SortedMap<NodeId, KeyReport.Shown> shown = new TreeMap<>();
+    private final SortedMap<NodeId, KeyReport.Shown> replies = new TreeMap<>();
     private final SortedMap<NodeId, Refusal> declined = new TreeMap<>();
 
     /// Creates the query. It sends no request until [#begin] is called.
@@ -34,7 +34,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
         this.key = key;
         this.partition = partitionMap.partitions().of(key);
         this.replicas = partitionMap.replicasOf(partition);
-        this.requests = new AuditRequests(replicas, plan.away(), settings, correlations);
+        this.requests = new AuditRequests(replicas, plan.unreachable(), settings, correlations);
     }
 
     @Override
@@ -42,18 +42,18 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
         waitingFor.addAll(replicas);
         waitingFor.removeIf(requests::isSilent);
         for (NodeId replica : List.copyOf(waitingFor)) {
-            requests.ask(replica, correlation -> new SyncRequest.ExplainKey(correlation, partition, key), now, out);
+            requests.send(replica, correlation -> new SyncRequest.ExplainKey(correlation, partition, key), now, out);
         }
     }
 
     @Override
-    public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
-        if (!requests.isAnsweredBy(from, reply)) {
+    public void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+        if (!requests.acceptReply(from, reply)) {
             return;
         }
         waitingFor.remove(from);
-        if (reply instanceof SyncReply.KeyExplained(SyncReply.KeyShown(_, var object, var clock), var arrival)) {
-            shown.put(from, new KeyReport.Shown(from, object, clock, arrival));
+        if (reply instanceof SyncReply.KeyExplained(SyncReply.KeyShown(_, var object, var clock), var provenance)) {
+            replies.put(from, new KeyReport.Shown(from, object, clock, provenance));
         } else if (reply instanceof SyncReply.Declined(_, var reason)) {
             declined.put(from, reason);
         }
@@ -66,7 +66,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     }
 
     @Override
-    public void breakOff() {
+    public void abort() {
         // Nothing to do: replicas that have not replied yet are missing from the report.
     }
 
@@ -78,10 +78,10 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     @Override
     public KeyReport report() {
         // Report the replies in the order of the partition map, not in the order of the node ids.
-        List<KeyReport.Shown> inOrder = replicas.stream()
+        List<KeyReport.Shown> orderedReplies = replicas.stream()
                 .flatMap(replica ->
-                        shown.values().stream().filter(each -> each.replica().equals(replica)))
+                        replies.values().stream().filter(reply -> reply.replica().equals(replica)))
                 .toList();
-        return new KeyReport(key, partition, inOrder, List.copyOf(requests.silent()), declined);
+        return new KeyReport(key, partition, orderedReplies, List.copyOf(requests.silent()), declined);
     }
 }

@@ -14,13 +14,13 @@ public interface PeerInquiry<R> {
     void begin(Now now, Outputs<?> out);
 
     /// Handles a reply from a node. Replies to the requests of other tasks are ignored.
-    void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out);
+    void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out);
 
     /// Handles a timer tick.
     void tick(Now now, Outputs<?> out);
 
     /// Ends the task early, because its deadline has passed.
-    void breakOff();
+    void abort();
 
     boolean isDone();
 

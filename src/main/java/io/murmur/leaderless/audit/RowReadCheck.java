@@ -14,20 +14,20 @@ import java.util.TreeMap;
 final class RowReadCheck implements AuditPhase {
 
     private final Context context;
-    private final TreeMap<NodeId, Reader> readers = new TreeMap<>();
+    private final TreeMap<NodeId, ReplicaProgress> progressByReplica = new TreeMap<>();
 
     /// The progress of one replica.
-    private static final class Reader {
+    private static final class ReplicaProgress {
         private final ArrayDeque<Integer> partitions = new ArrayDeque<>();
         private int segment;
-        private boolean isAsked;
+        private boolean hasPendingRequest;
     }
 
     RowReadCheck(Context context) {
         this.context = context;
-        for (AuditFindings.PartitionFindings each : context.findings().cases()) {
-            for (NodeId replica : context.findings().replicasOf(each.partition())) {
-                readers.computeIfAbsent(replica, _ -> new Reader()).partitions.add(each.partition());
+        for (AuditFindings.PartitionFindings findings : context.findings().partitionFindings()) {
+            for (NodeId replica : context.findings().replicasOf(findings.partition())) {
+                progressByReplica.computeIfAbsent(replica, _ -> new ReplicaProgress()).partitions.add(findings.partition());
             }
         }
     }
@@ -39,80 +39,80 @@ final class RowReadCheck implements AuditPhase {
 
     @Override
     public void tick(Now now, Outputs<?> out) {
-        readers.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue()));
-        readers.forEach((node, reader) -> {
-            if (!reader.isAsked) {
-                ask(node, reader, now, out);
+        progressByReplica.entrySet().removeIf(entry -> isFinished(entry.getKey(), entry.getValue()));
+        progressByReplica.forEach((node, progress) -> {
+            if (!progress.hasPendingRequest) {
+                requestPage(node, progress, now, out);
             }
         });
     }
 
-    private boolean isOver(NodeId node, Reader reader) {
+    private boolean isFinished(NodeId node, ReplicaProgress progress) {
         if (!context.isResponsive(node)) {
             // This clears the replica's remaining partitions, so the replica counts as finished.
-            leaveUnread(reader);
+            markUnread(progress);
         }
-        return reader.partitions.isEmpty();
+        return progress.partitions.isEmpty();
     }
 
-    private void leaveUnread(Reader reader) {
-        reader.partitions.forEach(partition -> context.findings().of(partition).leaveUnread());
-        reader.partitions.clear();
+    private void markUnread(ReplicaProgress progress) {
+        progress.partitions.forEach(partition -> context.findings().forPartition(partition).markUnread());
+        progress.partitions.clear();
     }
 
     /// Marks all unfinished partitions as not fully read, because the deadline has passed.
-    void breakOff() {
-        readers.values().forEach(this::leaveUnread);
+    void abort() {
+        progressByReplica.values().forEach(this::markUnread);
     }
 
-    private void ask(NodeId node, Reader reader, Now now, Outputs<?> out) {
-        reader.isAsked = true;
-        int partition = reader.partitions.getFirst();
+    private void requestPage(NodeId node, ReplicaProgress progress, Now now, Outputs<?> out) {
+        progress.hasPendingRequest = true;
+        int partition = progress.partitions.getFirst();
         int bytes = context.settings().pageBytes();
         context.requests()
-                .ask(
+                .send(
                         node,
-                        correlation -> new SyncRequest.Inspect(correlation, partition, reader.segment, bytes),
+                        correlation -> new SyncRequest.Inspect(correlation, partition, progress.segment, bytes),
                         now,
                         out);
     }
 
     @Override
-    public void answered(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
-        Reader reader = readers.get(from);
-        if (reader == null) {
+    public void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+        ReplicaProgress progress = progressByReplica.get(from);
+        if (progress == null) {
             return;
         }
-        reader.isAsked = false;
-        if (reply instanceof SyncReply.Inspected page && isWanted(page, reader)) {
-            take(from, reader, page);
+        progress.hasPendingRequest = false;
+        if (reply instanceof SyncReply.Inspected page && isExpectedPage(page, progress)) {
+            recordPage(from, progress, page);
         } else {
-            leaveUnread(reader);
+            markUnread(progress);
         }
         tick(now, out);
     }
 
     /// Returns whether `page` is for the current partition and makes progress. A page without progress would be
     /// requested forever.
-    private static boolean isWanted(SyncReply.Inspected page, Reader reader) {
-        return page.partition() == reader.partitions.getFirst()
-                && page.nextSegment() > reader.segment
+    private static boolean isExpectedPage(SyncReply.Inspected page, ReplicaProgress progress) {
+        return page.partition() == progress.partitions.getFirst()
+                && page.nextSegment() > progress.segment
                 && page.nextSegment() <= MerkleTree.SEGMENTS;
     }
 
-    private void take(NodeId from, Reader reader, SyncReply.Inspected page) {
-        AuditFindings.PartitionFindings found = context.findings().of(page.partition());
-        found.read(page.rows(), page.bytes());
-        page.flaws().forEach(flaw -> found.add(from, flaw));
-        reader.segment = page.nextSegment();
-        if (reader.segment == MerkleTree.SEGMENTS) {
-            reader.segment = 0;
-            reader.partitions.remove();
+    private void recordPage(NodeId from, ReplicaProgress progress, SyncReply.Inspected page) {
+        AuditFindings.PartitionFindings findings = context.findings().forPartition(page.partition());
+        findings.addRowsRead(page.rows(), page.bytes());
+        page.flaws().forEach(flaw -> findings.addFlaw(from, flaw));
+        progress.segment = page.nextSegment();
+        if (progress.segment == MerkleTree.SEGMENTS) {
+            progress.segment = 0;
+            progress.partitions.remove();
         }
     }
 
     @Override
     public boolean isDone() {
-        return readers.isEmpty();
+        return progressByReplica.isEmpty();
     }
 }

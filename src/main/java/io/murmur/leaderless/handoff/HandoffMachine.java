@@ -31,21 +31,21 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
 
     /// The number of rounds for which a leaving node waits for anti-entropy to deliver its last events. After that,
     /// it pushes all its keys.
-    private static final int WAITS_MAX = 5;
+    private static final int WAIT_ROUNDS_MAX = 5;
 
     private final ActorId self;
     private final HandoffSettings settings;
     private final Correlations correlations;
-    private final ArrayDeque<ReplicaClock> due = new ArrayDeque<>();
+    private final ArrayDeque<ReplicaClock> duePartitions = new ArrayDeque<>();
     /// For each partition, the counter up to which this process has told the replicas that none of this node's
     /// events is missing.
-    private final TreeMap<Integer, Long> accountedFor = new TreeMap<>();
+    private final TreeMap<Integer, Long> confirmedCounters = new TreeMap<>();
     /// The partitions that this node is leaving and in which it holds no more data, each with its epoch.
     private final TreeMap<Integer, Long> emptied = new TreeMap<>();
 
     /// For each partition that this node is leaving, the number of rounds in which the replicas lacked some of its
     /// events.
-    private final TreeMap<Integer, Integer> waits = new TreeMap<>();
+    private final TreeMap<Integer, Integer> waitCounts = new TreeMap<>();
 
     private long checkedEpoch;
     private long emptyEpoch;
@@ -80,14 +80,14 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         switch (input) {
             case HandoffInput.Replied(var from, var reply) -> {
                 if (round != null) {
-                    round.on(from, reply, now, out);
+                    round.onReply(from, reply, now, out);
                 }
             }
             case HandoffInput.Answered(var from, SyncReply.ClocksShown(var correlation, var clocks))
-            when correlation == checkCorrelation && from.equals(self.node()) -> found(clocks, cluster);
+            when correlation == checkCorrelation && from.equals(self.node()) -> onLocalClocks(clocks, cluster);
             case HandoffInput.Answered(var from, var reply) -> {
                 if (round != null) {
-                    round.on(from, reply, now, out);
+                    round.onReply(from, reply, now, out);
                 }
             }
             case HandoffInput.Ticked(var mayAct) -> tick(mayAct, cluster, now, out);
@@ -102,19 +102,19 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         }
         if (round != null) {
             round.tick(now, out);
-        } else if (mayAct && due.isEmpty() && isCheckDue(cluster.partitionMap().epoch(), now)) {
+        } else if (mayAct && duePartitions.isEmpty() && isCheckDue(cluster.partitionMap().epoch(), now)) {
             nextCheckNanos = now.nanosAfterMillis(settings.checkIntervalMillis());
             checkedEpoch = cluster.partitionMap().epoch();
-            List<Integer> foreign = cluster.partitionMap().foreignTo(self.node());
-            foreign.removeIf(cluster::isJoining);
-            requestClocks(foreign, out);
+            List<Integer> unownedPartitions = cluster.partitionMap().partitionsWithout(self.node());
+            unownedPartitions.removeIf(cluster::isJoining);
+            requestClocks(unownedPartitions, out);
         }
     }
 
     private boolean isCheckDue(long epoch, Now now) {
         // In the first epoch no replica has moved yet, so only a sloppy quorum can have left data here.
-        boolean mayKeepSome = epoch > 1 || settings.namespaces().current().anySloppy();
-        return mayKeepSome && (epoch != checkedEpoch || now.hasReached(nextCheckNanos));
+        boolean mayHoldUnownedData = epoch > 1 || settings.namespaces().current().hasSloppyNamespace();
+        return mayHoldUnownedData && (epoch != checkedEpoch || now.hasReached(nextCheckNanos));
     }
 
     private void requestClocks(List<Integer> partitions, Outputs<HandoffNotice> out) {
@@ -128,58 +128,58 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
 
     /// Selects the partitions that need a round. A partition without rows may still need one, because the replicas
     /// may not have been told about events that the released rows had superseded.
-    private void found(List<ReplicaClock> clocks, ClusterState cluster) {
+    private void onLocalClocks(List<ReplicaClock> clocks, ClusterState cluster) {
         checkCorrelation = 0;
-        due.clear();
+        duePartitions.clear();
         emptied.clear();
         for (ReplicaClock clock : clocks) {
-            long own = clock.clock().appliedOf(self).contiguousTo();
+            long lastLocalCounter = clock.clock().appliedOf(self).contiguousTo();
             // A Merkle root of 0 means that the partition has no rows.
-            if (clock.root() != 0 || own > accountedFor.getOrDefault(clock.partition(), 0L)) {
-                due.add(clock);
+            if (clock.root() != 0 || lastLocalCounter > confirmedCounters.getOrDefault(clock.partition(), 0L)) {
+                duePartitions.add(clock);
             } else if (isLeaving(clock.partition(), cluster)) {
                 emptied.put(clock.partition(), clock.epoch());
-                waits.remove(clock.partition());
+                waitCounts.remove(clock.partition());
             }
         }
-        emptyEpoch = due.isEmpty() ? checkedEpoch : emptyEpoch;
+        emptyEpoch = duePartitions.isEmpty() ? checkedEpoch : emptyEpoch;
     }
 
     private boolean isLeaving(int partition, ClusterState cluster) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
-        return replicas.isIn(Move.Stage.LEAVING) && self.node().equals(replicas.leaving());
+        return replicas.isInStage(Move.Stage.LEAVING) && self.node().equals(replicas.leaving());
     }
 
     private void advance(ClusterState cluster, Now now, Outputs<HandoffNotice> out) {
         if (round != null && round.isDone()) {
-            HandoffRound ended = round;
+            HandoffRound finishedRound = round;
             round = null;
-            if (ended.hasAccountedForAll()) {
-                accountedFor.put(ended.partition(), ended.ceiling());
+            if (finishedRound.hasAccountedForAll()) {
+                confirmedCounters.put(finishedRound.partition(), finishedRound.ceiling());
             }
-            if (ended.hasDroppedAll()) {
+            if (finishedRound.hasDroppedAll()) {
                 // Check again at once, so that the emptied partition is reported and its move can finish.
                 nextCheckNanos = now.nanos();
             }
         }
-        while (round == null && !due.isEmpty()) {
-            ReplicaClock clock = due.remove();
-            List<NodeId> owners = ownersOf(clock.partition(), cluster);
+        while (round == null && !duePartitions.isEmpty()) {
+            ReplicaClock clock = duePartitions.remove();
+            List<NodeId> owners = reachableOwnersOf(clock.partition(), cluster);
             int replicas = cluster.replicasOf(clock.partition()).nodes().size();
             if (owners.size() >= settings.quorumOf(replicas) && clock.epoch() == cluster.epochOf(clock.partition())) {
                 round = new HandoffRound(self, replicas, settings, clock, correlations);
-                round.begin(owners, modeOf(clock.partition(), cluster), accountedFor.get(clock.partition()), now, out);
+                round.begin(owners, modeOf(clock.partition(), cluster), confirmedCounters.get(clock.partition()), now, out);
             }
         }
     }
 
     /// Returns the reachable replicas of `partition`. In the joint stage of a move the leaving replica does not
     /// count, because the joining replica may already have caught up with it.
-    private static List<NodeId> ownersOf(int partition, ClusterState cluster) {
+    private static List<NodeId> reachableOwnersOf(int partition, ClusterState cluster) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         List<NodeId> owners = new ArrayList<>(replicas.nodes());
         owners.removeIf(owner ->
-                !cluster.isReachable(owner) || (replicas.isIn(Move.Stage.JOINT) && owner.equals(replicas.leaving())));
+                !cluster.isReachable(owner) || (replicas.isInStage(Move.Stage.JOINT) && owner.equals(replicas.leaving())));
         return owners;
     }
 
@@ -187,7 +187,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         if (!isLeaving(partition, cluster)) {
             return HandoffRound.Mode.PUSH;
         }
-        boolean mayWait = waits.merge(partition, 1, Integer::sum) <= WAITS_MAX;
+        boolean mayWait = waitCounts.merge(partition, 1, Integer::sum) <= WAIT_ROUNDS_MAX;
         return mayWait ? HandoffRound.Mode.DROP_OR_WAIT : HandoffRound.Mode.DROP_OR_PUSH;
     }
 }

@@ -69,7 +69,7 @@ final class HandoffRound {
     private final ActorId self;
     private final int replicas;
     private final HandoffSettings settings;
-    private final ReplicaClock own;
+    private final ReplicaClock localClock;
     private final int quorum;
     /// The counter of the last event that this node created before the round.
     private final long ceiling;
@@ -79,64 +79,64 @@ final class HandoffRound {
     private final List<KeyHandoff> inFlight = new ArrayList<>();
     private final Correlations correlations;
     /// Requests the pages of keys from this node.
-    private final RequestSender listing;
+    private final RequestSender keyLister;
     private Phase phase = Phase.ASKING;
     private long correlation;
     /// The counter of this node's events up to which no gaps are filled. Either the replicas have no gap there, or
     /// filling is unsafe because rows were already released.
-    private long known;
+    private long gapFreeCounter;
     /// The value of `gapFreeCounter` according to this process's own history, or null if only the replicas can
     /// provide it.
-    private @Nullable Long accountedFor;
+    private @Nullable Long previouslyConfirmed;
     /// For each replica, the counter up to which it has all of this node's events. At most `ceiling`.
-    private final TreeMap<NodeId, Long> gapless = new TreeMap<>();
+    private final TreeMap<NodeId, Long> gapFreeByReplica = new TreeMap<>();
 
     private int nextSegment;
     private Mode mode = Mode.PUSH;
 
     /// The replicas that have applied all events that this node has.
-    private final TreeSet<NodeId> covering = new TreeSet<>();
+    private final TreeSet<NodeId> completeReplicas = new TreeSet<>();
 
     private boolean hasDroppedAll;
-    private boolean unread;
-    private int released;
+    private boolean hasUnreadKeys;
+    private int releasedCount;
 
     /// @param self the writer id under which this node currently creates events
     /// @param replicas the number of replicas, N
-    /// @param own the state of this node's replica before the round
-    HandoffRound(ActorId self, int replicas, HandoffSettings settings, ReplicaClock own, Correlations correlations) {
+    /// @param localClock the state of this node's replica before the round
+    HandoffRound(ActorId self, int replicas, HandoffSettings settings, ReplicaClock localClock, Correlations correlations) {
         this.self = self;
         this.replicas = replicas;
         this.settings = settings;
-        this.own = own;
+        this.localClock = localClock;
         this.quorum = settings.quorumOf(replicas);
         this.correlations = correlations;
-        this.listing = new RequestSender(settings.answerMillis(), 1, correlations);
-        this.ceiling = own.clock().appliedOf(self).contiguousTo();
+        this.keyLister = new RequestSender(settings.requestTimeoutMillis(), 1, correlations);
+        this.ceiling = localClock.clock().appliedOf(self).contiguousTo();
     }
 
     /// Starts the round by requesting the clocks of `replicas`.
     ///
     /// @param earlierCeiling the ceiling of this process's last round that accounted for all events, or null if
     ///     there was none
-    void begin(List<NodeId> replicas, Mode how, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
+    void begin(List<NodeId> replicas, Mode initialMode, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
         // Releasing a key raises the purge epoch.
-        boolean hasReleasedNothing = own.purgeEpoch() == 0;
-        accountedFor = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
-        mode = how;
+        boolean hasReleasedNothing = localClock.purgeEpoch() == 0;
+        previouslyConfirmed = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
+        mode = initialMode;
         participants.addAll(replicas);
         correlation = correlations.next();
-        ask(new SyncRequest.ShowClocks(correlation, List.of(partition())), replicas, now, out);
+        sendToAll(new SyncRequest.ShowClocks(correlation, List.of(partition())), replicas, now, out);
     }
 
-    private void ask(Message request, Collection<NodeId> nodes, Now now, Outputs<?> out) {
-        poll = new Poll(List.copyOf(nodes), quorum, RetryPolicy.fixedInterval(settings.answerMillis(), 1));
-        poll.ask(request, now, out);
+    private void sendToAll(Message request, Collection<NodeId> nodes, Now now, Outputs<?> out) {
+        poll = new Poll(List.copyOf(nodes), quorum, RetryPolicy.fixedInterval(settings.requestTimeoutMillis(), 1));
+        poll.send(request, now, out);
     }
 
     /// Returns whether all replicas have replied or timed out. If so, the replicas that did not confirm take no
     /// further part.
-    private boolean isAnswered() {
+    private boolean finishPollIfOver() {
         if (poll.isOver()) {
             participants.removeIf(replica -> !poll.hasAgreed(replica));
         }
@@ -144,15 +144,15 @@ final class HandoffRound {
     }
 
     int partition() {
-        return own.partition();
+        return localClock.partition();
     }
 
-    void on(NodeId from, SyncReply reply, Now now, Outputs<HandoffNotice> out) {
-        KeyHandoff key = keyOf(reply.correlation());
-        if (key != null) {
-            key.on(from, reply, now, out);
+    void onReply(NodeId from, SyncReply reply, Now now, Outputs<HandoffNotice> out) {
+        KeyHandoff handoff = findHandoff(reply.correlation());
+        if (handoff != null) {
+            handoff.onReply(from, reply, now, out);
             advance(now, out);
-        } else if (listing.isAnsweredBy(from, reply)) {
+        } else if (keyLister.acceptReply(from, reply)) {
             listed(reply, now, out);
         } else if (phase == Phase.ASKING && reply.correlation() == correlation) {
             onClocks(from, reply instanceof SyncReply.ClocksShown(_, var clocks) ? clocks : List.of());
@@ -170,10 +170,10 @@ final class HandoffRound {
         }
     }
 
-    private @Nullable KeyHandoff keyOf(long replyCorrelation) {
-        for (KeyHandoff key : inFlight) {
-            if (key.isAsked(replyCorrelation)) {
-                return key;
+    private @Nullable KeyHandoff findHandoff(long replyCorrelation) {
+        for (KeyHandoff handoff : inFlight) {
+            if (handoff.isWaitingFor(replyCorrelation)) {
+                return handoff;
             }
         }
         return null;
@@ -181,12 +181,12 @@ final class HandoffRound {
 
     private void onClocks(NodeId from, List<ReplicaClock> clocks) {
         for (ReplicaClock clock : clocks) {
-            if (clock.partition() == partition() && clock.epoch() == own.epoch()) {
-                gapless.put(
+            if (clock.partition() == partition() && clock.epoch() == localClock.epoch()) {
+                gapFreeByReplica.put(
                         from, Math.min(ceiling, clock.clock().appliedOf(self).contiguousTo()));
                 poll.agree(from);
-                if (clock.clock().coversAll(own.clock())) {
-                    covering.add(from);
+                if (clock.clock().coversAll(localClock.clock())) {
+                    completeReplicas.add(from);
                 }
                 return;
             }
@@ -195,31 +195,31 @@ final class HandoffRound {
     }
 
     private void advanceIfAnswered(Now now, Outputs<HandoffNotice> out) {
-        if (!isAnswered() || endIfTooFewReplicas(out)) {
+        if (!finishPollIfOver() || endIfTooFewReplicas(out)) {
             return;
         }
-        List<Long> ascending = gapless.values().stream().sorted().toList();
+        List<Long> sortedCounters = gapFreeByReplica.values().stream().sorted().toList();
         // The highest counter that at least a quorum of replicas has reached.
-        long ofQuorum = ascending.get(ascending.size() - quorum);
+        long quorumCounter = sortedCounters.get(sortedCounters.size() - quorum);
         // Knowledge that fewer than a quorum of replicas have is not safe, because they may leave or lose a disk. But
         // those replicas may be the only ones that know which events were already released.
-        boolean waitsForQuorum = accountedFor == null && mode != Mode.PUSH && ofQuorum < ascending.getLast();
-        if (ofQuorum == ceiling || waitsForQuorum) {
-            known = ofQuorum;
+        boolean waitsForQuorum = previouslyConfirmed == null && mode != Mode.PUSH && quorumCounter < sortedCounters.getLast();
+        if (quorumCounter == ceiling || waitsForQuorum) {
+            gapFreeCounter = quorumCounter;
         } else {
-            known = Objects.requireNonNullElse(accountedFor, ascending.getLast());
+            gapFreeCounter = Objects.requireNonNullElse(previouslyConfirmed, sortedCounters.getLast());
         }
         boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_AFTER_HANDOFF);
-        if (mode != Mode.PUSH && (covering.size() >= quorum || releasesAtOnce)) {
+        if (mode != Mode.PUSH && (completeReplicas.size() >= quorum || releasesAtOnce)) {
             startPass(Phase.DROPPING, now, out);
         } else if (mode == Mode.DROP_OR_WAIT || waitsForQuorum) {
             end(out);
-        } else if (known >= ceiling || releasesAtOnce) {
+        } else if (gapFreeCounter >= ceiling || releasesAtOnce) {
             startPass(Phase.RELEASING, now, out);
         } else if (settings.safeguards().has(Safeguard.PUSH_BEFORE_CLOSING_GAPS)) {
             startPass(Phase.PUSHING, now, out);
         } else {
-            fill(now, out);
+            fillGaps(now, out);
         }
     }
 
@@ -230,20 +230,20 @@ final class HandoffRound {
         return isDone();
     }
 
-    private void end(String why, Outputs<HandoffNotice> out) {
+    private void end(String reason, Outputs<HandoffNotice> out) {
         end(out);
-        out.publish(new HandoffNotice.Deferred(partition(), why));
+        out.publish(new HandoffNotice.Deferred(partition(), reason));
     }
 
     private void end(Outputs<HandoffNotice> out) {
         phase = Phase.DONE;
-        if (released > 0) {
-            out.publish(new HandoffNotice.HandedOff(partition(), released));
+        if (releasedCount > 0) {
+            out.publish(new HandoffNotice.HandedOff(partition(), releasedCount));
         }
     }
 
-    private void startPass(Phase next, Now now, Outputs<HandoffNotice> out) {
-        phase = next;
+    private void startPass(Phase nextPhase, Now now, Outputs<HandoffNotice> out) {
+        phase = nextPhase;
         nextSegment = 0;
         advance(now, out);
     }
@@ -254,26 +254,26 @@ final class HandoffRound {
         if (phase != Phase.PUSHING && phase != Phase.RELEASING && phase != Phase.DROPPING) {
             return;
         }
-        inFlight.removeIf(this::isOver);
+        inFlight.removeIf(this::collectIfDone);
         if (endIfTooFewReplicas(out)) {
             return;
         }
         while (inFlight.size() < settings.keysInFlightMax() && !page.isEmpty()) {
             ListedKey listed = page.remove();
-            KeyHandoff key = new KeyHandoff(plan(), listed.key(), participants, correlations);
-            inFlight.add(key);
+            KeyHandoff handoff = new KeyHandoff(plan(), listed.key(), participants, correlations);
+            inFlight.add(handoff);
             if (phase == Phase.DROPPING) {
-                key.release(listed.digest(), now, out);
+                handoff.release(listed.digest(), now, out);
             } else {
-                key.begin(now, out);
+                handoff.begin(now, out);
             }
         }
-        if (!inFlight.isEmpty() || listing.isWaiting(now)) {
+        if (!inFlight.isEmpty() || keyLister.isWaiting(now)) {
             return;
         }
         if (nextSegment < MerkleTree.SEGMENTS) {
-            var list = new SyncRequest.ListDead(listing.correlation(), partition(), nextSegment, Expiry.NEVER);
-            listing.ask(self.node(), list, now, out);
+            var request = new SyncRequest.ListDead(keyLister.nextCorrelation(), partition(), nextSegment, Expiry.NEVER);
+            keyLister.send(self.node(), request, now, out);
         } else {
             endPass(now, out);
         }
@@ -281,40 +281,40 @@ final class HandoffRound {
 
     private KeyHandoff.Plan plan() {
         return new KeyHandoff.Plan(
-                self, settings, partition(), own.epoch(), quorum, replicas, phase == Phase.RELEASING, known);
+                self, settings, partition(), localClock.epoch(), quorum, replicas, phase == Phase.RELEASING, gapFreeCounter);
     }
 
-    private boolean isOver(KeyHandoff key) {
-        if (key.isDone()) {
-            participants.removeAll(key.missing());
-            unread |= key.isUnread();
-            released += key.isReleased() ? 1 : 0;
+    private boolean collectIfDone(KeyHandoff handoff) {
+        if (handoff.isDone()) {
+            participants.removeAll(handoff.replicasWithoutKey());
+            hasUnreadKeys |= handoff.isUnread();
+            releasedCount += handoff.isReleased() ? 1 : 0;
         }
-        return key.isDone();
+        return handoff.isDone();
     }
 
     private void endPass(Now now, Outputs<HandoffNotice> out) {
         if (phase == Phase.DROPPING) {
-            hasDroppedAll = released > 0 || own.root() == 0;
+            hasDroppedAll = releasedCount > 0 || localClock.root() == 0;
             phase = Phase.DONE;
         } else if (phase == Phase.RELEASING) {
             end(out);
-        } else if (unread) {
+        } else if (hasUnreadKeys) {
             // A key could not be read, so the replicas may lack a live event. Their gaps must not be filled.
             startPass(Phase.RELEASING, now, out);
         } else {
-            fill(now, out);
+            fillGaps(now, out);
         }
     }
 
-    private void fill(Now now, Outputs<HandoffNotice> out) {
+    private void fillGaps(Now now, Outputs<HandoffNotice> out) {
         phase = Phase.FILLING;
         correlation = correlations.next();
-        var routing = new Routing(correlation, partition(), own.epoch());
-        ask(new ReplicaRequest.FillVoid(routing, self, known + 1, ceiling), participants, now, out);
+        var routing = new Routing(correlation, partition(), localClock.epoch());
+        sendToAll(new ReplicaRequest.FillVoid(routing, self, gapFreeCounter + 1, ceiling), participants, now, out);
     }
 
-    void on(NodeId from, ReplicaReply reply, Now now, Outputs<HandoffNotice> out) {
+    void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<HandoffNotice> out) {
         if (phase == Phase.FILLING && reply.correlation() == correlation) {
             if (reply instanceof ReplicaReply.Stored) {
                 poll.agree(from);
@@ -324,28 +324,28 @@ final class HandoffRound {
             releaseIfFilled(now, out);
             return;
         }
-        KeyHandoff key = keyOf(reply.correlation());
-        if (key != null) {
-            key.on(from, reply, now, out);
+        KeyHandoff handoff = findHandoff(reply.correlation());
+        if (handoff != null) {
+            handoff.onReply(from, reply, now, out);
             advance(now, out);
         }
     }
 
     private void releaseIfFilled(Now now, Outputs<HandoffNotice> out) {
-        if (isAnswered() && !endIfTooFewReplicas(out)) {
-            known = ceiling;
+        if (finishPollIfOver() && !endIfTooFewReplicas(out)) {
+            gapFreeCounter = ceiling;
             startPass(Phase.RELEASING, now, out);
         }
     }
 
     void tick(Now now, Outputs<HandoffNotice> out) {
-        inFlight.forEach(key -> key.tick(now, out));
+        inFlight.forEach(handoff -> handoff.tick(now, out));
         poll.tick(now);
         if (phase == Phase.ASKING) {
             advanceIfAnswered(now, out);
         } else if (phase == Phase.FILLING) {
             releaseIfFilled(now, out);
-        } else if (listing.failure(now) != null) {
+        } else if (keyLister.failure(now) != null) {
             end("listing the local keys has timed out", out);
         }
         advance(now, out);
@@ -357,7 +357,7 @@ final class HandoffRound {
 
     /// Returns whether enough replicas know that none of this node's events up to [#ceiling] is missing.
     boolean hasAccountedForAll() {
-        return known >= ceiling;
+        return gapFreeCounter >= ceiling;
     }
 
     /// Returns whether a leaving replica has processed all its keys.

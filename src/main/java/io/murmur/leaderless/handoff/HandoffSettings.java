@@ -8,13 +8,13 @@ import io.murmur.machine.dialogue.Quorums;
 ///
 /// @param namespaces the namespaces, which define how many replicas must hold a write
 /// @param checkIntervalMillis the interval between two checks for data to deliver
-/// @param answerMillis the timeout of a request to a replica or to a local lane
+/// @param requestTimeoutMillis the timeout of a request to a replica or to a local lane
 /// @param keysInFlightMax the maximum number of keys in flight
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record HandoffSettings(
         NamespaceSource namespaces,
         long checkIntervalMillis,
-        long answerMillis,
+        long requestTimeoutMillis,
         int keysInFlightMax,
         Safeguards safeguards) {
 

@@ -60,11 +60,11 @@ final class KeyHandoff {
     /// The replies to the request of the current phase.
     private Poll poll;
     /// The replies to the most recent push.
-    private Poll pushed;
-    private boolean wasSeenBefore;
+    private Poll pushPoll;
+    private boolean wasRejectedAsPurged;
     private long correlation;
     private int attempts;
-    private boolean unread;
+    private boolean isUnread;
     private boolean released;
 
     /// The parameters that all keys of a round share.
@@ -95,48 +95,48 @@ final class KeyHandoff {
         this.key = key;
         this.replicas = List.copyOf(replicas);
         this.correlations = correlations;
-        this.poll = pollOf(replicas);
-        this.pushed = poll;
+        this.poll = newPoll(replicas);
+        this.pushPoll = poll;
     }
 
-    private Poll pollOf(Collection<NodeId> nodes) {
+    private Poll newPoll(Collection<NodeId> nodes) {
         return new Poll(
                 List.copyOf(nodes),
                 plan.quorum(),
-                RetryPolicy.fixedInterval(plan.settings().answerMillis(), 1));
+                RetryPolicy.fixedInterval(plan.settings().requestTimeoutMillis(), 1));
     }
 
     void begin(Now now, Outputs<?> out) {
         attempts++;
-        ask(Phase.LOADING, showKey(), List.of(plan.self()), now, out);
+        startPhase(Phase.LOADING, newShowKeyRequest(), List.of(plan.self()), now, out);
     }
 
-    private void ask(Phase next, Message request, List<NodeId> nodes, Now now, Outputs<?> out) {
-        phase = next;
-        poll = pollOf(nodes);
-        poll.ask(request, now, out);
+    private void startPhase(Phase nextPhase, Message request, List<NodeId> nodes, Now now, Outputs<?> out) {
+        phase = nextPhase;
+        poll = newPoll(nodes);
+        poll.send(request, now, out);
     }
 
-    private SyncRequest showKey() {
+    private SyncRequest newShowKeyRequest() {
         correlation = correlations.next();
         return new SyncRequest.ShowKey(correlation, plan.partition(), key);
     }
 
-    private Routing routing() {
+    private Routing newRouting() {
         correlation = correlations.next();
         return new Routing(correlation, plan.partition(), plan.epoch());
     }
 
     /// Returns whether a reply with this correlation id belongs to the pending request.
-    boolean isAsked(long replyCorrelation) {
+    boolean isWaitingFor(long replyCorrelation) {
         return phase != Phase.DONE && replyCorrelation == correlation;
     }
 
-    void on(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
-        boolean isHere = from.equals(plan.self());
-        SyncReply.KeyShown shown = reply instanceof SyncReply.KeyShown held ? held : null;
-        if (phase == Phase.LOADING && isHere) {
-            loaded(shown == null ? null : shown.object(), now, out);
+    void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
+        boolean isLocal = from.equals(plan.self());
+        SyncReply.KeyShown shown = reply instanceof SyncReply.KeyShown loadedValue ? loadedValue : null;
+        if (phase == Phase.LOADING && isLocal) {
+            onLoaded(shown == null ? null : shown.object(), now, out);
         } else if (phase == Phase.CHECKING_PURGE && poll.agree(from)) {
             if (shown != null && shown.object() != null) {
                 PurgeRule.seenBefore(shown.object(), object, shown.clock().clock())
@@ -146,12 +146,12 @@ final class KeyHandoff {
         }
     }
 
-    private void loaded(@Nullable StoredObject held, Now now, Outputs<?> out) {
-        if (held == null) {
-            giveUp();
+    private void onLoaded(@Nullable StoredObject loadedValue, Now now, Outputs<?> out) {
+        if (loadedValue == null) {
+            abort();
             return;
         }
-        object = held;
+        object = loadedValue;
         if (!object.isKnown()) {
             // The key no longer exists on this node, so there is nothing to deliver.
             phase = Phase.DONE;
@@ -163,24 +163,24 @@ final class KeyHandoff {
     }
 
     /// Ends the handoff of the key, because the local object cannot be read or the local lane has not replied.
-    private void giveUp() {
-        unread = true;
+    private void abort() {
+        isUnread = true;
         phase = Phase.DONE;
     }
 
     private void push(Now now, Outputs<?> out) {
-        wasSeenBefore = false;
-        ask(Phase.PUSHING, new ReplicaRequest.Merge(routing(), key, object, List.of()), replicas, now, out);
-        pushed = poll;
+        wasRejectedAsPurged = false;
+        startPhase(Phase.PUSHING, new ReplicaRequest.Merge(newRouting(), key, object, List.of()), replicas, now, out);
+        pushPoll = poll;
     }
 
-    void on(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
+    void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
         if (phase == Phase.PUSHING) {
             if (reply instanceof ReplicaReply.Stored) {
                 poll.agree(from);
             } else {
                 poll.decline(from);
-                wasSeenBefore |=
+                wasRejectedAsPurged |=
                         reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.SEEN_BEFORE;
             }
             advanceIfPushed(now, out);
@@ -196,10 +196,10 @@ final class KeyHandoff {
         if (!poll.isOver()) {
             return;
         }
-        if (wasSeenBefore && attempts < ATTEMPTS_MAX) {
+        if (wasRejectedAsPurged && attempts < ATTEMPTS_MAX) {
             purgeReports.clear();
-            ask(Phase.CHECKING_PURGE, showKey(), replicas, now, out);
-        } else if (plan.releases() && poll.isEnough() && isAccountedFor()) {
+            startPhase(Phase.CHECKING_PURGE, newShowKeyRequest(), replicas, now, out);
+        } else if (plan.releases() && poll.hasQuorum() && isAccountedFor()) {
             release(ObjectDigest.contentOf(object), now, out);
         } else {
             phase = Phase.DONE;
@@ -214,8 +214,8 @@ final class KeyHandoff {
 
     /// Removes the key from this node, unless the digest of its object has changed in the meantime.
     void release(long digest, Now now, Outputs<?> out) {
-        var release = new ReplicaRequest.Release(routing(), key, digest);
-        ask(Phase.RELEASING, release, List.of(plan.self()), now, out);
+        var release = new ReplicaRequest.Release(newRouting(), key, digest);
+        startPhase(Phase.RELEASING, release, List.of(plan.self()), now, out);
     }
 
     /// Once all replicas have replied, removes the siblings that N - W + 1 of them know to be purged. Every
@@ -225,17 +225,17 @@ final class KeyHandoff {
         if (!poll.isOver()) {
             return;
         }
-        int needed = Quorums.intersecting(
+        int requiredReports = Quorums.intersecting(
                 plan.replicas(),
                 Math.min(plan.replicas(), plan.settings().namespaces().of(key).writeQuorum()));
-        List<Dot> gone = new ArrayList<>(purgeReports.keySet());
-        gone.removeIf(dot -> purgeReports.getOrDefault(dot, 0) < needed);
-        if (gone.isEmpty()) {
+        List<Dot> purgedDots = new ArrayList<>(purgeReports.keySet());
+        purgedDots.removeIf(dot -> purgeReports.getOrDefault(dot, 0) < requiredReports);
+        if (purgedDots.isEmpty()) {
             phase = Phase.DONE;
         } else {
-            ask(
+            startPhase(
                     Phase.REMOVING_PURGED,
-                    new ReplicaRequest.RemovePurged(routing(), key, gone),
+                    new ReplicaRequest.RemovePurged(newRouting(), key, purgedDots),
                     List.of(plan.self()),
                     now,
                     out);
@@ -250,7 +250,7 @@ final class KeyHandoff {
         switch (phase) {
             case PUSHING -> advanceIfPushed(now, out);
             case CHECKING_PURGE -> removePurgedIfAnswered(now, out);
-            case LOADING, REMOVING_PURGED, RELEASING -> giveUp();
+            case LOADING, REMOVING_PURGED, RELEASING -> abort();
             case DONE -> {}
         }
     }
@@ -261,7 +261,7 @@ final class KeyHandoff {
 
     /// Returns whether the local object could not be read.
     boolean isUnread() {
-        return unread;
+        return isUnread;
     }
 
     boolean isReleased() {
@@ -269,10 +269,10 @@ final class KeyHandoff {
     }
 
     /// Returns the participating replicas that have not stored the key.
-    List<NodeId> missing() {
+    List<NodeId> replicasWithoutKey() {
         return object.isKnown() && !released
                 ? replicas.stream()
-                        .filter(replica -> !pushed.hasAgreed(replica))
+                        .filter(replica -> !pushPoll.hasAgreed(replica))
                         .toList()
                 : List.of();
     }

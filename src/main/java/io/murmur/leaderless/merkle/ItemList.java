@@ -54,10 +54,10 @@ public final class ItemList {
         return difference;
     }
 
-    private static void addMissing(ItemList from, long[] sorted, ItemList into) {
-        for (int i = 0; i < from.size; i++) {
-            if (Arrays.binarySearch(sorted, from.items[i]) < 0) {
-                into.add(from.items[i]);
+    private static void addMissing(ItemList source, long[] sorted, ItemList target) {
+        for (int i = 0; i < source.size; i++) {
+            if (Arrays.binarySearch(sorted, source.items[i]) < 0) {
+                target.add(source.items[i]);
             }
         }
     }

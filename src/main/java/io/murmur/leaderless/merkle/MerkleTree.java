@@ -19,9 +19,9 @@ public final class MerkleTree {
     /// The first byte of an encoded tree is `EMPTY`, or `FILLED` if the sums of the segments follow.
     private static final int EMPTY = 0;
     private static final int FILLED = 1;
-    private static final long[] NONE = new long[0];
+    private static final long[] NO_SUMS = new long[0];
 
-    private long[] sums = NONE;
+    private long[] sums = NO_SUMS;
     private long root;
 
     /// Returns the segment of a key.
@@ -43,12 +43,12 @@ public final class MerkleTree {
 
     /// Updates the tree after the digest of a key's object changed. A digest of 0 means that there was or is no
     /// object.
-    public void change(long keyHash, long before, long after) {
-        if (before == after) {
+    public void change(long keyHash, long oldDigest, long newDigest) {
+        if (oldDigest == newDigest) {
             return;
         }
         // Replace the key's old item with its new item. The sums wrap around modulo 2^64.
-        long change = (after == 0 ? 0 : itemOf(keyHash, after)) - (before == 0 ? 0 : itemOf(keyHash, before));
+        long change = (newDigest == 0 ? 0 : itemOf(keyHash, newDigest)) - (oldDigest == 0 ? 0 : itemOf(keyHash, oldDigest));
         if (sums.length == 0) {
             sums = new long[SEGMENTS];
         }
@@ -107,11 +107,11 @@ public final class MerkleTree {
         if (!(other instanceof MerkleTree that)) {
             return false;
         }
-        boolean same = root == that.root;
-        for (int segment = 0; same && segment < SEGMENTS; segment++) {
-            same = segment(segment) == that.segment(segment);
+        boolean isEqual = root == that.root;
+        for (int segment = 0; isEqual && segment < SEGMENTS; segment++) {
+            isEqual = segment(segment) == that.segment(segment);
         }
-        return same;
+        return isEqual;
     }
 
     @Override

@@ -29,18 +29,18 @@ public final class Sketch {
     public static final int SYMBOLS_MAX = 1 << 16;
 
     private final long[] sums;
-    private final int[] checks;
+    private final int[] checksums;
 
     /// Creates the sketch of the empty set.
     public Sketch(int symbols) {
         Invariant.check(symbols > 0 && symbols <= SYMBOLS_MAX, "a sketch has 1 to 65536 symbols");
         this.sums = new long[symbols];
-        this.checks = new int[symbols];
+        this.checksums = new int[symbols];
     }
 
-    private Sketch(long[] sums, int[] checks) {
+    private Sketch(long[] sums, int[] checksums) {
         this.sums = sums;
-        this.checks = checks;
+        this.checksums = checksums;
     }
 
     /// Returns a sketch with `symbols` symbols of the set of `items`, which must be distinct.
@@ -58,17 +58,17 @@ public final class Sketch {
 
     /// Adds an item, or removes it if it was added before.
     public void toggle(long item) {
-        int check = checkOf(item);
+        int checksum = checksumOf(item);
         long state = item;
         for (int index = 0; index < sums.length; ) {
             sums[index] ^= item;
-            checks[index] ^= check;
+            checksums[index] ^= checksum;
             state = Mix.mix(state);
             index = nextIndex(index, state);
         }
     }
 
-    private static int checkOf(long item) {
+    private static int checksumOf(long item) {
         // The constant is an arbitrary seed: "merkle" in ASCII.
         return (int) (Mix.mix(item, 0x6D65726B6C65L) >>> 32);
     }
@@ -94,14 +94,14 @@ public final class Sketch {
     /// same number of symbols.
     public Difference minus(Sketch other) {
         Invariant.check(other.symbols() == symbols(), "sketches of different lengths cannot be compared");
-        Sketch rest = new Sketch(sums.clone(), checks.clone());
+        Sketch residual = new Sketch(sums.clone(), checksums.clone());
         for (int index = 0; index < sums.length; index++) {
-            rest.sums[index] ^= other.sums[index];
-            rest.checks[index] ^= other.checks[index];
+            residual.sums[index] ^= other.sums[index];
+            residual.checksums[index] ^= other.checksums[index];
         }
-        int estimate = rest.estimate();
-        ItemList items = rest.peel();
-        boolean complete = rest.isEmpty();
+        int estimate = residual.estimate();
+        ItemList items = residual.peel();
+        boolean complete = residual.isEmpty();
         return new Difference(complete, items, complete ? items.size() : estimate);
     }
 
@@ -109,42 +109,42 @@ public final class Sketch {
     /// empty with probability (1 - p)^items, where p is the probability that it contains a given item.
     private int estimate() {
         int from = sums.length / 2;
-        int empty = 0;
-        double logs = 0;
+        int emptySymbols = 0;
+        double logSum = 0;
         for (int index = from; index < sums.length; index++) {
-            empty += isEmpty(index) ? 1 : 0;
-            logs += Math.log1p(-1 / (1 + index / 2.0));
+            emptySymbols += isEmpty(index) ? 1 : 0;
+            logSum += Math.log1p(-1 / (1 + index / 2.0));
         }
-        int counted = sums.length - from;
+        int sampleSize = sums.length - from;
         // Solve (share of empty symbols) = (1 - p)^items for the number of items, with the mean of log(1 - p).
-        return empty == 0 || from == 0 ? 0 : (int) Math.round(Math.log((double) empty / counted) / (logs / counted));
+        return emptySymbols == 0 || from == 0 ? 0 : (int) Math.round(Math.log((double) emptySymbols / sampleSize) / (logSum / sampleSize));
     }
 
     /// Decodes the items by repeatedly removing one that is alone in a symbol. The size limit ends the loop if the
     /// sketch is corrupt.
     private ItemList peel() {
-        ItemList found = new ItemList();
-        boolean more = true;
-        while (more && found.size() <= sums.length) {
-            more = false;
-            for (int index = 0; index < sums.length && found.size() <= sums.length; index++) {
-                if (isSingle(index)) {
+        ItemList decoded = new ItemList();
+        boolean madeProgress = true;
+        while (madeProgress && decoded.size() <= sums.length) {
+            madeProgress = false;
+            for (int index = 0; index < sums.length && decoded.size() <= sums.length; index++) {
+                if (hasSingleItem(index)) {
                     long item = sums[index];
-                    found.add(item);
+                    decoded.add(item);
                     toggle(item);
-                    more = true;
+                    madeProgress = true;
                 }
             }
         }
-        return found;
+        return decoded;
     }
 
-    private boolean isSingle(int index) {
-        return !isEmpty(index) && checkOf(sums[index]) == checks[index];
+    private boolean hasSingleItem(int index) {
+        return !isEmpty(index) && checksumOf(sums[index]) == checksums[index];
     }
 
     private boolean isEmpty(int index) {
-        return sums[index] == 0 && checks[index] == 0;
+        return sums[index] == 0 && checksums[index] == 0;
     }
 
     private boolean isEmpty() {
@@ -159,7 +159,7 @@ public final class Sketch {
     public void writeTo(BytesWriter out) {
         out.varint(sums.length);
         for (int index = 0; index < sums.length; index++) {
-            out.i64(sums[index]).i32(checks[index]);
+            out.i64(sums[index]).i32(checksums[index]);
         }
     }
 
@@ -174,19 +174,19 @@ public final class Sketch {
         Sketch sketch = new Sketch(symbols);
         for (int index = 0; index < symbols; index++) {
             sketch.sums[index] = in.i64();
-            sketch.checks[index] = in.i32();
+            sketch.checksums[index] = in.i32();
         }
         return sketch;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Sketch that && Arrays.equals(sums, that.sums) && Arrays.equals(checks, that.checks);
+        return other instanceof Sketch that && Arrays.equals(sums, that.sums) && Arrays.equals(checksums, that.checksums);
     }
 
     @Override
     public int hashCode() {
-        return 31 * Arrays.hashCode(sums) + Arrays.hashCode(checks);
+        return 31 * Arrays.hashCode(sums) + Arrays.hashCode(checksums);
     }
 
     @Override

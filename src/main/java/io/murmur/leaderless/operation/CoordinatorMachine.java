@@ -74,22 +74,22 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Creates a coordinator with no requests in flight.
     ///
     /// @param cluster the initial state of the cluster. Each input comes with the current state
-    /// @param boot a random number that changes with each start of the coordinator
+    /// @param bootId a random number that changes with each start of the coordinator
     public CoordinatorMachine(
-            ClusterState cluster, NamespaceSource namespaces, CoordinatorSettings settings, long boot) {
+            ClusterState cluster, NamespaceSource namespaces, CoordinatorSettings settings, long bootId) {
         this.namespaces = namespaces;
         this.targets = new Targets(cluster, namespaces, settings.safeguards());
         this.limits = settings.limits();
         this.settings = settings;
         this.ackTimes = new AckTimes(limits.resendMillis());
         this.resendTimeout = ackTimes::resendTimeoutMillis;
-        this.requests = new RequestTable(limits.inFlightMax(), boot);
+        this.requests = new RequestTable(limits.inFlightMax(), bootId);
         // Each table flips a different random bit, so that the tables have different correlation ids. The low bits
         // stay the same, because they identify the coordinator.
-        this.gapNotices = new RequestTable(GAP_NOTICES_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 1));
-        this.scanReads = new RequestTable(SCAN_READS_MAX, boot ^ 1 << (DialogueTable.ASKER_BITS - 2));
+        this.gapNotices = new RequestTable(GAP_NOTICES_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 1));
+        this.scanReads = new RequestTable(SCAN_READS_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 2));
         this.tables = List.of(requests, gapNotices, scanReads);
-        this.forwards = new ForwardedOperations(settings.safeguards(), boot);
+        this.forwards = new ForwardedOperations(settings.safeguards(), bootId);
     }
 
     @Override
@@ -138,7 +138,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void tick(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
         if (ticket != null && !request.isDone()) {
-            traceStep(ticket);
+            beginTraceStep(ticket);
             request.advance(targets.cluster()::isReachable, now, out);
         }
     }
@@ -160,7 +160,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         Ticket ticket = Objects.requireNonNull(request.ticket());
         requests.remove(ticket.target().correlation());
         if (request instanceof WriteMachine write && write.hasEvent()) {
-            traceStep(ticket);
+            beginTraceStep(ticket);
             ClientOperation.OfKey put = write.operation();
             Target target = targets.of(put, requests.nextCorrelation());
             ticket.setTarget(target);
@@ -179,7 +179,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     }
 
     /// Starts a step in the operation's trace. The messages that are sent next are recorded in that trace.
-    private void traceStep(Ticket ticket) {
+    private void beginTraceStep(Ticket ticket) {
         ticket.trace().step(turn);
         out.setTrace(ticket.trace());
     }
@@ -197,34 +197,34 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Starts an operation: selects its replicas, and then executes it on this node or forwards it to another node.
     private void submit(Ticket ticket, ClientOperation operation, Now now) {
-        traceStep(ticket);
+        beginTraceStep(ticket);
         ticket.setOperation(operation);
         if (requests.isFull()) {
             ticket.fail(Failure.OVERLOADED, out);
             return;
         }
         Target target = switch (operation) {
-            case ClientOperation.OfKey ofKey -> targets.of(ofKey, requests.nextCorrelation());
+            case ClientOperation.OfKey keyOperation -> targets.of(keyOperation, requests.nextCorrelation());
             case ClientOperation.List list -> targets.of(list.partition(), requests.nextCorrelation());
             case ClientOperation.Count count ->
                 targets.ofCompleteReplicas(count.partition(), requests.nextCorrelation());
             case ClientOperation.Confirm confirm ->
                 targets.ofCompleteReplicas(confirm.partition(), requests.nextCorrelation());
         };
-        List<NodeId> reachable = targets.inOrder(target);
+        List<NodeId> reachable = targets.inPreferenceOrder(target);
         switch (operation) {
-            case ClientOperation.OfKey ofKey
+            case ClientOperation.OfKey keyOperation
             when targets.mayCoordinate(target) -> {
                 List<NodeId> preferredNodes =
-                        !ticket.isForwarded() ? forwards.preferredNodes(target, ofKey, targets) : List.of();
+                        !ticket.isForwarded() ? forwards.preferredNodes(target, keyOperation, targets) : List.of();
                 if (preferredNodes.isEmpty()) {
-                    execute(ofKey, new Submission(target, ticket, seenBySession(ofKey)), reachable, now);
+                    execute(keyOperation, new Submission(target, ticket, seenBySession(keyOperation)), reachable, now);
                 } else {
                     // If none of the preferred nodes executes the operation, this node does.
-                    forward(target, ticket, new ForwardMachine.Route(preferredNodes, true), ofKey, now);
+                    forward(target, ticket, new ForwardMachine.Route(preferredNodes, true), keyOperation, now);
                 }
             }
-            case ClientOperation.OfKey ofKey -> forward(target, ticket, ofKey, failureIfNotForwarded(ticket), now);
+            case ClientOperation.OfKey keyOperation -> forward(target, ticket, keyOperation, failureIfNotForwarded(ticket), now);
             case ClientOperation.List list ->
                 scan(target, ticket, new ScanMachine.Parameters(operation, listQuorum(list, target), reachable), now);
             case ClientOperation.Count _ ->
@@ -240,9 +240,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Returns the events of the partition that the operation's session has seen. The result is empty without a
     /// session.
     private VersionVector seenBySession(ClientOperation.OfKey operation) {
-        Safeguard rule = operation.isWrite() ? Safeguard.SUPERSEDE_SESSION_READS : Safeguard.MONOTONIC_SESSION_READS;
+        Safeguard safeguard = operation.isWrite() ? Safeguard.SUPERSEDE_SESSION_READS : Safeguard.MONOTONIC_SESSION_READS;
         return operation instanceof ClientOperation.InSession(_, var seen)
-                        && settings.safeguards().has(rule)
+                        && settings.safeguards().has(safeguard)
                 ? seen
                 : VersionVector.EMPTY;
     }
@@ -271,8 +271,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         int writeQuorum =
                 Math.min(namespace.writeQuorum(), submission.target().voters().size());
         var level = new Level(readQuorum, writeQuorum, namespace.conflict(), true);
-        boolean allReachable = targets.cluster().reachableOf(preferred) == preferred.size();
-        List<NodeId> order = allReachable ? staleReplicas.staleLast(preferred, now) : preferred;
+        boolean allReachable = targets.cluster().countReachable(preferred) == preferred.size();
+        List<NodeId> order = allReachable ? staleReplicas.withStaleLast(preferred, now) : preferred;
         var request = new ReadRequest(key, level, namespace.repair(), order, allReachable, submission.seen());
         return new ReadMachine(submission.target(), submission.ticket(), request, settings);
     }
@@ -280,14 +280,14 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Returns how many replicas must reply for one page of a scan. A page may contain keys of all namespaces. So
     /// unless the operation has its own read quorum, it needs the greatest read quorum of any namespace.
     private int listQuorum(ClientOperation.List list, Target target) {
-        boolean asksEnough = settings.safeguards().has(Safeguard.LIST_FROM_ENOUGH);
-        int wanted = Math.min(list.readQuorum(), target.voters().size());
-        return wanted > 0 ? wanted : asksEnough ? targets.readQuorumMax(target) : 1;
+        boolean usesFullQuorum = settings.safeguards().has(Safeguard.LIST_FROM_ENOUGH);
+        int requestedQuorum = Math.min(list.readQuorum(), target.voters().size());
+        return requestedQuorum > 0 ? requestedQuorum : usesFullQuorum ? targets.readQuorumMax(target) : 1;
     }
 
     private void scan(Target target, Ticket ticket, ScanMachine.Parameters scan, Now now) {
         boolean isPage = scan.operation() instanceof ClientOperation.List;
-        if (isPage && !targets.canReach(scan.needed(), target)) {
+        if (isPage && !targets.canReach(scan.quorum(), target)) {
             ticket.fail(Failure.TOO_FEW_OWNERS, out);
         } else {
             start(target, new ScanMachine(target, ticket, scan, settings), now);
@@ -295,16 +295,16 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     }
 
     /// Starts a read for each key on which the replicas' pages disagree. Each read uses the same quorum as the scan.
-    private void readUncertainKeys(ScanMachine page, Now now) {
-        for (Key key : page.takeUncertainKeys()) {
-            Ticket ticket = page.ticketOf(key);
+    private void readUncertainKeys(ScanMachine scanMachine, Now now) {
+        for (Key key : scanMachine.takeUncertainKeys()) {
+            Ticket ticket = scanMachine.ticketOf(key);
             if (scanReads.isFull()) {
                 ticket.fail(Failure.OVERLOADED, out);
                 return;
             }
             Target target = targets.of(targets.cluster().partitionOf(key), scanReads.nextCorrelation());
             Submission submission = new Submission(target, ticket, VersionVector.EMPTY);
-            start(scanReads, target, newReadMachine(submission, key, page.needed(), targets.inOrder(target), now), now);
+            start(scanReads, target, newReadMachine(submission, key, scanMachine.quorum(), targets.inPreferenceOrder(target), now), now);
         }
     }
 
@@ -327,7 +327,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private Level levelOf(ClientOperation.OfKey put, Target target) {
         Namespace namespace = namespaces.of(put.key());
         int writeQuorum = targets.writeQuorum(put, target);
-        boolean pushes = namespace.pushes(writeQuorum) || target.isLeaving();
+        boolean pushes = namespace.replicatesBeforeReply(writeQuorum) || target.isLeaving();
         return new Level(targets.readQuorum(put, target), writeQuorum, namespace.conflict(), pushes);
     }
 
@@ -338,41 +338,41 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Forwards an operation to another replica. Fails the operation instead if it was already forwarded once, or if
     /// no other replica is reachable.
     ///
-    /// @param otherwise the failure to report if the operation cannot be forwarded
-    private void forward(Target target, Ticket ticket, ClientOperation.OfKey operation, Failure otherwise, Now now) {
-        List<NodeId> others = targets.reachableOthers(target);
-        if (ticket.isForwarded() || others.isEmpty()) {
-            ticket.fail(otherwise, out);
+    /// @param fallbackFailure the failure to report if the operation cannot be forwarded
+    private void forward(Target target, Ticket ticket, ClientOperation.OfKey operation, Failure fallbackFailure, Now now) {
+        List<NodeId> otherReplicas = targets.reachableOthers(target);
+        if (ticket.isForwarded() || otherReplicas.isEmpty()) {
+            ticket.fail(fallbackFailure, out);
         } else {
-            forward(target, ticket, new ForwardMachine.Route(others, false), operation, now);
+            forward(target, ticket, new ForwardMachine.Route(otherReplicas, false), operation, now);
         }
     }
 
     private void forward(
             Target target, Ticket ticket, ForwardMachine.Route route, ClientOperation.OfKey operation, Now now) {
         var message =
-                forwards.next(target.correlation(), operation, ticket.trace().isDetailed());
+                forwards.newMessage(target.correlation(), operation, ticket.trace().isDetailed());
         start(
                 target,
                 new ForwardMachine(
-                        route, ticket, message, node -> targets.cluster().startOf(node)),
+                        route, ticket, message, node -> targets.cluster().processIdOf(node)),
                 now);
     }
 
     /// Forwards a write that the local replica refused for a reason specific to this node, such as a full disk. If
     /// too few other replicas are reachable, the write fails here. Forwarding it would turn "not executed" into
     /// "outcome unknown".
-    private void forward(WriteMachine write, Failure refused, Now now) {
+    private void forward(WriteMachine write, Failure refusal, Now now) {
         ClientOperation.OfKey put = write.operation();
         Target target = targets.of(put, requests.nextCorrelation());
-        int needed = targets.writeQuorum(put, target);
+        int writeQuorum = targets.writeQuorum(put, target);
         // A replica with a wrong clock cannot create events, but it can store the events of other nodes.
-        int availableReplicas = targets.reachableOthers(target).size() + (refused == Failure.CLOCK_AHEAD ? 1 : 0);
+        int availableReplicas = targets.reachableOthers(target).size() + (refusal == Failure.CLOCK_AHEAD ? 1 : 0);
         boolean mayForward = settings.safeguards().has(Safeguard.FORWARD_REFUSED_WRITE);
-        if (!mayForward || availableReplicas < needed || !write.ticket().hasTimeLeft(now)) {
-            write.ticket().fail(refused, out);
+        if (!mayForward || availableReplicas < writeQuorum || !write.ticket().hasTimeLeft(now)) {
+            write.ticket().fail(refusal, out);
         } else {
-            forward(target, write.ticket(), put, refused, now);
+            forward(target, write.ticket(), put, refusal, now);
         }
     }
 
@@ -404,7 +404,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                     && machine.operation() instanceof ClientOperation.OfKey operation) {
                 Target target = targets.of(operation, requests.nextCorrelation());
                 Submission submission = new Submission(target, machine.ticket(), seenBySession(operation));
-                execute(operation, submission, targets.inOrder(target), now);
+                execute(operation, submission, targets.inPreferenceOrder(target), now);
             }
         }
     }
@@ -437,7 +437,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         for (RequestTable table : tables) {
             RequestMachine machine = table.find(replied.reply().correlation());
             if (machine != null && !machine.isDone()) {
-                deliverReply(table, machine, replied, now);
+                dispatchReply(table, machine, replied, now);
                 return;
             }
         }
@@ -445,7 +445,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Passes a reply to its request, and then starts any follow-up work: reads for a scan, forwarding a refused
     /// write, or continuing in a new epoch.
-    private void deliverReply(RequestTable table, RequestMachine machine, CoordinatorInput.Replied replied, Now now) {
+    private void dispatchReply(RequestTable table, RequestMachine machine, CoordinatorInput.Replied replied, Now now) {
         Ticket ticket = machine.ticket();
         long correlation = replied.reply().correlation();
         if (ticket != null) {
@@ -453,8 +453,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
         out.setTrace(ticket == null ? null : ticket.trace());
         table.deliverReply(machine, replied, limits, now, out);
-        if (machine instanceof ScanMachine page) {
-            readUncertainKeys(page, now);
+        if (machine instanceof ScanMachine scanMachine) {
+            readUncertainKeys(scanMachine, now);
         } else if (machine instanceof ReadMachine read && read.isDone()) {
             staleReplicas.observe(read.replies(), now);
         } else if (machine instanceof WriteMachine && ticket != null && machine.isDone()) {
@@ -465,8 +465,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             forward(write, write.localRefusal(), now);
         } else if (ticket != null && ticket.scanRead() != null) {
             // This read belongs to a scan, and may have been the last one that the scan was waiting for.
-            ScanMachine page = ticket.scanRead().scanMachine();
-            removeIfDone(requests, page.correlation(), page);
+            ScanMachine scanMachine = ticket.scanRead().scanMachine();
+            removeIfDone(requests, scanMachine.correlation(), scanMachine);
         } else if (replied.reply() instanceof ReplicaReply.StaleEpoch && isOutdated(machine, now)) {
             continueInCurrentEpoch(machine, now);
         }

@@ -36,23 +36,23 @@ final class ForwardMachine implements RequestMachine {
     private final Route route;
     private final Ticket ticket;
     private final PeerMessage.Forward forward;
-    private final ToLongFunction<NodeId> startOf;
+    private final ToLongFunction<NodeId> processIdOf;
     /// The number of replicas that have been asked.
-    private int asked;
+    private int askedCount;
     /// Identifies the process of the replica that was asked last. The number changes if that node restarts.
-    private long askedProcess;
+    private long askedProcessId;
     private boolean mustExecuteLocally;
 
     /// Whether all nodes have been asked and the last one replied "try again" while a replica was moving. The nodes
     /// may not be replicas any more, so the operation must be submitted again.
-    private boolean isMisdirected;
+    private boolean needsResubmit;
 
     /// Creates the request. Nothing is sent until [#begin] is called.
     ///
-    /// @param startOf returns a number that identifies the running process of a node, or [ClusterState#SILENT] if
+    /// @param processIdOf returns a number that identifies the running process of a node, or [ClusterState#SILENT] if
     ///     the node is not responding
-    ForwardMachine(Route route, Ticket ticket, PeerMessage.Forward forward, ToLongFunction<NodeId> startOf) {
-        this.startOf = startOf;
+    ForwardMachine(Route route, Ticket ticket, PeerMessage.Forward forward, ToLongFunction<NodeId> processIdOf) {
+        this.processIdOf = processIdOf;
         this.route = route;
         this.ticket = ticket;
         this.forward = forward;
@@ -60,18 +60,18 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        askNext(now, out);
+        forwardToNextReplica(now, out);
     }
 
-    private void askNext(Now now, Outputs<Outcome> out) {
+    private void forwardToNextReplica(Now now, Outputs<Outcome> out) {
         int timeoutMillis = ticket.remainingMillis(now);
-        NodeId next = route.replicas().get(asked++);
-        askedProcess = startOf.applyAsLong(next);
-        out.send(next, forward.withTimeout(timeoutMillis), timeoutMillis);
+        NodeId replica = route.replicas().get(askedCount++);
+        askedProcessId = processIdOf.applyAsLong(replica);
+        out.send(replica, forward.withTimeout(timeoutMillis), timeoutMillis);
     }
 
     @Override
-    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+    public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         // This machine sends no requests to replicas. It asks other coordinators, whose results have a separate
         // method below.
     }
@@ -80,17 +80,17 @@ final class ForwardMachine implements RequestMachine {
     ///
     /// @param isMoving whether the other nodes may be in another epoch of the partition
     void onResult(NodeId from, Outcome outcome, boolean isMoving, Now now, Outputs<Outcome> out) {
-        if (isDone() || isMisdirected || !(from.equals(current()) || isLateRead(outcome))) {
+        if (isDone() || needsResubmit || !(from.equals(currentReplica()) || isLateRead(outcome))) {
             return;
         }
-        boolean mayTryElsewhere =
+        boolean mayTryOtherNode =
                 ticket.hasTimeLeft(now) && outcome instanceof Outcome.Failed(var failure) && failure.isSpecificToNode();
-        if (mayTryElsewhere && asked < route.replicas().size()) {
-            askNext(now, out);
-        } else if (mayTryElsewhere && route.fallsBackToLocal()) {
+        if (mayTryOtherNode && askedCount < route.replicas().size()) {
+            forwardToNextReplica(now, out);
+        } else if (mayTryOtherNode && route.fallsBackToLocal()) {
             mustExecuteLocally = true;
-        } else if (mayTryElsewhere && isMoving && outcome.equals(new Outcome.Failed(Failure.TRY_AGAIN))) {
-            isMisdirected = true;
+        } else if (mayTryOtherNode && isMoving && outcome.equals(new Outcome.Failed(Failure.TRY_AGAIN))) {
+            needsResubmit = true;
         } else {
             ticket.answer(outcome, out);
         }
@@ -100,11 +100,11 @@ final class ForwardMachine implements RequestMachine {
     /// finishes it, even if the epoch changes.
     @Override
     public boolean maySwitchEpoch() {
-        return isMisdirected;
+        return needsResubmit;
     }
 
-    private NodeId current() {
-        return route.replicas().get(asked - 1);
+    private NodeId currentReplica() {
+        return route.replicas().get(askedCount - 1);
     }
 
     /// Returns whether the outcome is the successful result of a read. Such a result is valid even if it arrives
@@ -115,25 +115,25 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public void tick(Now now, Outputs<Outcome> out) {
-        if (isMisdirected || !isSilent()) {
+        if (needsResubmit || !isSilent()) {
             return;
         }
         if (forward.operation().isWrite()) {
             // The silent node may still execute the write, so it must not be sent to another node.
             end(now, out);
-        } else if (asked < route.replicas().size() && ticket.hasTimeLeft(now)) {
-            askNext(now, out);
+        } else if (askedCount < route.replicas().size() && ticket.hasTimeLeft(now)) {
+            forwardToNextReplica(now, out);
         }
     }
 
     /// Returns whether the node that was asked last has become silent or has restarted.
     private boolean isSilent() {
-        return askedProcess == ClusterState.SILENT || startOf.applyAsLong(current()) != askedProcess;
+        return askedProcessId == ClusterState.SILENT || processIdOf.applyAsLong(currentReplica()) != askedProcessId;
     }
 
     @Override
     public void end(Now now, Outputs<Outcome> out) {
-        ticket.fail(forward.operation().isWrite() && !isMisdirected ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
+        ticket.fail(forward.operation().isWrite() && !needsResubmit ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
     }
 
     /// Returns whether this node must execute the operation, because no other node did. In that case this machine is

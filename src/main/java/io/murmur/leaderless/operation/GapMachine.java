@@ -35,7 +35,7 @@ final class GapMachine implements RequestMachine {
         this.notice = new ReplicaRequest.FillVoid(target.routing(0), gap.actor(), gap.from(), gap.to());
         List<NodeId> replicas = target.replicas();
         this.poll = new Poll(
-                replicas, replicas.size(), RetryPolicy.fixedInterval(limits.resendMillis(), limits.voidAttemptsMax()));
+                replicas, replicas.size(), RetryPolicy.fixedInterval(limits.resendMillis(), limits.gapNoticeAttemptsMax()));
         // The local replica has reported the gap, so it needs no notice.
         poll.agree(target.self());
     }
@@ -47,14 +47,14 @@ final class GapMachine implements RequestMachine {
 
     private void send(Now now, Outputs<Outcome> out) {
         if (maySend.getAsBoolean()) {
-            poll.ask(notice, now, out);
+            poll.send(notice, now, out);
         } else {
-            poll.pass(now);
+            poll.postponeRetry(now);
         }
     }
 
     @Override
-    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+    public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (reply instanceof ReplicaReply.Stored) {
             poll.agree(from);
         }

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// Executes one read: asks R of the N replicas and merges their objects. [CoordinatorMachine] creates one instance
 /// per read.
 ///
-/// If the objects differ, enough replicas ([Level#holders]) must hold the merged object before the client gets it.
-/// This is *blocking read repair*. With 2R > N, it ensures that a later read never returns an older state.
+/// If the objects differ, enough replicas ([Level#requiredHolders]) must hold the merged object before the client gets
+/// it. This is *blocking read repair*. With 2R > N, it ensures that a later read never returns an older state.
 ///
 /// 1. Ask R replicas. If they agree, reply to the client.
 /// 2. If they differ, ask the other replicas. If enough replicas already hold the merged object, reply. The outdated
@@ -60,19 +60,19 @@ final class ReadMachine implements RequestMachine {
     private final Level level;
     /// The number of replicas that must hold the merged object if the replies differ. It is 0 if the read does not
     /// wait for repairs.
-    private final int needed;
+    private final int requiredHolders;
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
-    private final ObjectMerge merge;
+    private final ObjectMerge objectMerge;
     private ReadRound replies;
     /// The objects that were received in the previous round of read requests.
     private List<StoredObject> previousObjects = List.of();
     /// The repair in progress, or null while the read is still collecting replies.
-    private @Nullable RepairRound repairing;
+    private @Nullable RepairRound repairRound;
     /// Whether the read may ask more than R replicas, in the hope that this makes a repair unnecessary.
     private boolean mayAskExtraReplicas;
     /// Whether the read is waiting for these additional replicas.
-    private boolean asksExtraReplicas;
+    private boolean awaitsExtraReplicas;
     /// Whether the objects of fallback nodes count. It becomes false when a replica refuses the merged object because
     /// it has purged that object. Fallback nodes do not learn of purges.
     private boolean trustsFallbacks = true;
@@ -84,13 +84,13 @@ final class ReadMachine implements RequestMachine {
         this.ticket = ticket;
         this.request = request;
         this.level = request.level();
-        boolean waits =
+        boolean waitsForRepair =
                 request.repair() == ReadRepair.BLOCKING && target.fallbacks().isEmpty();
-        this.needed = waits ? level.holders(target.voters().size()) : 0;
+        this.requiredHolders = waitsForRepair ? level.requiredHolders(target.voters().size()) : 0;
         this.limits = settings.limits();
         this.safeguards = settings.safeguards();
-        this.merge = new ObjectMerge(safeguards);
-        this.replies = new ReadRound(0, target, request, limits.unaskedBytesMax(), merge);
+        this.objectMerge = new ObjectMerge(safeguards);
+        this.replies = new ReadRound(0, target, request, limits.inlineObjectBytesMax(), objectMerge);
         this.mayAskExtraReplicas = request.allReachable() && target.fallbacks().isEmpty();
     }
 
@@ -106,11 +106,11 @@ final class ReadMachine implements RequestMachine {
     }
 
     private int phase() {
-        return replies.number() + (repairing == null ? 0 : 1);
+        return replies.number() + (repairRound == null ? 0 : 1);
     }
 
     @Override
-    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+    public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (!target.belongsToPhase(reply.correlation(), phase())
                 || !target.replicas().contains(from)) {
             return;
@@ -125,12 +125,12 @@ final class ReadMachine implements RequestMachine {
             case ReplicaReply.HeldBehind(_, var object) -> onObject(from, object, true, now, out);
             case ReplicaReply.HeldDigest(_, var digest) -> {
                 if (replies.addDigest(from, digest)) {
-                    compare(now, out);
+                    evaluateReplies(now, out);
                 }
             }
-            case ReplicaReply.Stored(_, var beyond) -> countHolder(from, beyond, now, out);
+            case ReplicaReply.Stored(_, var extraState) -> onRepairStored(from, extraState, now, out);
             case ReplicaReply.Refused(_, var reason)
-            when reason == Refusal.SEEN_BEFORE && repairing != null && repairing.recordPurged(from) -> {
+            when reason == Refusal.SEEN_BEFORE && repairRound != null && repairRound.recordPurged(from) -> {
                 // If the object was lost rather than deleted, anti-entropy detects that. The replica then accepts the
                 // object when it is sent again.
                 if (mayRestart()) {
@@ -140,8 +140,8 @@ final class ReadMachine implements RequestMachine {
             case ReplicaReply.Refused(_, var reason)
             when reason == Refusal.DISK_FULL
                     && ticket.scanRead() != null
-                    && repairing != null
-                    && !repairing.awaitsRequiredReplica() -> finish(out);
+                    && repairRound != null
+                    && !repairRound.awaitsRequiredReplica() -> finish(out);
             case ReplicaReply.Refused(_, var reason) -> {
                 trustsFallbacks &= isFallback || reason != Refusal.SEEN_BEFORE;
                 onRefusal(from, now, out);
@@ -154,19 +154,19 @@ final class ReadMachine implements RequestMachine {
 
     private void onObject(NodeId from, StoredObject object, boolean isBehind, Now now, Outputs<Outcome> out) {
         replies.addObject(from, object, isBehind);
-        compare(now, out);
+        evaluateReplies(now, out);
     }
 
     /// Turns to the other replicas after one has refused. The cause, such as a full disk, may affect only one node.
     private void onRefusal(NodeId from, Now now, Outputs<Outcome> out) {
-        if (repairing == null) {
+        if (repairRound == null) {
             if (!stopAskingExtraReplicas(now, out)) {
-                askUpTo(replies.asked() + 1, now, out);
+                askUpTo(replies.askedCount() + 1, now, out);
             }
-        } else if (repairing.isRequired(from)) {
+        } else if (repairRound.isRequired(from)) {
             restart(now, out);
-        } else if (!repairing.isSentToAll()) {
-            repairing.sendToAll(out);
+        } else if (!repairRound.isSentToAll()) {
+            repairRound.sendToAll(out);
         }
     }
 
@@ -179,24 +179,24 @@ final class ReadMachine implements RequestMachine {
             ticket.fail(Failure.TRY_AGAIN, out);
             return;
         }
-        repairing = null;
+        repairRound = null;
         previousObjects = replies.objects();
-        replies = new ReadRound(replies.number() + 2, target, request, limits.unaskedBytesMax(), merge);
-        asksExtraReplicas = false;
+        replies = new ReadRound(replies.number() + 2, target, request, limits.inlineObjectBytesMax(), objectMerge);
+        awaitsExtraReplicas = false;
         begin(now, out);
     }
 
     /// Compares the replies received so far, and chooses the next step: wait, ask more replicas, repair, or reply.
-    private void compare(Now now, Outputs<Outcome> out) {
-        if (repairing != null || replies.quorum() < level.readQuorum()) {
+    private void evaluateReplies(Now now, Outputs<Outcome> out) {
+        if (repairRound != null || replies.quorum() < level.readQuorum()) {
             return;
         }
         // No replica so far has all events that the session has seen, so ask one more.
         if (replies.areAllBehind() && replies.count() < target.replicas().size()) {
-            askUpTo(replies.asked() + 1, now, out);
+            askUpTo(replies.askedCount() + 1, now, out);
             return;
         }
-        if (replies.areAllBehind() && target.awaitsRows() && safeguards.has(Safeguard.WAIT_FOR_LEAVING_REPLICA)) {
+        if (replies.areAllBehind() && target.awaitsHandoff() && safeguards.has(Safeguard.WAIT_FOR_LEAVING_REPLICA)) {
             // The missing events may still be on a replica that is leaving, so keep waiting.
             return;
         }
@@ -209,10 +209,10 @@ final class ReadMachine implements RequestMachine {
         // A value of this round was superseded in the previous round. It may be a deleted value that has come back.
         if (previousObjects.stream().anyMatch(replies::hasValueSupersededIn)) {
             restart(now, out);
-        } else if (replies.holders() == replies.count() || !safeguards.has(Safeguard.READ_REPAIR)) {
+        } else if (replies.holderCount() == replies.count() || !safeguards.has(Safeguard.READ_REPAIR)) {
             finish(out);
         } else if (mayAskExtraReplicas && replies.count() < request.preferred().size() && !mayReplyWithoutRepair()) {
-            asksExtraReplicas = true;
+            awaitsExtraReplicas = true;
             askUpTo(request.preferred().size(), now, out);
         } else {
             repair(now, out);
@@ -222,12 +222,12 @@ final class ReadMachine implements RequestMachine {
     /// Returns whether the client may get the merged object without waiting for a repair.
     private boolean mayReplyWithoutRepair() {
         return isHeldByQuorum()
-                || (replies.quorumOfHolders() >= needed
+                || (replies.quorumOfHolders() >= requiredHolders
                         && target.replicas().stream().noneMatch(this::mayHavePurged));
     }
 
     private boolean isHeldByQuorum() {
-        return target.fallbacks().isEmpty() && replies.quorumOfHolders() >= Math.max(needed, level.readQuorum());
+        return target.fallbacks().isEmpty() && replies.quorumOfHolders() >= Math.max(requiredHolders, level.readQuorum());
     }
 
     /// Returns whether the replica may have purged a delete of a merged value. Only the first round checks this (step
@@ -241,11 +241,11 @@ final class ReadMachine implements RequestMachine {
     /// @return false if the read was not waiting for additional replicas
     private boolean stopAskingExtraReplicas(Now now, Outputs<Outcome> out) {
         mayAskExtraReplicas = false;
-        if (!asksExtraReplicas) {
+        if (!awaitsExtraReplicas) {
             return false;
         }
-        asksExtraReplicas = false;
-        compare(now, out);
+        awaitsExtraReplicas = false;
+        evaluateReplies(now, out);
         return true;
     }
 
@@ -253,8 +253,8 @@ final class ReadMachine implements RequestMachine {
         var routing = target.routing(replies.number() + 1);
         var repair = new ReplicaRequest.Merge(routing, request.key(), replies.merged(), List.of());
         RepairRound round = new RepairRound(
-                target, repair, replies, needed, replica -> !isHeldByQuorum() && mayHavePurged(replica));
-        repairing = round;
+                target, repair, replies, requiredHolders, replica -> !isHeldByQuorum() && mayHavePurged(replica));
+        repairRound = round;
         if (request.repair() != ReadRepair.OFF) {
             round.send(out);
         } else if (round.awaitsRequiredReplica()) {
@@ -264,9 +264,9 @@ final class ReadMachine implements RequestMachine {
         finishIfHeld(round, out);
     }
 
-    private void countHolder(NodeId from, StoredObject beyond, Now now, Outputs<Outcome> out) {
-        RepairRound round = repairing;
-        if (round != null && round.recordStored(from, beyond)) {
+    private void onRepairStored(NodeId from, StoredObject extraState, Now now, Outputs<Outcome> out) {
+        RepairRound round = repairRound;
+        if (round != null && round.recordStored(from, extraState)) {
             finishIfHeld(round, out);
         } else if (round != null) {
             restart(now, out);
@@ -285,7 +285,7 @@ final class ReadMachine implements RequestMachine {
 
     @Override
     public boolean isQuorumUnreachable(Predicate<NodeId> isReachable) {
-        return repairing != null ? !repairing.canBeHeld(isReachable) : !replies.canReachQuorum(isReachable);
+        return repairRound != null ? !repairRound.canBeHeld(isReachable) : !replies.canReachQuorum(isReachable);
     }
 
     @Override
@@ -298,16 +298,16 @@ final class ReadMachine implements RequestMachine {
     /// Handles late replies: asks all replicas that have not replied, or resends the merged object.
     private void retry(Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(limits.resendMillis());
-        if (repairing != null && repairing.awaitsRequiredReplica()) {
+        if (repairRound != null && repairRound.awaitsRequiredReplica()) {
             restart(now, out);
             return;
         }
-        if (repairing != null) {
-            repairing.sendToAll(out);
+        if (repairRound != null) {
+            repairRound.sendToAll(out);
             return;
         }
         if (!stopAskingExtraReplicas(now, out)) {
-            replies.askSilent(ticket.remainingMillis(now), out);
+            replies.askUnanswered(ticket.remainingMillis(now), out);
         }
     }
 

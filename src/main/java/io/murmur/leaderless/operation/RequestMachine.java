@@ -18,7 +18,7 @@ sealed interface RequestMachine
     void begin(Now now, Outputs<Outcome> out);
 
     /// Handles a replica's reply to this request. It is not called after the request is done.
-    void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out);
+    void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out);
 
     /// Handles a timer tick. Ends the request if its deadline has passed or too few replicas are reachable, and
     /// otherwise calls [#tick].

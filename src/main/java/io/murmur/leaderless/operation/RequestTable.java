@@ -28,7 +28,7 @@ final class RequestTable {
 
     private static final int INDEX_SHIFT = Target.PHASE_BITS;
     private static final int GENERATION_SHIFT = INDEX_SHIFT + 16;
-    private static final long GENERATION_MASK = (1L << (Long.SIZE - DialogueTable.ASKER_BITS - GENERATION_SHIFT)) - 1;
+    private static final long GENERATION_MASK = (1L << (Long.SIZE - DialogueTable.REQUESTER_BITS - GENERATION_SHIFT)) - 1;
 
     private final long requester;
     private final @Nullable RequestMachine[] machines;
@@ -37,13 +37,13 @@ final class RequestTable {
     private final int[] free;
     private int freeCount;
     /// The index from which all entries of [#machines] are unused.
-    private int end;
+    private int usedEnd;
     /// The sum of [RequestMachine#heldBytes] over all requests in the table.
     private long heldBytes;
 
     /// Creates an empty table.
     ///
-    /// @param requester identifies this table in its correlation ids, see [DialogueTable#askerOf]
+    /// @param requester identifies this table in its correlation ids, see [DialogueTable#requesterOf]
     RequestTable(int capacity, long requester) {
         Invariant.check(capacity > 0 && capacity <= CAPACITY_MAX, "the capacity of a request table must be 1 to 65536");
         this.requester = DialogueTable.prefixOf(requester);
@@ -77,7 +77,7 @@ final class RequestTable {
     void add(RequestMachine machine) {
         int index = free[--freeCount];
         machines[index] = machine;
-        end = Math.max(end, index + 1);
+        usedEnd = Math.max(usedEnd, index + 1);
     }
 
     /// Returns the request to which a reply belongs, or null if that request has ended.
@@ -85,8 +85,8 @@ final class RequestTable {
     RequestMachine find(long correlation) {
         int index = (int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1);
         // Clear the phase bits. Comparing the rest also checks the table and the generation.
-        long phaseless = correlation >>> INDEX_SHIFT << INDEX_SHIFT;
-        return index < machines.length && correlation(index) == phaseless ? machines[index] : null;
+        long withoutPhase = correlation >>> INDEX_SHIFT << INDEX_SHIFT;
+        return index < machines.length && correlation(index) == withoutPhase ? machines[index] : null;
     }
 
     /// Passes a reply to its request, within the memory limit for reads.
@@ -101,16 +101,16 @@ final class RequestTable {
             Now now,
             Outputs<Outcome> out) {
         long bytes = replied.reply().objectBytes();
-        boolean isAlone = heldBytes == machine.heldBytes();
+        boolean isOnlyHolder = heldBytes == machine.heldBytes();
         boolean fitsInMemory =
-                bytes <= 2L * limits.unaskedBytesMax() || isAlone || heldBytes + bytes <= limits.readBytesMax();
+                bytes <= 2L * limits.inlineObjectBytesMax() || isOnlyHolder || heldBytes + bytes <= limits.readBytesMax();
         Ticket ticket = machine.ticket();
         if (machine instanceof ReadMachine && ticket != null && !fitsInMemory) {
             ticket.fail(Failure.OVERLOADED, out);
         } else {
-            long before = machine.heldBytes();
-            machine.on(replied.from(), replied.reply(), now, out);
-            heldBytes += machine.heldBytes() - before;
+            long previousBytes = machine.heldBytes();
+            machine.onReply(replied.from(), replied.reply(), now, out);
+            heldBytes += machine.heldBytes() - previousBytes;
         }
     }
 
@@ -130,7 +130,7 @@ final class RequestTable {
     /// Passes every request to `visitor`, in the order of their indexes. Removes each request that is done after the
     /// visit.
     void sweep(Consumer<RequestMachine> visitor) {
-        for (int index = 0; index < end; index++) {
+        for (int index = 0; index < usedEnd; index++) {
             RequestMachine machine = machines[index];
             if (machine != null) {
                 visitor.accept(machine);
@@ -139,8 +139,8 @@ final class RequestTable {
                 }
             }
         }
-        while (end > 0 && machines[end - 1] == null) {
-            end--;
+        while (usedEnd > 0 && machines[usedEnd - 1] == null) {
+            usedEnd--;
         }
     }
 }

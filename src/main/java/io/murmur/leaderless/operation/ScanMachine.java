@@ -40,21 +40,21 @@ final class ScanMachine implements RequestMachine {
     private final Map<NodeId, ReplicaReply.RowsListed> pages = new TreeMap<>();
     /// The keys that were read and turned out to have no value.
     private final Set<Key> keysWithoutValue = new TreeSet<>();
-    private @Nullable MergedPage merged;
+    private @Nullable MergedPage mergedPage;
     private List<Key> uncertainKeys = List.of();
     private boolean isAbandoned;
     /// The number of reads of single keys that have not finished.
     private int pendingReads;
-    private int next;
+    private int nextReplicaIndex;
     private long retryNanos;
     private long wallMillis;
 
     /// The parameters of a scan.
     ///
     /// @param operation a [ClientOperation.List] or a [ClientOperation.Count]
-    /// @param needed the number of replicas that must reply, which is 1 for a count
+    /// @param quorum the number of replicas that must reply, which is 1 for a count
     /// @param preferred the replicas in the order in which they are asked, with the reachable ones first
-    record Parameters(ClientOperation operation, int needed, List<NodeId> preferred) {}
+    record Parameters(ClientOperation operation, int quorum, List<NodeId> preferred) {}
 
     ScanMachine(Target target, Ticket ticket, Parameters parameters, CoordinatorSettings settings) {
         this.target = target;
@@ -68,11 +68,11 @@ final class ScanMachine implements RequestMachine {
     public void begin(Now now, Outputs<Outcome> out) {
         wallMillis = now.wallMillis();
         // While a replica moves, the quorum must hold among both the old and the new replicas, so ask one more.
-        int beyondQuorum = target.voters().isJoint() ? 1 : 0;
+        int extraReplicas = target.voters().isJoint() ? 1 : 0;
         for (int asked = 0;
                 asked
                         < Math.min(
-                                parameters.needed() + beyondQuorum,
+                                parameters.quorum() + extraReplicas,
                                 parameters.preferred().size());
                 asked++) {
             askNext(now, out);
@@ -83,11 +83,11 @@ final class ScanMachine implements RequestMachine {
         retryNanos = now.nanosAfterMillis(limits.resendMillis());
         List<NodeId> preferred = parameters.preferred();
         // Go round the list, and skip the replicas that have already sent their page.
-        while (pages.containsKey(preferred.get(next % preferred.size()))) {
-            next++;
+        while (pages.containsKey(preferred.get(nextReplicaIndex % preferred.size()))) {
+            nextReplicaIndex++;
         }
-        NodeId replica = preferred.get(next % preferred.size());
-        next++;
+        NodeId replica = preferred.get(nextReplicaIndex % preferred.size());
+        nextReplicaIndex++;
         ReplicaRequest request = switch (parameters.operation()) {
             case ClientOperation.List(_, var fromHash, var limit, var database, _) ->
                 new ReplicaRequest.ListRows(target.routing(0), fromHash, limit, wallMillis, database);
@@ -99,20 +99,20 @@ final class ScanMachine implements RequestMachine {
     }
 
     @Override
-    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (merged != null || !target.replicas().contains(from)) {
+    public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        if (mergedPage != null || !target.replicas().contains(from)) {
             return;
         }
         switch (reply) {
             case ReplicaReply.RowsListed page -> {
                 pages.put(from, page);
-                if (target.voters().count(pages::containsKey) >= parameters.needed()) {
-                    merge(out);
+                if (target.voters().count(pages::containsKey) >= parameters.quorum()) {
+                    mergePages(out);
                 }
             }
             case ReplicaReply.Counted(_, var keys) -> ticket.answer(new Outcome.Counted(keys), out);
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> {
-                if (next < parameters.preferred().size()) {
+                if (nextReplicaIndex < parameters.preferred().size()) {
                     askNext(now, out);
                 }
             }
@@ -120,26 +120,26 @@ final class ScanMachine implements RequestMachine {
         }
     }
 
-    private void merge(Outputs<Outcome> out) {
+    private void mergePages(Outputs<Outcome> out) {
         MergedPage page = MergedPage.of(List.copyOf(pages.values()), UNCERTAIN_KEYS_MAX);
-        merged = page;
+        mergedPage = page;
         if (readsUncertainKeys) {
             uncertainKeys = page.uncertainKeys();
             pendingReads = uncertainKeys.size();
         }
-        finishIfRead(page, out);
+        finishIfAllKeysRead(page, out);
     }
 
     /// Returns the keys that must be read because the replicas disagree on them. Each key is returned only once.
     List<Key> takeUncertainKeys() {
-        List<Key> taken = uncertainKeys;
+        List<Key> keys = uncertainKeys;
         uncertainKeys = List.of();
-        return taken;
+        return keys;
     }
 
     /// Returns the number of replicas that must reply to the scan, and to each read of a single key.
-    int needed() {
-        return parameters.needed();
+    int quorum() {
+        return parameters.quorum();
     }
 
     long correlation() {
@@ -153,7 +153,7 @@ final class ScanMachine implements RequestMachine {
 
     /// Handles the outcome of the read of one key.
     void onKeyRead(Key key, Outcome outcome, Outputs<Outcome> out) {
-        MergedPage page = merged;
+        MergedPage page = mergedPage;
         if (isDone() || page == null) {
             return;
         }
@@ -165,10 +165,10 @@ final class ScanMachine implements RequestMachine {
             keysWithoutValue.add(key);
         }
         pendingReads--;
-        finishIfRead(page, out);
+        finishIfAllKeysRead(page, out);
     }
 
-    private void finishIfRead(MergedPage page, Outputs<Outcome> out) {
+    private void finishIfAllKeysRead(MergedPage page, Outputs<Outcome> out) {
         if (pendingReads == 0) {
             List<Key> keys = new ArrayList<>(page.keys());
             keys.removeIf(keysWithoutValue::contains);
@@ -178,7 +178,7 @@ final class ScanMachine implements RequestMachine {
 
     @Override
     public void tick(Now now, Outputs<Outcome> out) {
-        if (merged == null && now.hasReached(retryNanos)) {
+        if (mergedPage == null && now.hasReached(retryNanos)) {
             askNext(now, out);
         }
     }

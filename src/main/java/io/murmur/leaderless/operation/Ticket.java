@@ -24,34 +24,34 @@ final class Ticket {
     record ScanRead(ScanMachine scanMachine, Key key) {}
 
     private final @Nullable NodeId forwarder;
-    private final long number;
+    private final long requestId;
     private final long deadlineNanos;
     private final OperationTrace trace;
     private final @Nullable ScanRead scanRead;
-    private boolean answered;
+    private boolean isAnswered;
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
 
     /// Creates the ticket of a client's operation.
     ///
     /// @param forwarder the node that forwarded the operation, or null if the client is connected to this node
-    /// @param number the number that identifies the client's request, or the correlation id of the forwarding node
+    /// @param requestId the number that identifies the client's request, or the correlation id of the forwarding node
     /// @param deadlineNanos the monotonic time at which the client stops waiting for the outcome
     /// @param trace records how long each step of the request takes
-    Ticket(@Nullable NodeId forwarder, long number, long deadlineNanos, OperationTrace trace) {
+    Ticket(@Nullable NodeId forwarder, long requestId, long deadlineNanos, OperationTrace trace) {
         this.forwarder = forwarder;
-        this.number = number;
+        this.requestId = requestId;
         this.deadlineNanos = deadlineNanos;
         this.trace = trace;
         this.scanRead = null;
     }
 
     /// Creates the ticket for a read that belongs to a scan. The read shares the deadline and the trace of the scan.
-    Ticket(ScanRead scanRead, Ticket scan) {
+    Ticket(ScanRead scanRead, Ticket scanTicket) {
         this.forwarder = null;
-        this.number = 0;
-        this.deadlineNanos = scan.deadlineNanos;
-        this.trace = scan.trace;
+        this.requestId = 0;
+        this.deadlineNanos = scanTicket.deadlineNanos;
+        this.trace = scanTicket.trace;
         this.scanRead = scanRead;
     }
 
@@ -94,7 +94,7 @@ final class Ticket {
 
     /// Returns whether the outcome has been delivered, or the scan that needed it has ended.
     boolean isOver() {
-        return answered || (scanRead != null && scanRead.scanMachine().isDone());
+        return isAnswered || (scanRead != null && scanRead.scanMachine().isDone());
     }
 
     /// Returns whether there is time left to ask another node. A node that is asked after the deadline could execute
@@ -110,19 +110,19 @@ final class Ticket {
 
     /// Delivers the outcome to the scan, the client or the forwarding node.
     void answer(Outcome outcome, Outputs<Outcome> out) {
-        answered = true;
+        isAnswered = true;
         if (scanRead != null) {
             scanRead.scanMachine().onKeyRead(scanRead.key(), outcome, out);
             return;
         }
         trace.conclude();
         if (forwarder == null) {
-            out.answer(number, outcome);
+            out.answer(requestId, outcome);
         } else {
             out.send(
                     forwarder,
                     new PeerMessage.Forwarded(
-                            number, outcome, trace.path(), trace.isDetailed(), trace.answeredNanos()));
+                            requestId, outcome, trace.path(), trace.isDetailed(), trace.answeredNanos()));
         }
     }
 

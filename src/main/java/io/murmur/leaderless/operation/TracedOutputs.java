@@ -24,8 +24,8 @@ public final class TracedOutputs implements Outputs<Outcome> {
     }
 
     /// Sets the trace in which the following outputs are recorded. Null means that they belong to no operation.
-    public void setTrace(@Nullable OperationTrace next) {
-        trace = next;
+    public void setTrace(@Nullable OperationTrace newTrace) {
+        trace = newTrace;
     }
 
     private Outputs<Outcome> sink() {
@@ -37,12 +37,12 @@ public final class TracedOutputs implements Outputs<Outcome> {
 
     @Override
     public void send(NodeId receiver, Message message, int waitsMillis) {
-        OperationTrace current = trace;
+        OperationTrace currentTrace = trace;
         // The last argument says whether the receiver is another coordinator, rather than a replica.
-        if (current != null && message instanceof ReplicaRequest request) {
-            current.ask(receiver, request.routing().correlation(), false);
-        } else if (current != null && message instanceof PeerMessage.Forward forward) {
-            current.ask(receiver, forward.correlation(), true);
+        if (currentTrace != null && message instanceof ReplicaRequest request) {
+            currentTrace.recordRequest(receiver, request.routing().correlation(), false);
+        } else if (currentTrace != null && message instanceof PeerMessage.Forward forward) {
+            currentTrace.recordRequest(receiver, forward.correlation(), true);
         }
         sink().send(receiver, message, waitsMillis);
     }

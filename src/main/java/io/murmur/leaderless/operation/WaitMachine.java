@@ -24,42 +24,42 @@ final class WaitMachine implements RequestMachine {
     private static final Key ANY_KEY = Key.of("");
 
     private final Ticket ticket;
-    private final ClientOperation.Confirm wanted;
+    private final ClientOperation.Confirm operation;
     private final ReplicaRequest request;
     private final Poll poll;
-    private long endNanos;
+    private long deadlineNanos;
 
-    WaitMachine(Target target, Ticket ticket, ClientOperation.Confirm wanted, ReplicationLimits limits) {
+    WaitMachine(Target target, Ticket ticket, ClientOperation.Confirm operation, ReplicationLimits limits) {
         this.ticket = ticket;
-        this.wanted = wanted;
-        this.request = new ReplicaRequest.ReadAfter(target.routing(0), ANY_KEY, 0, wanted.events());
+        this.operation = operation;
+        this.request = new ReplicaRequest.ReadAfter(target.routing(0), ANY_KEY, 0, operation.events());
         this.poll = new Poll(
                 target.replicas(),
-                Math.min(wanted.replicas(), target.replicas().size()),
+                Math.min(operation.replicas(), target.replicas().size()),
                 new RetryPolicy(limits.tickMillis(), limits.resendMillis(), Integer.MAX_VALUE));
     }
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        endNanos = now.nanosAfterMillis(Math.min(wanted.waitMillis(), ticket.remainingMillis(now)));
-        poll.ask(request, ticket.remainingMillis(now), now, out);
+        deadlineNanos = now.nanosAfterMillis(Math.min(operation.waitMillis(), ticket.remainingMillis(now)));
+        poll.send(request, ticket.remainingMillis(now), now, out);
     }
 
     @Override
-    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+    public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         // A replica that lacks some of the events replies with `HeldBehind` instead.
-        boolean holdsAll = reply instanceof ReplicaReply.Held || reply instanceof ReplicaReply.HeldDigest;
-        if (holdsAll && poll.agree(from) && poll.isEnough()) {
+        boolean hasAllEvents = reply instanceof ReplicaReply.Held || reply instanceof ReplicaReply.HeldDigest;
+        if (hasAllEvents && poll.agree(from) && poll.hasQuorum()) {
             end(now, out);
         }
     }
 
     @Override
     public void tick(Now now, Outputs<Outcome> out) {
-        if (now.hasReached(endNanos)) {
+        if (now.hasReached(deadlineNanos)) {
             end(now, out);
         } else if (poll.tick(now)) {
-            poll.ask(request, ticket.remainingMillis(now), now, out);
+            poll.send(request, ticket.remainingMillis(now), now, out);
         }
     }
 

@@ -89,7 +89,7 @@ final class WriteMachine implements RequestMachine {
 
     private final ReplicationLimits limits;
     private final Safeguards safeguards;
-    private final ObjectMerge merge;
+    private final ObjectMerge objectMerge;
 
     private final WriteAnswer clientReply = new WriteAnswer();
     private Target target;
@@ -103,9 +103,9 @@ final class WriteMachine implements RequestMachine {
     private ReplicaRequest.@Nullable CreateEvent staleEpochCreate;
 
     /// The replication of the latest event. The local replica may not have created that event yet.
-    private Replication event;
+    private Replication replication;
     /// The merged state of the key that the replicas have reported in addition to the event.
-    private StoredObject beyond = StoredObject.ABSENT;
+    private StoredObject extraState = StoredObject.ABSENT;
     /// The kind of attempt under which the first event is created.
     private Attempt firstAttempt;
     /// Whether the second event must revert the first, because the key has another type.
@@ -127,12 +127,12 @@ final class WriteMachine implements RequestMachine {
         this.target = target;
         this.ticket = ticket;
         this.put = put;
-        this.merge = new ObjectMerge(safeguards);
+        this.objectMerge = new ObjectMerge(safeguards);
 
         this.firstAttempt =
                 ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.FORWARDED : Attempt.FIRST;
-        this.event = new Replication(Replication.FIRST, target, needed());
-        this.phase = event;
+        this.replication = new Replication(Replication.FIRST, target, requiredAcks());
+        this.phase = replication;
     }
 
     @Override
@@ -140,7 +140,7 @@ final class WriteMachine implements RequestMachine {
         if (seenBySession.isEmpty()) {
             execute(now, out);
         } else {
-            enter(new CatchUp(target, put.key(), seenBySession, merge), now, out);
+            startPhase(new CatchUp(target, put.key(), seenBySession, objectMerge), now, out);
         }
     }
 
@@ -151,16 +151,16 @@ final class WriteMachine implements RequestMachine {
         if (put.tries() == AttemptCount.AGAIN) {
             lookUp(now, out);
         } else {
-            create(event, put.mutation(), put.past(), now, out);
+            requestEvent(replication, put.mutation(), put.past(), now, out);
         }
     }
 
     private void lookUp(Now now, Outputs<Outcome> out) {
         firstAttempt = Attempt.FIRST;
-        enter(new OperationLookup(target, put, level, safeguards), now, out);
+        startPhase(new OperationLookup(target, put, level, safeguards), now, out);
     }
 
-    private void enter(WritePhase next, Now now, Outputs<Outcome> out) {
+    private void startPhase(WritePhase next, Now now, Outputs<Outcome> out) {
         phase = next;
         send(now, out);
     }
@@ -170,13 +170,13 @@ final class WriteMachine implements RequestMachine {
         phase.send(ticket.remainingMillis(now), now, out);
     }
 
-    private void createFirst(Now now, Outputs<Outcome> out) {
-        create(new Replication(Replication.FIRST, target, needed()), put.mutation(), put.past(), now, out);
+    private void createFirstEvent(Now now, Outputs<Outcome> out) {
+        requestEvent(new Replication(Replication.FIRST, target, requiredAcks()), put.mutation(), put.past(), now, out);
     }
 
     /// Asks the local replica to create the event that `next` will replicate.
-    private void create(Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
-        event = next;
+    private void requestEvent(Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
+        replication = next;
         phase = next;
         boolean isFirst = next.number() == Replication.FIRST;
         Attempt attempt = isFirst ? firstAttempt : mustRevert ? Attempt.REVERT : Attempt.SUPERSEDE;
@@ -187,7 +187,7 @@ final class WriteMachine implements RequestMachine {
 
     /// Returns the number of replicas that must make an event durable. This is W, unless a test has switched the
     /// safeguard off.
-    private int needed() {
+    private int requiredAcks() {
         return safeguards.has(Safeguard.ANSWER_AFTER_W) ? level.writeQuorum() : Math.max(1, level.writeQuorum() - 1);
     }
 
@@ -199,25 +199,25 @@ final class WriteMachine implements RequestMachine {
 
     /// Returns whether this write has created an event, or has found the event of an earlier attempt.
     boolean hasEvent() {
-        return event.isCreated() || event.number() != Replication.FIRST;
+        return replication.isCreated() || replication.number() != Replication.FIRST;
     }
 
     /// Continues the write in another epoch. Call this only if [#hasEvent] is true.
     void resume(Target next, Level nextLevel, Now now, Outputs<Outcome> out) {
         target = next;
         level = nextLevel;
-        event = event.inNewEpoch(next, needed());
+        replication = replication.inNewEpoch(next, requiredAcks());
         ReplicaRequest.CreateEvent refused = staleEpochCreate;
         staleEpochCreate = null;
         if (refused != null) {
-            create(event, refused.mutation(), refused.past(), now, out);
+            requestEvent(replication, refused.mutation(), refused.past(), now, out);
         } else {
-            enter(phase instanceof Learning ? new Learning(next, put.key(), beyond) : event, now, out);
+            startPhase(phase instanceof Learning ? new Learning(next, put.key(), extraState) : replication, now, out);
         }
     }
 
     @Override
-    public void on(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+    public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (!target.belongsToPhase(reply.correlation(), phase.number())) {
             return;
         }
@@ -248,15 +248,15 @@ final class WriteMachine implements RequestMachine {
             // difference. Until then, the request is resent.
             case Learning _ when refusal == Refusal.SEEN_BEFORE -> {}
             case Learning _ when isRefused -> ticket.fail(Failure.UNKNOWN, out);
-            case Learning _ -> createAgain(now, out);
+            case Learning _ -> createSecondEvent(now, out);
             case RefusalCheck check -> onRefusalCheckReply(check, from, reply, now, out);
             case Correction correction when isRefused -> ticket.fail(correction.refusal(), out);
-            case Correction _ -> createFirst(now, out);
+            case Correction _ -> createFirstEvent(now, out);
         }
     }
 
     private static Failure failureOf(@Nullable Refusal refusal) {
-        return refusal == null ? Failure.TRY_AGAIN : Failure.ofCreate(refusal);
+        return refusal == null ? Failure.TRY_AGAIN : Failure.fromCreateRefusal(refusal);
     }
 
     /// Handles a reply to the lookup. When the lookup is complete, replicates the result of the earlier attempt, or
@@ -268,35 +268,35 @@ final class WriteMachine implements RequestMachine {
         switch (lookup.memory()) {
             case SEEN -> {
                 clientReply.existed(lookup.object().isAliveAt(now.wallMillis()));
-                event = new Replication(Replication.REMEMBERED, target, needed());
-                event.markRepeated();
-                ReplicaRequest.Merge whole = whole(lookup.object(), List.of());
-                replicate(whole, VersionVector.EMPTY, now, out);
+                replication = new Replication(Replication.REMEMBERED, target, requiredAcks());
+                replication.markRepeated();
+                ReplicaRequest.Merge wholeObjectMerge = wholeObjectMerge(lookup.object(), List.of());
+                replicate(wholeObjectMerge, VersionVector.EMPTY, now, out);
                 // Replication sends only to the other replicas, but the local replica may lack the earlier attempt
                 // too.
-                out.send(target.self(), whole);
+                out.send(target.self(), wholeObjectMerge);
             }
             case FORGOTTEN -> ticket.fail(Failure.UNKNOWN, out);
-            case NEVER -> createFirst(now, out);
+            case NEVER -> createFirstEvent(now, out);
         }
     }
 
     /// Returns a request that sends the whole object to a replica, as opposed to a delta.
-    private ReplicaRequest.Merge whole(StoredObject object, List<Dot> applied) {
-        return new ReplicaRequest.Merge(target.routing(event.number()), put.key(), object, applied);
+    private ReplicaRequest.Merge wholeObjectMerge(StoredObject object, List<Dot> applied) {
+        return new ReplicaRequest.Merge(target.routing(replication.number()), put.key(), object, applied);
     }
 
     /// Starts to replicate an event that exists at the local replica. Does nothing if the replication has already
     /// started.
     ///
-    /// @param before the context of the key at the local replica before the event, or empty if it is not known
-    private void replicate(ReplicaRequest.Merge whole, VersionVector before, Now now, Outputs<Outcome> out) {
-        if (!event.isCreated()) {
-            event.created(whole);
+    /// @param previousContext the context of the key at the local replica before the event, or empty if it is not known
+    private void replicate(ReplicaRequest.Merge wholeObjectMerge, VersionVector previousContext, Now now, Outputs<Outcome> out) {
+        if (!replication.isCreated()) {
+            replication.recordCreated(wholeObjectMerge);
             if (level.pushes()) {
-                event.push(before, limits.savedBytesMin());
+                replication.preparePush(previousContext, limits.deltaSavingBytesMin());
             }
-            enter(event, now, out);
+            startPhase(replication, now, out);
         }
     }
 
@@ -305,26 +305,26 @@ final class WriteMachine implements RequestMachine {
     /// only `Stored` counts towards the quorum.
     private void onReplicationReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
         if (reply instanceof ReplicaReply.EventCreated created) {
-            clientReply.created(created);
-            replicate(whole(created.object(), created.applied()), created.before(), now, out);
+            clientReply.recordCreated(created);
+            replicate(wholeObjectMerge(created.object(), created.applied()), created.before(), now, out);
         } else if (reply instanceof ReplicaReply.Repeated repeated) {
-            event.markRepeated();
+            replication.markRepeated();
             clientReply.existed(repeated.existed());
-            replicate(whole(repeated.object(), List.of()), VersionVector.EMPTY, now, out);
+            replicate(wholeObjectMerge(repeated.object(), List.of()), VersionVector.EMPTY, now, out);
             countAcknowledgement(from, StoredObject.ABSENT, now, out);
-        } else if (reply instanceof ReplicaReply.Stored(_, var more)) {
-            countAcknowledgement(from, more, now, out);
+        } else if (reply instanceof ReplicaReply.Stored(_, var replicaExtraState)) {
+            countAcknowledgement(from, replicaExtraState, now, out);
         }
     }
 
     private void refused(NodeId from, @Nullable Refusal refusal, Now now, Outputs<Outcome> out) {
-        if (event.resolveRefusal(refusal, from, out)) {
+        if (replication.resolveRefusal(refusal, from, out)) {
             return;
         }
         // A retry of this write has already reached the local replica, and may have been executed elsewhere.
         if (refusal == Refusal.LOOKED_UP && firstAttempt == Attempt.FORWARDED) {
             lookUp(now, out);
-        } else if (!event.isCreated() && from.equals(target.self())) {
+        } else if (!replication.isCreated() && from.equals(target.self())) {
             onCreateRefused(failureOf(refusal), now, out);
         } else {
             countRefusal(from, failureOf(refusal), out);
@@ -334,7 +334,7 @@ final class WriteMachine implements RequestMachine {
     /// Counts a replica's refusal, and fails the write if too few replicas remain. An overloaded replica does not
     /// count as refusing. It is asked again, like a replica that did not reply.
     private void countRefusal(NodeId from, Failure failure, Outputs<Outcome> out) {
-        if (failure != Failure.OVERLOADED && event.recordRefused(from)) {
+        if (failure != Failure.OVERLOADED && replication.recordRefused(from)) {
             ticket.fail(Failure.UNKNOWN, out);
         }
     }
@@ -342,16 +342,16 @@ final class WriteMachine implements RequestMachine {
     /// Counts a replica's acknowledgement. With W acknowledgements, the write replies to the client or starts a
     /// second round.
     ///
-    /// @param more the state of the key that the replica holds in addition to the event
-    private void countAcknowledgement(NodeId from, StoredObject more, Now now, Outputs<Outcome> out) {
-        if (!event.recordStored(from)) {
+    /// @param replicaExtraState the state of the key that the replica holds in addition to the event
+    private void countAcknowledgement(NodeId from, StoredObject replicaExtraState, Now now, Outputs<Outcome> out) {
+        if (!replication.recordStored(from)) {
             return;
         }
-        beyond = merge.merge(beyond, more);
-        if (event.isStored() && put.mutation() instanceof TypeChange change) {
-            Effect.Reported known = new Effect.Reported(event.object(), beyond, event.applied());
-            completeTypeChange(new Effect(change, put.operation(), known, merge, now.wallMillis()), now, out);
-        } else if (event.isStored()) {
+        extraState = objectMerge.merge(extraState, replicaExtraState);
+        if (replication.isStored() && put.mutation() instanceof TypeChange change) {
+            Effect.Reported reported = new Effect.Reported(replication.object(), extraState, replication.applied());
+            completeTypeChange(new Effect(change, put.operation(), reported, objectMerge, now.wallMillis()), now, out);
+        } else if (replication.isStored()) {
             completeWholeKeyWrite(now, out);
         }
     }
@@ -359,15 +359,15 @@ final class WriteMachine implements RequestMachine {
     /// Completes a `SET`, `DEL` or `EXPIRE` that W replicas have stored. Starts a second round instead if a write
     /// without a causal context must still supersede other values.
     private void completeWholeKeyWrite(Now now, Outputs<Outcome> out) {
-        PreviousAttempt earlier = event.isRepeated() ? new PreviousAttempt(put.operation(), event.object()) : null;
-        boolean hasOtherSiblings = beyond.isKnown() || (earlier != null && earlier.hasSiblingsToSupersede());
-        boolean supersedes = event.number() != Replication.SECOND
+        PreviousAttempt previousAttempt = replication.isRepeated() ? new PreviousAttempt(put.operation(), replication.object()) : null;
+        boolean hasOtherSiblings = extraState.isKnown() || (previousAttempt != null && previousAttempt.hasSiblingsToSupersede());
+        boolean mustSupersede = replication.number() != Replication.SECOND
                 && put.past() == null
                 && hasOtherSiblings
                 && safeguards.has(Safeguard.SUPERSEDE_ROUND);
-        if (!supersedes) {
-            ticket.answer(clientReply.outcome(event.object().past()), out);
-        } else if (earlier != null && !earlier.mayBeFinished()) {
+        if (!mustSupersede) {
+            ticket.answer(clientReply.outcome(replication.object().past()), out);
+        } else if (previousAttempt != null && !previousAttempt.canFinishSafely()) {
             ticket.fail(Failure.UNKNOWN, out);
         } else {
             supersede(now, out);
@@ -377,31 +377,31 @@ final class WriteMachine implements RequestMachine {
     /// Completes a change of a counter, a collection or a HyperLogLog that W replicas have stored. Starts a second
     /// round instead if the change must be executed again or reverted.
     private void completeTypeChange(Effect effect, Now now, Outputs<Outcome> out) {
-        boolean isFirst = event.number() == Replication.FIRST;
-        clientReply.count(effect, level.conflict(), isFirst);
+        boolean isFirst = replication.number() == Replication.FIRST;
+        clientReply.updateReplyNumber(effect, level.conflict(), isFirst);
         mustRevert |= isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
         // The second event has reverted the first, so the client can be told that the type is wrong.
-        if (mustRevert && event.number() == Replication.SECOND) {
+        if (mustRevert && replication.number() == Replication.SECOND) {
             ticket.fail(Failure.WRONG_TYPE, out);
         } else if (!mustRevert && !needsSecondRound(effect)) {
             ticket.answer(clientReply.outcome(effect.pastForClient()), out);
-        } else if (beyond.isKnown()) {
-            enter(new Learning(target, put.key(), beyond), now, out);
+        } else if (extraState.isKnown()) {
+            startPhase(new Learning(target, put.key(), extraState), now, out);
         } else {
-            createAgain(now, out);
+            createSecondEvent(now, out);
         }
     }
 
     private boolean needsSecondRound(Effect effect) {
-        return event.number() != Replication.SECOND
-                && ((effect.hasExpiredAtOnce() && safeguards.has(Safeguard.REDO_INCREMENT_OF_ENDED_KEY))
+        return replication.number() != Replication.SECOND
+                && ((effect.hasExpiredImmediately() && safeguards.has(Safeguard.REDO_INCREMENT_OF_ENDED_KEY))
                         || (effect.isIncomplete() && safeguards.has(Safeguard.REDO_STALE_ELEMENT_CHANGE)));
     }
 
-    private void createAgain(Now now, Outputs<Outcome> out) {
-        List<Dot> applied = event.applied();
-        Mutation again = applied.isEmpty() ? put.mutation() : put.mutation().forSecondRound(applied.getFirst());
-        create(new Replication(Replication.SECOND, target, needed()), again, null, now, out);
+    private void createSecondEvent(Now now, Outputs<Outcome> out) {
+        List<Dot> applied = replication.applied();
+        Mutation secondMutation = applied.isEmpty() ? put.mutation() : put.mutation().forSecondRound(applied.getFirst());
+        requestEvent(new Replication(Replication.SECOND, target, requiredAcks()), secondMutation, null, now, out);
     }
 
     /// Creates a second event that supersedes the values that only other replicas hold.
@@ -409,28 +409,28 @@ final class WriteMachine implements RequestMachine {
     /// If the reply depends on the order of writes, as for `DEL`, the local replica merges those values first. That
     /// replica counts the deleted values, and so reports each of them to only one delete.
     private void supersede(Now now, Outputs<Outcome> out) {
-        if (put.replyDependsOnOrder() && beyond.isAlive() && safeguards.has(Safeguard.ORDER_AT_FIRST_REPLICA)) {
-            out.send(target.self(), whole(beyond, List.of()));
+        if (put.replyDependsOnOrder() && extraState.isAlive() && safeguards.has(Safeguard.ORDER_AT_FIRST_REPLICA)) {
+            out.send(target.self(), wholeObjectMerge(extraState, List.of()));
         }
-        StoredObject object = event.object();
-        CausalPast past = object.past().merge(beyond.past());
+        StoredObject object = replication.object();
+        CausalPast past = object.past().merge(extraState.past());
         if (safeguards.has(Safeguard.SUPERSEDE_UNDER_NEW_DOT)) {
-            create(new Replication(Replication.SECOND, target, needed()), put.mutation(), past, now, out);
+            requestEvent(new Replication(Replication.SECOND, target, requiredAcks()), put.mutation(), past, now, out);
         } else {
             // This branch runs only in tests that switch the safeguard off.
-            List<Dot> applied = event.applied();
-            event = new Replication(Replication.SECOND, target, needed());
+            List<Dot> applied = replication.applied();
+            replication = new Replication(Replication.SECOND, target, requiredAcks());
             StoredObject widened = StoredObject.of(past.context(), object.siblings(), past.totals());
-            ReplicaRequest.Merge whole = whole(widened, applied);
-            replicate(whole, VersionVector.EMPTY, now, out);
-            out.send(target.self(), whole);
+            ReplicaRequest.Merge wholeObjectMerge = wholeObjectMerge(widened, applied);
+            replicate(wholeObjectMerge, VersionVector.EMPTY, now, out);
+            out.send(target.self(), wholeObjectMerge);
         }
     }
 
     /// Handles the local replica's refusal to create an event. A refused second event leaves the outcome unknown,
     /// because the first event exists.
     private void onCreateRefused(Failure failure, Now now, Outputs<Outcome> out) {
-        if (event.number() != Replication.FIRST) {
+        if (replication.number() != Replication.FIRST) {
             ticket.fail(Failure.UNKNOWN, out);
         } else if (failure.isSpecificToNode()) {
             localRefusal = failure;
@@ -439,7 +439,7 @@ final class WriteMachine implements RequestMachine {
                 && safeguards.has(Safeguard.CONFIRM_REJECTION)) {
             hasCheckedRefusal = true;
             int checkQuorum = Math.min(level.readQuorum(), level.writeQuorum());
-            enter(new RefusalCheck(target, put.key(), checkQuorum, failure, merge), now, out);
+            startPhase(new RefusalCheck(target, put.key(), checkQuorum, failure, objectMerge), now, out);
         } else {
             ticket.fail(failure, out);
         }
@@ -447,14 +447,14 @@ final class WriteMachine implements RequestMachine {
 
     private void onRefusalCheckReply(
             RefusalCheck check, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (!(reply instanceof ReplicaReply.Held(_, var held)) || !check.onReply(from, held)) {
+        if (!(reply instanceof ReplicaReply.Held(_, var object)) || !check.onReply(from, object)) {
             return;
         }
         StoredObject missingState = check.missingState();
         if (missingState == null) {
             ticket.fail(check.refusal(), out);
         } else {
-            enter(new Correction(target, put.key(), missingState, check.refusal()), now, out);
+            startPhase(new Correction(target, put.key(), missingState, check.refusal()), now, out);
         }
     }
 
@@ -494,7 +494,7 @@ final class WriteMachine implements RequestMachine {
 
     @Override
     public boolean isQuorumUnreachable(Predicate<NodeId> isReachable) {
-        return !(phase instanceof CatchUp) && !event.canBeStored(isReachable);
+        return !(phase instanceof CatchUp) && !replication.canBeStored(isReachable);
     }
 
     @Override

@@ -24,7 +24,7 @@ public enum ConflictOutcome {
     /// Determines the state from the key's object.
     public static ConflictOutcome of(StoredObject object, ConflictRule rule) {
         // Count only whole values. Elements and increments are merged, and do not compete.
-        long values = object.siblings().stream()
+        long valueCount = object.siblings().stream()
                 .filter(sibling -> sibling.value() != null && sibling.part() == null)
                 .count();
         if (!object.isKnown()) {
@@ -33,7 +33,7 @@ public enum ConflictOutcome {
         if (!object.isAlive()) {
             return DELETED;
         }
-        if (values > 1) {
+        if (valueCount > 1) {
             return rule == ConflictRule.LAST_WRITER ? NEWEST_IS_SHOWN : SEVERAL_VALUES_STAND;
         }
         return object.siblings().stream().anyMatch(Sibling::isDelete) ? VALUE_STANDS_BESIDE_A_DELETE : SUPERSEDED;

@@ -13,17 +13,17 @@ import java.util.List;
 /// @param newestFirst current and healing outages, then past ones
 public record OutageHistory(List<Outage> newestFirst) {
 
-    public static final OutageHistory NONE = new OutageHistory(List.of());
+    public static final OutageHistory EMPTY = new OutageHistory(List.of());
 
     private static final int FORMAT = 1;
-    private static final int OUTAGE_BYTES = 256;
+    private static final int ESTIMATED_OUTAGE_BYTES = 256;
 
     public OutageHistory {
         newestFirst = List.copyOf(newestFirst);
     }
 
     public byte[] encode() {
-        BytesWriter out = new BytesWriter(OUTAGE_BYTES * (1 + newestFirst.size()));
+        BytesWriter out = new BytesWriter(ESTIMATED_OUTAGE_BYTES * (1 + newestFirst.size()));
         out.u8(FORMAT).varint(newestFirst.size());
         newestFirst.forEach(outage -> write(outage, out));
         return out.toByteArray();
@@ -55,7 +55,7 @@ public record OutageHistory(List<Outage> newestFirst) {
             throw new MalformedBytes("cuts of format " + format + " are not known to this version");
         }
         List<Outage> read = new ArrayList<>();
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
             read.add(read(in));
         }
         in.expectEnd();
@@ -73,7 +73,7 @@ public record OutageHistory(List<Outage> newestFirst) {
         long agreedMillis = in.i64();
         long conflictCount = in.varint();
         List<ConflictingKey> conflicts = new ArrayList<>();
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
             conflicts.add(new ConflictingKey(in.count(Integer.MAX_VALUE), Key.ofOwned(in.bytes())));
         }
         return new Outage(

@@ -36,22 +36,22 @@ import org.jspecify.annotations.Nullable;
 /// The state is not persistent: after a restart, a scan of the index finds the deleted keys again. Not thread-safe.
 public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotice> {
 
-    private static final long LIST_MILLIS_MAX = 30_000;
+    private static final long LIST_TIMEOUT_MILLIS = 30_000;
 
     /// The maximum number of ranges of lost events that are voted on at once.
-    private static final int LOST_MAX = 64;
+    private static final int LOST_RANGES_MAX = 64;
 
     private final NamespaceSource namespaces;
     private final PurgeSettings settings;
     private final Correlations correlations;
     private final TreeMap<Integer, Tombstones> partitions = new TreeMap<>();
     private final TreeMap<Long, PurgeRound> rounds = new TreeMap<>();
-    private final List<PurgeSubject.LostEvents> lost = new ArrayList<>();
+    private final List<PurgeSubject.LostEvents> lostRanges = new ArrayList<>();
     private ClusterState cluster;
-    private @Nullable PartitionMap followed;
-    private int wavesFrom;
+    private @Nullable PartitionMap lastSeenMap;
+    private int nextWavePartition;
     /// Requests the pages of a scan.
-    private final RequestSender listing;
+    private final RequestSender keyLister;
     private int scannedPartition = -1;
     /// The segment at which the next page begins, or the number of segments if no scan is running.
     private int nextSegment = MerkleTree.SEGMENTS;
@@ -68,29 +68,29 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         this.namespaces = namespaces;
         this.settings = settings;
         this.correlations = correlations;
-        this.listing = new RequestSender(LIST_MILLIS_MAX, 1, correlations);
+        this.keyLister = new RequestSender(LIST_TIMEOUT_MILLIS, 1, correlations);
     }
 
     @Override
-    public void on(PurgeInput input, ClusterState known, Now now, Outputs<PurgeNotice> out) {
-        cluster = known;
+    public void on(PurgeInput input, ClusterState currentCluster, Now now, Outputs<PurgeNotice> out) {
+        cluster = currentCluster;
         switch (input) {
             case PurgeInput.Died(var key) ->
                 tombstonesOf(key.partition())
-                        .ifPresent(dead -> dead.add(new ListedKey(key.partition(), key.key(), key.digest()), now));
+                        .ifPresent(tombstones -> tombstones.add(new ListedKey(key.partition(), key.key(), key.digest()), now));
             case PurgeInput.Ends(var key) ->
-                tombstonesOf(key.partition()).ifPresent(dead -> dead.scanAfter(key.expiresAt(), now));
+                tombstonesOf(key.partition()).ifPresent(tombstones -> tombstones.scheduleScanAtExpiry(key.expiresAt(), now));
             case PurgeInput.Missed(var events) ->
-                missed(events.partition(), events.actor(), events.counters(), now, out);
-            case PurgeInput.Replied(var from, var reply) -> replied(from, reply, now, out);
+                startVoidVote(events.partition(), events.actor(), events.counters(), now, out);
+            case PurgeInput.Replied(var from, var reply) -> onReply(from, reply, now, out);
             case PurgeInput.Listed(SyncReply.ClocksShown(var correlation, var clocks)) -> {
                 if (correlation == clocksCorrelation) {
                     clocks.forEach(shown -> shown(shown, now, out));
                 }
             }
             case PurgeInput.Agreed(var peer, var agreed) ->
-                agreed.forEach(partition -> tombstonesOf(partition).ifPresent(dead -> dead.markCaughtUp(peer)));
-            case PurgeInput.Listed(var reply) -> listed(reply, now);
+                agreed.forEach(partition -> tombstonesOf(partition).ifPresent(tombstones -> tombstones.markCaughtUp(peer)));
+            case PurgeInput.Listed(var reply) -> onKeysListed(reply, now);
             case PurgeInput.Ticked(var mayAct) -> {
                 if (mayAct) {
                     tick(now, out);
@@ -110,9 +110,9 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
 
     /// Updates the set of partitions in which this node is the first replica.
     @SuppressWarnings("ReferenceEquality") // A map that does not change stays the same object.
-    private void follow(PartitionMap partitionMap, Now now) {
-        if (partitionMap != followed) {
-            followed = partitionMap;
+    private void updatePartitions(PartitionMap partitionMap, Now now) {
+        if (partitionMap != lastSeenMap) {
+            lastSeenMap = partitionMap;
             List<Integer> first = new ArrayList<>(cluster.partitions());
             first.removeIf(
                     partition -> !partitionMap.replicasOf(partition).getFirst().equals(cluster.self()));
@@ -122,7 +122,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     }
 
     private void tick(Now now, Outputs<PurgeNotice> out) {
-        follow(cluster.partitionMap(), now);
+        updatePartitions(cluster.partitionMap(), now);
         for (Map.Entry<Long, PurgeRound> round : List.copyOf(rounds.entrySet())) {
             round.getValue().tick(now, out);
             endIfDone(round.getKey(), round.getValue(), now, out);
@@ -134,100 +134,100 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// Starts the next *wave*, or batch of keys, of each partition. The number of rounds is limited, so the next
     /// call continues with the partition at which this call stopped.
     private void beginWaves(Now now, Outputs<PurgeNotice> out) {
-        for (var each : inTurn(wavesFrom)) {
-            Tombstones dead = each.getValue();
+        for (var entry : inRoundRobinOrder(nextWavePartition)) {
+            Tombstones tombstones = entry.getValue();
             int freeRounds = settings.roundsMax() - rounds.size();
             if (freeRounds <= 0) {
-                wavesFrom = each.getKey();
+                nextWavePartition = entry.getKey();
                 return;
             }
-            if (dead.size() > 0 && canBePurged(each.getKey(), dead, now)) {
-                dead.nextWave(freeRounds, now).forEach(key -> begin(key, now, out));
+            if (tombstones.size() > 0 && canBePurged(entry.getKey(), tombstones, now)) {
+                tombstones.nextWave(freeRounds, now).forEach(key -> startRound(key, now, out));
             }
         }
     }
 
     /// Returns all partitions, beginning with `first` or the next higher one.
-    private List<Map.Entry<Integer, Tombstones>> inTurn(int first) {
-        List<Map.Entry<Integer, Tombstones>> inTurn =
+    private List<Map.Entry<Integer, Tombstones>> inRoundRobinOrder(int first) {
+        List<Map.Entry<Integer, Tombstones>> inRoundRobinOrder =
                 new ArrayList<>(partitions.tailMap(first).entrySet());
-        inTurn.addAll(partitions.headMap(first).entrySet());
-        return inTurn;
+        inRoundRobinOrder.addAll(partitions.headMap(first).entrySet());
+        return inRoundRobinOrder;
     }
 
     /// Returns whether all replicas of `partition` are reachable and none is moving. Also marks each unreachable
     /// replica as behind, because it will lack deletes when it returns.
-    private boolean canBePurged(int partition, Tombstones dead, Now now) {
-        boolean all = cluster.replicasOf(partition).move() == null;
+    private boolean canBePurged(int partition, Tombstones tombstones, Now now) {
+        boolean isPurgeable = cluster.replicasOf(partition).move() == null;
         for (NodeId replica : cluster.replicasOf(partition).nodes()) {
             if (!cluster.isReachable(replica)) {
-                dead.markBehind(replica, now);
-                all = false;
+                tombstones.markBehind(replica, now);
+                isPurgeable = false;
             }
         }
-        return all;
+        return isPurgeable;
     }
 
-    private void begin(ListedKey key, Now now, Outputs<PurgeNotice> out) {
+    private void startRound(ListedKey key, Now now, Outputs<PurgeNotice> out) {
         List<NodeId> replicas = cluster.replicasOf(key.partition()).nodes();
-        begin(new PurgeSubject.DeadKey(key), replicas, Safeguard.PURGE_NEEDS_ALL, now, out);
+        startRound(new PurgeSubject.DeadKey(key), replicas, Safeguard.PURGE_NEEDS_ALL, now, out);
     }
 
     private void shown(ReplicaClock shown, Now now, Outputs<PurgeNotice> out) {
         PartitionClock clock = shown.clock();
-        clock.byActor().keySet().forEach(actor -> missed(shown.partition(), actor, clock.missingOf(actor), now, out));
+        clock.byActor().keySet().forEach(actor -> startVoidVote(shown.partition(), actor, clock.missingOf(actor), now, out));
     }
 
     /// Starts a vote on declaring missing events void, if their writer seems to have ended. The writer's node also
     /// votes, unless it is lost, because only that node knows for certain that the writer has ended.
-    private void missed(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
-        SequencedSet<NodeId> concerned =
+    private void startVoidVote(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
+        SequencedSet<NodeId> voterSet =
                 new LinkedHashSet<>(cluster.replicasOf(partition).nodes());
-        if (namespaces.current().anySloppy()) {
-            concerned.addAll(cluster.members());
+        if (namespaces.current().hasSloppyNamespace()) {
+            voterSet.addAll(cluster.members());
         }
         if (!cluster.isLost(actor.node())) {
-            concerned.add(actor.node());
+            voterSet.add(actor.node());
         }
-        List<NodeId> voters = List.copyOf(concerned);
-        boolean isAsked = lost.stream()
+        List<NodeId> voters = List.copyOf(voterSet);
+        boolean isVoteRunning = lostRanges.stream()
                 .anyMatch(events ->
                         events.partition() == partition && events.actor().equals(actor));
-        boolean canBeAsked =
-                cluster.replicasOf(partition).move() == null && cluster.reachableOf(voters) == voters.size();
-        if (isAsked || !canBeAsked || !hasEnded(actor) || !partitions.containsKey(partition)) {
+        boolean canVote =
+                cluster.replicasOf(partition).move() == null && cluster.countReachable(voters) == voters.size();
+        if (isVoteRunning || !canVote || !hasWriterEnded(actor) || !partitions.containsKey(partition)) {
             return;
         }
-        for (int i = 0; i < counters.intervals() && lost.size() < LOST_MAX; i++) {
+        for (int i = 0; i < counters.intervalCount() && lostRanges.size() < LOST_RANGES_MAX; i++) {
             var events = new PurgeSubject.LostEvents(partition, actor, counters.from(i), counters.to(i));
-            lost.add(events);
-            begin(events, voters, Safeguard.VOID_NEEDS_ALL, now, out);
+            lostRanges.add(events);
+            startRound(events, voters, Safeguard.VOID_NEEDS_ALL, now, out);
         }
     }
 
-    private boolean hasEnded(ActorId actor) {
+    private boolean hasWriterEnded(ActorId actor) {
         long incarnation = cluster.incarnationOf(actor.node());
         return cluster.isLost(actor.node())
                 || (incarnation != ClusterState.UNKNOWN && incarnation != actor.incarnation())
                 || !settings.safeguards().has(Safeguard.VOID_NEEDS_ENDED_WRITER);
     }
 
-    private void begin(
-            PurgeSubject subject, List<NodeId> voters, Safeguard needsAll, Now now, Outputs<PurgeNotice> out) {
-        int needed = settings.safeguards().has(needsAll) ? voters.size() : Quorums.majorityOf(voters.size());
-        var plan = new PurgeRound.Plan(subject, cluster.replicasOf(subject.partition()), voters, needed);
+    private void startRound(
+            PurgeSubject subject, List<NodeId> voters, Safeguard unanimitySafeguard, Now now, Outputs<PurgeNotice> out) {
+        int requiredVotes = settings.safeguards().has(unanimitySafeguard) ? voters.size() : Quorums.majorityOf(voters.size());
+        var plan = new PurgeRound.Plan(subject, cluster.replicasOf(subject.partition()), voters, requiredVotes);
         long correlation = correlations.next(PurgeRound.PHASES);
         PurgeRound round = new PurgeRound(plan, settings, correlation);
         rounds.put(correlation, round);
         round.send(now, out);
     }
 
-    private void replied(NodeId from, ReplicaReply reply, Now now, Outputs<PurgeNotice> out) {
+    private void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<PurgeNotice> out) {
         // Clear the phase bit to get the round's id. This works because the number of phases is a power of two.
         long correlation = reply.correlation() & -PurgeRound.PHASES;
         PurgeRound round = rounds.get(correlation);
         if (round != null) {
-            round.on(from, reply, now, out);
+            round.onReply(from, reply, now, out);
             endIfDone(correlation, round, now, out);
         }
     }
@@ -238,9 +238,9 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
         rounds.remove(correlation);
         switch (round.subject()) {
-            case PurgeSubject.DeadKey(var key) -> ended(round, key.partition(), now, out);
+            case PurgeSubject.DeadKey(var key) -> onKeyRoundEnded(round, key.partition(), now, out);
             case PurgeSubject.LostEvents events -> {
-                lost.remove(events);
+                lostRanges.remove(events);
                 // The range reaches the last possible counter, so the writer can never have another event.
                 if (round.isPurged() && events.to() == PartitionClock.LAST_COUNTER) {
                     out.publish(new PurgeNotice.Retired(events.partition(), events.actor()));
@@ -249,11 +249,11 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
     }
 
-    private void ended(PurgeRound round, int partition, Now now, Outputs<PurgeNotice> out) {
-        Tombstones dead = partitions.get(partition);
-        if (dead != null) {
+    private void onKeyRoundEnded(PurgeRound round, int partition, Now now, Outputs<PurgeNotice> out) {
+        Tombstones tombstones = partitions.get(partition);
+        if (tombstones != null) {
             NodeId dissenter = round.dissenter();
-            dead.ended(round.isPurged(), cluster.self().equals(dissenter) ? null : dissenter, now);
+            tombstones.recordResult(round.isPurged(), cluster.self().equals(dissenter) ? null : dissenter, now);
             out.publish(round.isPurged() ? new PurgeNotice.Purged(partition) : new PurgeNotice.Deferred(partition));
         }
     }
@@ -261,23 +261,23 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// Requests at most one page per tick. The partitions take turns, so that a partition that is always due cannot
     /// starve the others.
     private void scan(Now now, Outputs<PurgeNotice> out) {
-        if (listing.isWaiting(now)) {
+        if (keyLister.isWaiting(now)) {
             return;
         }
         if (nextSegment < MerkleTree.SEGMENTS && partitions.containsKey(scannedPartition)) {
-            askDead(now, out);
+            requestDeadKeys(now, out);
         } else {
             beginScan(now, out);
         }
     }
 
     private void beginScan(Now now, Outputs<PurgeNotice> out) {
-        for (var each : inTurn(scannedPartition + 1)) {
-            Tombstones dead = each.getValue();
-            if (dead.isScanDue(now) && canBePurged(each.getKey(), dead, now)) {
-                scannedPartition = each.getKey();
-                nextSegment = dead.beginScan(now);
-                askDead(now, out);
+        for (var entry : inRoundRobinOrder(scannedPartition + 1)) {
+            Tombstones tombstones = entry.getValue();
+            if (tombstones.isScanDue(now) && canBePurged(entry.getKey(), tombstones, now)) {
+                scannedPartition = entry.getKey();
+                nextSegment = tombstones.beginScan(now);
+                requestDeadKeys(now, out);
                 clocksCorrelation = correlations.next();
                 out.send(cluster.self(), new SyncRequest.ShowClocks(clocksCorrelation, List.of(scannedPartition)));
                 return;
@@ -285,30 +285,30 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
     }
 
-    private void askDead(Now now, Outputs<PurgeNotice> out) {
-        var request = new SyncRequest.ListDead(listing.correlation(), scannedPartition, nextSegment, now.wallMillis());
-        listing.ask(cluster.self(), request, now, out);
+    private void requestDeadKeys(Now now, Outputs<PurgeNotice> out) {
+        var request = new SyncRequest.ListDead(keyLister.nextCorrelation(), scannedPartition, nextSegment, now.wallMillis());
+        keyLister.send(cluster.self(), request, now, out);
     }
 
-    private void listed(SyncReply reply, Now now) {
-        Tombstones dead = partitions.get(scannedPartition);
-        if (!listing.isAnsweredBy(cluster.self(), reply) || dead == null) {
+    private void onKeysListed(SyncReply reply, Now now) {
+        Tombstones tombstones = partitions.get(scannedPartition);
+        if (!keyLister.acceptReply(cluster.self(), reply) || tombstones == null) {
             return;
         }
         if (reply instanceof SyncReply.DeadListed page) {
-            page.keys().forEach(key -> dead.add(key, now));
-            dead.scanAfter(page.nextEnd(), now);
+            page.keys().forEach(key -> tombstones.add(key, now));
+            tombstones.scheduleScanAtExpiry(page.nextEnd(), now);
             nextSegment = page.nextSegment();
-            if (nextSegment >= MerkleTree.SEGMENTS || dead.isFull()) {
+            if (nextSegment >= MerkleTree.SEGMENTS || tombstones.isFull()) {
                 // The next scan continues at this segment, or at 0 if this scan has reached the end.
-                dead.endScan(nextSegment % MerkleTree.SEGMENTS, now);
+                tombstones.endScan(nextSegment % MerkleTree.SEGMENTS, now);
                 nextSegment = MerkleTree.SEGMENTS;
             }
         } else {
             // The index cannot be read. Scrub reports this damage.
             nextSegment = MerkleTree.SEGMENTS;
-            dead.endScan(0, now);
-            dead.scanIn(0, now);
+            tombstones.endScan(0, now);
+            tombstones.scheduleScan(0, now);
         }
     }
 }

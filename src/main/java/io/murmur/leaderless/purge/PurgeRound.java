@@ -39,13 +39,13 @@ final class PurgeRound {
     private Poll poll;
     private Phase phase = Phase.VOTING;
     private @Nullable NodeId dissenter;
-    private long incarnations;
+    private long incarnationsDigest;
 
     /// The parameters of a round.
     ///
     /// @param voters the nodes that vote: the replicas, and any node that may store data for them
-    /// @param needed the number of yes votes that are required
-    record Plan(PurgeSubject subject, PartitionMap.ReplicaSet replicas, List<NodeId> voters, int needed) {}
+    /// @param requiredVotes the number of yes votes that are required
+    record Plan(PurgeSubject subject, PartitionMap.ReplicaSet replicas, List<NodeId> voters, int requiredVotes) {}
 
     PurgeRound(Plan plan, PurgeSettings settings, long correlation) {
         this.subject = plan.subject();
@@ -53,15 +53,15 @@ final class PurgeRound {
         this.settings = settings;
         this.correlation = correlation;
         this.checksIncarnations = settings.safeguards().has(Safeguard.VOTES_OF_SAME_INCARNATIONS);
-        this.poll = pollOf(plan.voters(), plan.needed());
+        this.poll = newPoll(plan.voters(), plan.requiredVotes());
     }
 
-    private Poll pollOf(List<NodeId> nodes, int needed) {
-        return new Poll(nodes, needed, RetryPolicy.fixedInterval(settings.answerMillis(), settings.asksMax()));
+    private Poll newPoll(List<NodeId> nodes, int requiredVotes) {
+        return new Poll(nodes, requiredVotes, RetryPolicy.fixedInterval(settings.requestTimeoutMillis(), settings.attemptsMax()));
     }
 
     void send(Now now, Outputs<?> out) {
-        poll.ask(request(), now, out);
+        poll.send(request(), now, out);
     }
 
     private ReplicaRequest request() {
@@ -71,7 +71,7 @@ final class PurgeRound {
         return phase == Phase.VOTING ? subject.voteRequest(routing) : subject.executeRequest(routing);
     }
 
-    void on(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
+    void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
         if (isDone() || reply.correlation() != request().routing().correlation() || !poll.includes(from)) {
             return;
         }
@@ -80,9 +80,9 @@ final class PurgeRound {
             case ReplicaReply.Stored _
             when phase == Phase.PURGING -> {
                 poll.agree(from);
-                phase = poll.isEnough() ? Phase.PURGED : phase;
+                phase = poll.hasQuorum() ? Phase.PURGED : phase;
             }
-            case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> deny(from);
+            case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> failWithDissenter(from);
             case ReplicaReply.PurgeVoted _, ReplicaReply.Stored _ -> {}
             case ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
         }
@@ -93,21 +93,21 @@ final class PurgeRound {
     /// incarnation. Any other replica still holds the delete, which the node will fetch from it.
     private void voted(NodeId from, ReplicaReply.PurgeVoted voted, Now now, Outputs<?> out) {
         // The first vote sets the value that all later votes must match.
-        incarnations = poll.agreed() == 0 ? voted.incarnations() : incarnations;
-        boolean agree = incarnations == voted.incarnations() && incarnations != ClusterState.UNKNOWN;
+        incarnationsDigest = poll.agreed() == 0 ? voted.incarnations() : incarnationsDigest;
+        boolean incarnationsMatch = incarnationsDigest == voted.incarnations() && incarnationsDigest != ClusterState.UNKNOWN;
         poll.agree(from);
         if (!voted.agrees()) {
-            deny(from);
-        } else if (checksIncarnations && !agree) {
+            failWithDissenter(from);
+        } else if (checksIncarnations && !incarnationsMatch) {
             phase = Phase.FAILED;
-        } else if (poll.isEnough()) {
+        } else if (poll.hasQuorum()) {
             phase = Phase.PURGING;
-            poll = pollOf(replicas.nodes(), replicas.nodes().size());
+            poll = newPoll(replicas.nodes(), replicas.nodes().size());
             send(now, out);
         }
     }
 
-    private void deny(NodeId from) {
+    private void failWithDissenter(NodeId from) {
         phase = Phase.FAILED;
         dissenter = from;
     }

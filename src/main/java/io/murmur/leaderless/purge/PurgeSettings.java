@@ -9,20 +9,20 @@ import io.murmur.machine.Safeguards;
 ///     ended
 /// @param waveKeysMax the maximum number of keys in one wave
 /// @param roundsMax the maximum number of keys that are being purged, in all partitions together
-/// @param answerMillis the timeout after which a request to a replica is retried
-/// @param asksMax the number of attempts
-/// @param scanAgainMillis the minimum time until the next scan of a partition, if the last scan found keys that could
+/// @param requestTimeoutMillis the timeout after which a request to a replica is retried
+/// @param attemptsMax the number of attempts
+/// @param rescanDelayMillis the minimum time until the next scan of a partition, if the last scan found keys that could
 ///     not be purged yet or that will expire
-/// @param everyMillis the time until the next scan in all other cases
+/// @param scanIntervalMillis the time until the next scan in all other cases
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record PurgeSettings(
         long waveMillis,
         int waveKeysMax,
         int roundsMax,
-        long answerMillis,
-        int asksMax,
-        long scanAgainMillis,
-        long everyMillis,
+        long requestTimeoutMillis,
+        int attemptsMax,
+        long rescanDelayMillis,
+        long scanIntervalMillis,
         Safeguards safeguards) {
 
     public static final PurgeSettings DEFAULT =

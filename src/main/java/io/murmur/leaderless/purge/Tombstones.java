@@ -24,10 +24,10 @@ final class Tombstones {
     private static final int KEY_BYTES_MAX = 128 * 1024;
 
     private final PurgeSettings settings;
-    private final LinkedHashMap<Key, ListedKey> waiting = new LinkedHashMap<>();
+    private final LinkedHashMap<Key, ListedKey> waitingKeys = new LinkedHashMap<>();
     private int waitingBytes;
-    private long waveNanos;
-    private long scanNanos;
+    private long nextWaveNanos;
+    private long nextScanNanos;
     /// The segment at which the next scan begins. The previous scan stopped there, because the list of waiting keys
     /// was full.
     private int nextSegment;
@@ -38,65 +38,65 @@ final class Tombstones {
     /// The replicas that voted against a key of the current wave.
     private final TreeSet<NodeId> dissenters = new TreeSet<>();
     /// Replicas that probably lack deletes.
-    private final TreeSet<NodeId> behind = new TreeSet<>();
-    private long trialNanos;
+    private final TreeSet<NodeId> laggingReplicas = new TreeSet<>();
+    private long nextTrialNanos;
 
     /// Creates an empty list, and schedules the first scan for deleted keys.
     Tombstones(PurgeSettings settings, Now now) {
         this.settings = settings;
-        this.scanNanos = now.nanosAfterMillis(settings.waveMillis());
+        this.nextScanNanos = now.nanosAfterMillis(settings.waveMillis());
     }
 
     void add(ListedKey key, Now now) {
-        if (waiting.isEmpty() && inFlight == 0) {
-            waveNanos = now.nanosAfterMillis(settings.waveMillis());
+        if (waitingKeys.isEmpty() && inFlight == 0) {
+            nextWaveNanos = now.nanosAfterMillis(settings.waveMillis());
         }
-        if (waiting.containsKey(key.key())) {
-            waiting.put(key.key(), key);
+        if (waitingKeys.containsKey(key.key())) {
+            waitingKeys.put(key.key(), key);
         } else if (isFull()) {
             // Drop the key. The earliest permitted scan will find it again.
-            scanIn(0, now);
+            scheduleScan(0, now);
         } else {
-            waiting.put(key.key(), key);
+            waitingKeys.put(key.key(), key);
             waitingBytes += key.key().bytes().length;
         }
     }
 
     /// Returns whether no more keys can be added at the moment.
     boolean isFull() {
-        return waiting.size() >= KEYS_MAX || waitingBytes >= KEY_BYTES_MAX;
+        return waitingKeys.size() >= KEYS_MAX || waitingBytes >= KEY_BYTES_MAX;
     }
 
     int size() {
-        return waiting.size() + inFlight;
+        return waitingKeys.size() + inFlight;
     }
 
     /// Returns the next *wave*: a batch of keys that are purged together. The list is empty while other keys of
     /// this partition are being purged.
     List<ListedKey> nextWave(int max, Now now) {
-        if (waiting.isEmpty() || inFlight > 0 || !now.hasReached(waveNanos) || isWaitingForTrial(now)) {
+        if (waitingKeys.isEmpty() || inFlight > 0 || !now.hasReached(nextWaveNanos) || isWaitingForTrial(now)) {
             return List.of();
         }
         // While a replica is behind, try a single key.
-        int size = behind.isEmpty() ? Math.min(max, settings.waveKeysMax()) : 1;
-        List<ListedKey> wave = waiting.values().stream().limit(size).toList();
+        int size = laggingReplicas.isEmpty() ? Math.min(max, settings.waveKeysMax()) : 1;
+        List<ListedKey> wave = waitingKeys.values().stream().limit(size).toList();
         for (ListedKey key : wave) {
-            waiting.remove(key.key());
+            waitingKeys.remove(key.key());
             waitingBytes -= key.key().bytes().length;
         }
         inFlight = wave.size();
-        waveNanos = now.nanosAfterMillis(settings.waveMillis());
+        nextWaveNanos = now.nanosAfterMillis(settings.waveMillis());
         return wave;
     }
 
     /// Records that the purge of a key has succeeded or failed.
     ///
     /// @param dissenter another replica that does not have the delete, or null if there is none
-    void ended(boolean isPurged, @Nullable NodeId dissenter, Now now) {
+    void recordResult(boolean isPurged, @Nullable NodeId dissenter, Now now) {
         inFlight--;
         purgedAny |= isPurged;
         if (!isPurged) {
-            scanIn(0, now);
+            scheduleScan(0, now);
         }
         if (dissenter != null) {
             dissenters.add(dissenter);
@@ -110,7 +110,7 @@ final class Tombstones {
     /// because a single key may just have been written again.
     private void endWave(Now now) {
         if (purgedAny) {
-            behind.clear();
+            laggingReplicas.clear();
         } else {
             dissenters.forEach(replica -> markBehind(replica, now));
         }
@@ -120,46 +120,46 @@ final class Tombstones {
 
     /// Marks a replica as behind, because it is unreachable or seems to lack deletes.
     void markBehind(NodeId replica, Now now) {
-        behind.add(replica);
-        trialNanos = now.nanosAfterMillis(settings.scanAgainMillis());
+        laggingReplicas.add(replica);
+        nextTrialNanos = now.nanosAfterMillis(settings.rescanDelayMillis());
     }
 
     /// Records that `replica` holds the same data as this node.
     void markCaughtUp(NodeId replica) {
-        behind.remove(replica);
+        laggingReplicas.remove(replica);
     }
 
     private boolean isWaitingForTrial(Now now) {
-        return !behind.isEmpty() && !now.hasReached(trialNanos);
+        return !laggingReplicas.isEmpty() && !now.hasReached(nextTrialNanos);
     }
 
     /// Schedules a scan after at least `millis`.
-    void scanIn(long millis, Now now) {
-        long due = now.nanosAfterMillis(Math.clamp(millis, settings.scanAgainMillis(), settings.everyMillis()));
-        scanNanos = Math.min(scanNanos, due);
+    void scheduleScan(long millis, Now now) {
+        long dueNanos = now.nanosAfterMillis(Math.clamp(millis, settings.rescanDelayMillis(), settings.scanIntervalMillis()));
+        nextScanNanos = Math.min(nextScanNanos, dueNanos);
     }
 
     /// Schedules a scan for the time at which a key expires. That time may be in the past if the write arrived
     /// late.
-    void scanAfter(long expiresAt, Now now) {
+    void scheduleScanAtExpiry(long expiresAt, Now now) {
         if (expiresAt != Expiry.NEVER) {
-            scanIn(expiresAt - now.wallMillis(), now);
+            scheduleScan(expiresAt - now.wallMillis(), now);
         }
     }
 
     boolean isScanDue(Now now) {
-        boolean isUseful = behind.isEmpty() || (waiting.isEmpty() && !isWaitingForTrial(now));
-        return now.hasReached(scanNanos) && !isFull() && isUseful;
+        boolean isUseful = laggingReplicas.isEmpty() || (waitingKeys.isEmpty() && !isWaitingForTrial(now));
+        return now.hasReached(nextScanNanos) && !isFull() && isUseful;
     }
 
     /// Records the start of a scan.
     ///
     /// @return the segment at which the scan begins
     int beginScan(Now now) {
-        scanNanos = now.nanosAfterMillis(settings.everyMillis());
+        nextScanNanos = now.nanosAfterMillis(settings.scanIntervalMillis());
         if (nextSegment > 0) {
             // This scan skips the first segments, so another scan must follow soon.
-            scanIn(0, now);
+            scheduleScan(0, now);
         }
         return nextSegment;
     }
@@ -170,7 +170,7 @@ final class Tombstones {
     void endScan(int segment, Now now) {
         nextSegment = segment;
         if (segment > 0) {
-            scanIn(0, now);
+            scheduleScan(0, now);
         }
     }
 }

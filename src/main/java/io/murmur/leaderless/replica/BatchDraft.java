@@ -38,7 +38,7 @@ final class BatchDraft {
     private final LaneState state;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
-    private final boolean acknowledges;
+    private final boolean mayAcknowledge;
     private final LookupTable<Integer, ReplicaDraft> replicas = new LookupTable<>();
     private final List<ReplicaDraft> drafts = new ArrayList<>();
     /// The new object of each key that this batch has changed.
@@ -47,17 +47,17 @@ final class BatchDraft {
     private final List<Output<ReplicaReply>> sendNow = new ArrayList<>();
     private final List<Output<ReplicaReply>> afterDurable = new ArrayList<>();
     /// The partitions with new writes that the other replicas must fetch.
-    private final TreeSet<Integer> unpushed = new TreeSet<>();
+    private final TreeSet<Integer> unpushedPartitions = new TreeSet<>();
     /// The reason why the node must stop, or null if there is none.
-    private @Nullable ReplicaNotice fatal;
+    private @Nullable ReplicaNotice fatalNotice;
 
     /// Creates the draft of one batch.
     ///
-    /// @param acknowledges whether the lane may acknowledge writes. It is false after data loss, because an
+    /// @param mayAcknowledge whether the lane may acknowledge writes. It is false after data loss, because an
     ///     acknowledgement also reports which other values of the key the replica holds, and the replica has lost
     ///     them. It is also false until the start of the node is confirmed
-    BatchDraft(LaneState state, ReplicaLimits limits, Safeguards safeguards, boolean acknowledges) {
-        this.acknowledges = acknowledges;
+    BatchDraft(LaneState state, ReplicaLimits limits, Safeguards safeguards, boolean mayAcknowledge) {
+        this.mayAcknowledge = mayAcknowledge;
         this.state = state;
         this.limits = limits;
         this.safeguards = safeguards;
@@ -105,12 +105,12 @@ final class BatchDraft {
     /// Records that a coordinator has looked up the operation here. This changes the lane's state directly, because
     /// lookups are not written to the journal.
     void recordLookup(OperationId operation) {
-        state.lookedUp().add(operation);
+        state.lookedUpOperations().add(operation);
     }
 
     /// Returns whether a coordinator has looked up the operation here, or may have done so.
     boolean wasLookedUp(OperationId operation) {
-        return state.lookedUp().contains(operation) || state.lookedUp().mayHaveForgotten(operation);
+        return state.lookedUpOperations().contains(operation) || state.lookedUpOperations().mayHaveForgotten(operation);
     }
 
     void record(Recorded recorded) {
@@ -126,7 +126,7 @@ final class BatchDraft {
     /// @param hybridTime see [ReplicaEvent.ObjectChanged]
     /// @param operations the operation ids that are new to this replica
     /// @return the change of the object's digest in the Merkle tree
-    DigestChange change(
+    DigestChange recordChange(
             RowChange row, List<Dot> applied, long hybridTime, List<OperationId> operations, boolean synced) {
         DigestChange digest = DigestChange.between(row.before(), row.after());
         record(new Recorded(
@@ -150,31 +150,31 @@ final class BatchDraft {
 
     /// Records that the partition has a write that the coordinator does not send to the other replicas.
     void markUnpushed(int partition) {
-        unpushed.add(partition);
+        unpushedPartitions.add(partition);
     }
 
     /// Queues a reply that may be sent before the batch is durable. The reply must make no claim about this node's
     /// disk.
-    void replyNow(NodeId to, ReplicaReply reply) {
-        sendNow.add(new Output.Send<>(to, reply));
+    void replyNow(NodeId recipient, ReplicaReply reply) {
+        sendNow.add(new Output.Send<>(recipient, reply));
     }
 
     /// Queues a reply that must wait until the batch is durable, because it confirms durability or contains data of
     /// this batch.
-    void replyAfterDurable(NodeId to, ReplicaReply reply) {
-        boolean waits = safeguards.has(Safeguard.ANSWER_AFTER_SYNC);
-        (waits ? afterDurable : sendNow).add(new Output.Send<>(to, reply));
+    void replyAfterDurable(NodeId recipient, ReplicaReply reply) {
+        boolean waitsForSync = safeguards.has(Safeguard.ANSWER_AFTER_SYNC);
+        (waitsForSync ? afterDurable : sendNow).add(new Output.Send<>(recipient, reply));
     }
 
     /// Acknowledges a request once the batch is durable, or refuses it if the lane may not acknowledge writes.
     ///
-    /// @param beyond the state of the key that this replica holds in addition to the request's object
-    void replyStored(Loaded loaded, StoredObject beyond) {
+    /// @param extraState the state of the key that this replica holds in addition to the request's object
+    void replyStored(Loaded loaded, StoredObject extraState) {
         long correlation = loaded.request().routing().correlation();
         replyAfterDurable(
                 loaded.from(),
-                acknowledges
-                        ? new ReplicaReply.Stored(correlation, beyond)
+                mayAcknowledge
+                        ? new ReplicaReply.Stored(correlation, extraState)
                         : new ReplicaReply.Refused(correlation, Refusal.BOOTSTRAPPING));
     }
 
@@ -194,13 +194,13 @@ final class BatchDraft {
 
     /// Discards all events and messages of this batch, and publishes only `notice`. The node must then stop.
     void abort(ReplicaNotice notice) {
-        fatal = notice;
+        fatalNotice = notice;
     }
 
     /// Returns the decision for the batch. Also extends the counter lease of each replica whose lease is running out.
     Decision<Recorded, ReplicaReply> finish() {
-        if (fatal != null) {
-            return new Decision<>(List.of(), List.of(new Output.Publish<>(fatal)), List.of());
+        if (fatalNotice != null) {
+            return new Decision<>(List.of(), List.of(new Output.Publish<>(fatalNotice)), List.of());
         }
         int firstExtension = events.size();
         for (ReplicaDraft replica : drafts) {
@@ -211,8 +211,8 @@ final class BatchDraft {
         }
         // Sort the lease events, so that their order does not depend on the order of the requests.
         events.subList(firstExtension, events.size()).sort(BY_PARTITION);
-        if (!unpushed.isEmpty()) {
-            publishAfterDurable(new ReplicaNotice.Unpushed(List.copyOf(unpushed)));
+        if (!unpushedPartitions.isEmpty()) {
+            publishAfterDurable(new ReplicaNotice.Unpushed(List.copyOf(unpushedPartitions)));
         }
         return new Decision<>(events, sendNow, afterDurable);
     }

@@ -30,7 +30,7 @@ final class CreateEventStep {
         this.dotAssignment = new DotAssignment(draft, namespaces);
     }
 
-    void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.CreateEvent request, Now now) {
+    void decide(ReplicaDraft replica, Loaded loaded, ReplicaRequest.CreateEvent request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         CausalPast past = request.past() == null ? localPast(current, request.mutation()) : request.past();
         if (isRetry(replica, current, request)) {

@@ -22,7 +22,7 @@ import java.util.List;
 final class DotAssignment {
 
     /// The number of siblings from which a key is reported to the operator.
-    private static final int SIBLINGS_WARN = 10;
+    private static final int SIBLING_WARNING_THRESHOLD = 10;
 
     private final BatchDraft draft;
     private final NamespaceSource namespaces;
@@ -38,10 +38,10 @@ final class DotAssignment {
         for (int i = 0; i < count; i++) {
             dots.add(replica.nextDot());
         }
-        long time = HybridTime.next(replica.hybridTime(), now.ownMillis());
-        replica.hybridTime(time);
+        long hybridTime = HybridTime.next(replica.hybridTime(), now.ownMillis());
+        replica.hybridTime(hybridTime);
         replica.markSeen(request.operation());
-        return new NewEvents(dots, time);
+        return new NewEvents(dots, hybridTime);
     }
 
     /// Adds the changed object to the batch, and replies to the coordinator.
@@ -52,9 +52,9 @@ final class DotAssignment {
         applied.addAll(row.removedDots());
         Namespace namespace = namespaces.of(request.key());
         draft.notifyIfPurgeable(
-                row, draft.change(row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced()));
+                row, draft.recordChange(row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced()));
         // The namespace does not push a write with W = 1, so the other replicas must be told to fetch it.
-        if (!namespace.pushes(1)) {
+        if (!namespace.replicatesBeforeReply(1)) {
             draft.markUnpushed(row.partition());
         }
         boolean existed = row.before().isAliveAt(now.wallMillis());
@@ -65,9 +65,9 @@ final class DotAssignment {
                         row.after(),
                         applied,
                         existed,
-                        changed.found(),
+                        changed.existingElements(),
                         row.before().context()));
-        warn(row);
+        warnIfManySiblings(row);
     }
 
     private void reply(Loaded loaded, ReplicaReply.EventCreated reply) {
@@ -79,15 +79,15 @@ final class DotAssignment {
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
-    private void warn(RowChange row) {
-        int siblings = siblingsOf(row.after());
-        if (siblings >= SIBLINGS_WARN) {
+    private void warnIfManySiblings(RowChange row) {
+        int siblings = countSiblings(row.after());
+        if (siblings >= SIBLING_WARNING_THRESHOLD) {
             draft.publishNow(
                     new ReplicaNotice.ManySiblings(row.partition(), row.key().toString(), siblings));
         }
     }
 
-    private static int siblingsOf(StoredObject object) {
+    private static int countSiblings(StoredObject object) {
         int count = 0;
         for (Sibling sibling : object.siblings()) {
             // Elements of a collection are stored as siblings too, but they are not conflicts.

@@ -67,14 +67,15 @@ public sealed interface LaneCommand {
 
     /// Tells the lane that its journal has been replayed and that the node is starting.
     ///
-    /// @param clean whether the node was shut down cleanly, so that the journal contains every dot that was created
-    /// @param lost whether the data directory has lost data, including its record of earlier operations
-    /// @param foreign the partitions of which this node is not a replica, according to the partition map in its
-    ///     data directory
-    record Start(boolean clean, boolean lost, List<Integer> foreign) implements LaneCommand {
+    /// @param wasCleanShutdown whether the node was shut down cleanly, so that the journal contains every dot that was
+    ///     created
+    /// @param hasLostData whether the data directory has lost data, including its record of earlier operations
+    /// @param unownedPartitions the partitions of which this node is not a replica, according to the partition map in
+    ///     its data directory
+    record Start(boolean wasCleanShutdown, boolean hasLostData, List<Integer> unownedPartitions) implements LaneCommand {
 
-        public Start(boolean clean, boolean lost) {
-            this(clean, lost, List.of());
+        public Start(boolean wasCleanShutdown, boolean hasLostData) {
+            this(wasCleanShutdown, hasLostData, List.of());
         }
     }
 }

@@ -66,7 +66,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     public @Nullable ReplicaReply refusalOfRead(ReplicaRequest.Query request, ClusterState cluster) {
         Routing routing = request.routing();
         int partition = routing.partition();
-        if (isOfOtherEpoch(routing, cluster)) {
+        if (hasDifferentEpoch(routing, cluster)) {
             return new ReplicaReply.StaleEpoch(routing.correlation(), partition, cluster.epochOf(partition));
         }
         boolean mayServe = cluster.isReplica(partition)
@@ -80,14 +80,14 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         return mayServe ? null : new ReplicaReply.Refused(routing.correlation(), Refusal.NOT_AN_OWNER);
     }
 
-    private boolean isOfOtherEpoch(Routing routing, ClusterState cluster) {
+    private boolean hasDifferentEpoch(Routing routing, ClusterState cluster) {
         long epoch = cluster.epochOf(routing.partition());
         return epoch != 0 && routing.epoch() != epoch && safeguards.has(Safeguard.REFUSE_OTHER_EPOCH);
     }
 
     /// Returns whether this node may act as a fallback node for the key.
     private boolean mayBeFallback(Key key, int partition, ClusterState cluster) {
-        return namespaces.of(key).sloppy() && cluster.mayStandIn(partition);
+        return namespaces.of(key).sloppy() && cluster.mayBeFallback(partition);
     }
 
     @Override
@@ -99,12 +99,12 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     /// Prepares the replicas after the node has started. A data directory that has lost data may have forgotten any
     /// operation that began before this start.
     private void start(BatchDraft draft, LaneState state, LaneCommand.Start start, Now now) {
-        long forgottenUpTo = start.lost() ? OperationId.firstSequenceAt(now.ownMillis()) : 0;
+        long forgottenUpTo = start.hasLostData() ? OperationId.firstSequenceAt(now.ownMillis()) : 0;
         for (ReplicaState replica : state.replicas()) {
             // The clock of a partition that this node does not own is cleared when a new incarnation begins.
             if (!replica.hasBegun()
                     && !replica.clock().isEmpty()
-                    && start.foreign().contains(replica.partition())) {
+                    && start.unownedPartitions().contains(replica.partition())) {
                 draft.record(new Recorded(new ReplicaEvent.ClockCleared(replica.partition()), null, true));
             }
             if (!replica.hasBegun() && safeguards.has(Safeguard.FORGET_OWN_EARLIER_EVENTS)) {
@@ -112,8 +112,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                         replica.partition(), replica.self().incarnation(), forgottenUpTo);
                 draft.record(new Recorded(begun, null, true));
             }
-            if (!start.clean() && safeguards.has(Safeguard.COUNTER_LEASE)) {
-                voidSkipped(draft, replica);
+            if (!start.wasCleanShutdown() && safeguards.has(Safeguard.COUNTER_LEASE)) {
+                voidSkippedCounters(draft, replica);
             }
         }
     }
@@ -121,7 +121,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     /// Declares the counters that a crash has skipped as void, so that they are never used again. These are the
     /// counters between the last one in the journal and the end of the lease. They may have been assigned before
     /// the crash. With `durability = os`, their events may even have been sent to other replicas.
-    private void voidSkipped(BatchDraft draft, ReplicaState replica) {
+    private void voidSkippedCounters(BatchDraft draft, ReplicaState replica) {
         IntervalSet skipped = replica.skippedByCrash();
         if (!skipped.isEmpty()) {
             long from = safeguards.has(Safeguard.VOID_AFTER_CRASH) ? skipped.from(0) : skipped.max();
@@ -140,9 +140,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             Routing routing = loaded.request().routing();
             ClusterState cluster = handle.cluster();
             ReplicaDraft replica = draft.replica(routing.partition());
-            Refusal refused = refusalOf(handle, loaded.request());
+            Refusal refusal = refusalOf(handle, loaded.request());
             boolean isReplica = cluster.isReplica(routing.partition()) || cluster.isJoining(routing.partition());
-            if (isOfOtherEpoch(routing, cluster)) {
+            if (hasDifferentEpoch(routing, cluster)) {
                 long epoch = cluster.epochOf(routing.partition());
                 draft.replyNow(
                         loaded.from(), new ReplicaReply.StaleEpoch(routing.correlation(), routing.partition(), epoch));
@@ -150,18 +150,18 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     || !isAllowedForRole(loaded.request(), cluster)
                     || writesReservedKey(loaded.request())) {
                 draft.refuse(loaded, Refusal.NOT_AN_OWNER);
-            } else if (refused != null) {
-                draft.refuse(loaded, refused);
+            } else if (refusal != null) {
+                draft.refuse(loaded, refusal);
             } else {
                 switch (loaded.request()) {
-                    case ReplicaRequest.CreateEvent request -> create.step(replica, loaded, request, now);
+                    case ReplicaRequest.CreateEvent request -> create.decide(replica, loaded, request, now);
                     case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
-                    case ReplicaRequest.Merge request -> merge.step(replica, loaded, request, isReplica, now);
+                    case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
                     case ReplicaRequest.MergeChange request ->
                         merge.mergeDelta(replica, loaded, request, isReplica, now);
                     case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
                     case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
-                    case ReplicaRequest.Joined _ -> joined(draft, loaded, now);
+                    case ReplicaRequest.Joined _ -> recordJoined(draft, loaded, now);
                     case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
                     case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
                     case ReplicaRequest.Purge request ->
@@ -225,7 +225,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     /// Records that this replica has copied the data of the other replicas. It has not copied their operation ids, so
     /// it treats all earlier ids as possibly forgotten.
-    private void joined(BatchDraft draft, Loaded loaded, Now now) {
+    private void recordJoined(BatchDraft draft, Loaded loaded, Now now) {
         int partition = loaded.request().routing().partition();
         ReplicaEvent event = safeguards.has(Safeguard.FORGET_BEFORE_JOINING)
                 ? new ReplicaEvent.EventsLost(partition, OperationId.firstSequenceAt(now.ownMillis() + 1))

@@ -26,7 +26,7 @@ public final class LaneState {
     private final ActorId self;
     /// The replicas, indexed by partition. The entries for the partitions of other lanes are null.
     private @Nullable ReplicaState[] replicas = {};
-    private final OperationWindow lookedUp;
+    private final OperationWindow lookedUpOperations;
 
     /// Creates a lane with empty replicas.
     public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits) {
@@ -35,11 +35,11 @@ public final class LaneState {
 
     /// Creates a lane with empty replicas, in a process that may already have served lookups of operations.
     ///
-    /// @param lookedUp the operations that were looked up since the process started. Neither the journal nor the
-    ///     snapshot contains them
-    public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits, OperationWindow lookedUp) {
+    /// @param lookedUpOperations the operations that were looked up since the process started. Neither the journal nor
+    ///     the snapshot contains them
+    public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits, OperationWindow lookedUpOperations) {
         this.self = self;
-        this.lookedUp = lookedUp;
+        this.lookedUpOperations = lookedUpOperations;
         for (Integer partition : partitions) {
             put(new ReplicaState(partition, self, limits));
         }
@@ -67,20 +67,20 @@ public final class LaneState {
 
     /// Returns all replicas, sorted by partition.
     public Collection<ReplicaState> replicas() {
-        List<ReplicaState> all = new ArrayList<>();
+        List<ReplicaState> allReplicas = new ArrayList<>();
         for (ReplicaState replica : replicas) {
             if (replica != null) {
-                all.add(replica);
+                allReplicas.add(replica);
             }
         }
-        return all;
+        return allReplicas;
     }
 
     /// Returns the operations that a coordinator has looked up here to find out whether they were executed. If a
     /// forwarded first attempt of such an operation arrives afterwards, the replica refuses it. Lookups from before
     /// a restart are not needed, because requests that were forwarded to the old process are dropped.
-    OperationWindow lookedUp() {
-        return lookedUp;
+    OperationWindow lookedUpOperations() {
+        return lookedUpOperations;
     }
 
     public ActorId self() {
@@ -89,16 +89,16 @@ public final class LaneState {
 
     public byte[] toBytes() {
         BytesWriter out = new BytesWriter(256);
-        Collection<ReplicaState> all = replicas();
-        boolean hasDatabases = all.stream().anyMatch(ReplicaState::hasOtherDatabases);
+        Collection<ReplicaState> allReplicas = replicas();
+        boolean hasDatabases = allReplicas.stream().anyMatch(ReplicaState::hasOtherDatabases);
         out.u8(hasDatabases ? FORMAT_WITH_DATABASES : FORMAT);
         self.writeTo(out);
-        out.varint(all.size());
-        for (ReplicaState replica : all) {
+        out.varint(allReplicas.size());
+        for (ReplicaState replica : allReplicas) {
             replica.writeTo(out);
         }
         if (hasDatabases) {
-            all.forEach(replica -> replica.writeOtherDatabasesTo(out));
+            allReplicas.forEach(replica -> replica.writeOtherDatabasesTo(out));
         }
         return out.toByteArray();
     }
@@ -113,11 +113,11 @@ public final class LaneState {
             throw new MalformedBytes("lane snapshots of format " + format + " are not known to this version");
         }
         // The snapshot may have been written under an earlier incarnation of this node.
-        ActorId writtenAs = ActorId.readFrom(in);
+        ActorId snapshotWriter = ActorId.readFrom(in);
         int count = in.count(in.remaining());
         List<ReplicaState> restored = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            restored.add(ReplicaState.readFrom(in, writtenAs, self, limits, format != FORMAT_WITHOUT_TREES));
+            restored.add(ReplicaState.readFrom(in, snapshotWriter, self, limits, format != FORMAT_WITHOUT_TREES));
         }
         if (format == FORMAT_WITH_DATABASES) {
             restored.forEach(replica -> replica.readOtherDatabasesFrom(in));

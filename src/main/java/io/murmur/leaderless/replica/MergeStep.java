@@ -42,9 +42,9 @@ final class MergeStep {
     private final NamespaceSource namespaces;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
-    private final boolean diskFull;
+    private final boolean isDiskFull;
     private final boolean acceptsRemovals;
-    private final ObjectMerge merge;
+    private final ObjectMerge objectMerge;
 
     MergeStep(
             BatchDraft draft,
@@ -52,23 +52,23 @@ final class MergeStep {
             ReplicaLimits limits,
             Safeguards safeguards,
             LaneCommand.Handle batch) {
-        this.diskFull = batch.hasRefusal(Refusal.DISK_FULL);
+        this.isDiskFull = batch.hasRefusal(Refusal.DISK_FULL);
         this.acceptsRemovals = batch.acceptsRemovals();
         this.draft = draft;
         this.namespaces = namespaces;
         this.limits = limits;
         this.safeguards = safeguards;
-        this.merge = new ObjectMerge(safeguards);
+        this.objectMerge = new ObjectMerge(safeguards);
     }
 
     /// Merges a whole object, and acknowledges it once it is durable.
     ///
     /// @param isReplica false on a fallback node. A fallback node accepts events again that it has dropped after a
     ///     handoff
-    void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, boolean isReplica, Now now) {
+    void decide(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, boolean isReplica, Now now) {
         boolean acceptsDropped = !isReplica && safeguards.has(Safeguard.FALLBACK_ACCEPTS_AGAIN);
         // Marking the object as requested in the current purge epoch skips the check for purged siblings.
-        step(replica, loaded, acceptsDropped ? request.askedAt(replica.purgeEpoch()) : request, now);
+        decide(replica, loaded, acceptsDropped ? request.askedAt(replica.purgeEpoch()) : request, now);
     }
 
     /// Merges a delta with the same result as if the whole object had arrived. Refuses the delta if this replica
@@ -77,14 +77,14 @@ final class MergeStep {
             ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeChange request, boolean isReplica, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         if (Changes.isApplicable(request, current) || !safeguards.has(Safeguard.DELTA_NEEDS_BASE)) {
-            step(replica, loaded, Changes.wholeFor(current, request), isReplica, now);
+            decide(replica, loaded, Changes.expand(current, request), isReplica, now);
         } else {
             draft.refuse(loaded, Refusal.BEHIND);
         }
     }
 
-    private void step(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, Now now) {
-        if (isOldCopy(replica, dotsOf(request.object(), request.applied()))) {
+    private void decide(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, Now now) {
+        if (abortIfOldCopy(replica, dotsOf(request.object(), request.applied()))) {
             return;
         }
         if (isDroppedAsDuplicate(replica, request)) {
@@ -92,13 +92,13 @@ final class MergeStep {
             return;
         }
         StoredObject current = draft.objectOf(request.key(), loaded);
-        List<Sibling> seen = seenBefore(replica, current, request);
-        if (PurgeRule.wouldComeBack(seen, request.object(), now.wallMillis())) {
+        List<Sibling> purgedSiblings = seenBefore(replica, current, request);
+        if (PurgeRule.wouldResurrectValue(purgedSiblings, request.object(), now.wallMillis())) {
             draft.refuse(loaded, Refusal.SEEN_BEFORE);
             return;
         }
-        List<Dot> dots = dotsOf(request.object(), PurgeRule.appliedWithout(seen, request.applied()));
-        StoredObject after = merge.merge(current, PurgeRule.without(seen, request.object()));
+        List<Dot> dots = dotsOf(request.object(), PurgeRule.appliedWithout(purgedSiblings, request.applied()));
+        StoredObject after = objectMerge.merge(current, PurgeRule.without(purgedSiblings, request.object()));
         RowChange row = new RowChange(request.routing().partition(), request.key(), current, after)
                 .withProvenance(sourceOf(request), now);
         dots.removeIf(dot -> replica.state().clock().covers(dot));
@@ -106,7 +106,7 @@ final class MergeStep {
         // If the key's index row is damaged, the merge must rewrite it even if the object does not change.
         boolean isIndexed = loaded.damage() == null || draft.hasChanged(request.key());
         if (!dots.isEmpty() || !operations.isEmpty() || !after.equals(current) || !isIndexed) {
-            if (diskFull && !(acceptsRemovals && addsNoValue(current, after))) {
+            if (isDiskFull && !(acceptsRemovals && addsNoValue(current, after))) {
                 draft.refuse(loaded, Refusal.DISK_FULL);
                 return;
             }
@@ -136,12 +136,12 @@ final class MergeStep {
         }
         StoredObject after = request.object();
         List<Dot> dots = dotsOf(after, List.of());
-        if (isOldCopy(replica, dots)) {
+        if (abortIfOldCopy(replica, dots)) {
             return;
         }
-        List<Dot> unknown = new ArrayList<>(damage.dots());
-        unknown.removeIf(dot -> after.context().covers(dot));
-        if (!unknown.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_ALL_EVENTS)) {
+        List<Dot> uncoveredDots = new ArrayList<>(damage.dots());
+        uncoveredDots.removeIf(dot -> after.context().covers(dot));
+        if (!uncoveredDots.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_ALL_EVENTS)) {
             draft.refuse(loaded, Refusal.ROTTEN);
             return;
         }
@@ -155,8 +155,8 @@ final class MergeStep {
         long digest = after.isKnown() ? ObjectDigest.contentOf(after) : 0;
         DigestChange digestChange = new DigestChange(true, damage.digest(), digest);
         record(replica, row, newIds, new Effects(count, digestChange, true), now);
-        if (!unknown.isEmpty()) {
-            recordLostEvents(partition, request.key(), unknown, now);
+        if (!uncoveredDots.isEmpty()) {
+            recordLostEvents(partition, request.key(), uncoveredDots, now);
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }
@@ -172,7 +172,7 @@ final class MergeStep {
 
     /// Returns whether one of the dots proves that this data directory is an old copy. If so, aborts the batch, and
     /// the node stops.
-    private boolean isOldCopy(ReplicaDraft replica, List<Dot> dots) {
+    private boolean abortIfOldCopy(ReplicaDraft replica, List<Dot> dots) {
         for (Dot dot : dots) {
             if (replica.isUnknownOwnEvent(dot)) {
                 draft.abort(new ReplicaNotice.RolledBack(replica.state().partition(), dot));
@@ -194,8 +194,8 @@ final class MergeStep {
     /// Returns the siblings in the request that this replica once held and has dropped. The list is empty if this
     /// node asked for the object after its last purge, because such an object may bring them back.
     private List<Sibling> seenBefore(ReplicaDraft replica, StoredObject current, ReplicaRequest.Merge request) {
-        boolean isAllowed = request.askedAt() == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
-        return isAllowed
+        boolean mayRestorePurged = request.askedAt() == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
+        return mayRestorePurged
                 ? List.of()
                 : PurgeRule.seenBefore(
                         current, request.object(), replica.state().clock());
@@ -210,9 +210,9 @@ final class MergeStep {
     /// Returns the dots that a message adds to the clock: the applied events, and the siblings of the object.
     private static List<Dot> dotsOf(StoredObject object, List<Dot> applied) {
         List<Dot> dots = new ArrayList<>(applied);
-        Collection<Dot> named = applied.size() > LINEAR_SEARCH_MAX ? new TreeSet<>(applied) : applied;
+        Collection<Dot> appliedLookup = applied.size() > LINEAR_SEARCH_MAX ? new TreeSet<>(applied) : applied;
         for (Sibling sibling : object.siblings()) {
-            if (!named.contains(sibling.dot())) {
+            if (!appliedLookup.contains(sibling.dot())) {
                 dots.add(sibling.dot());
             }
         }
@@ -225,9 +225,9 @@ final class MergeStep {
     private static List<OperationId> newOperations(ReplicaDraft replica, StoredObject received, RowChange row) {
         List<OperationId> operations = new ArrayList<>(1);
         for (Sibling sibling : received.siblings()) {
-            boolean known = row.before().holds(sibling.dot())
+            boolean isAlreadyKnown = row.before().holds(sibling.dot())
                     || (!row.after().holds(sibling.dot()) && replica.hasSeenOrForgotten(sibling.operation()));
-            if (!known) {
+            if (!isAlreadyKnown) {
                 operations.add(sibling.operation());
             }
         }
@@ -246,17 +246,17 @@ final class MergeStep {
     private record Effects(CountChange count, DigestChange digest, boolean writesRow) {}
 
     private void record(ReplicaDraft replica, RowChange row, NewIds newIds, Effects effects, Now now) {
-        long time = replica.hybridTime();
+        long hybridTime = replica.hybridTime();
         for (Sibling sibling : row.after().siblings()) {
             if (!row.before().holds(sibling.dot())) {
-                time = HybridTime.observe(time, sibling.hybridTime(), now.ownMillis(), limits.clockGuardMillis());
+                hybridTime = HybridTime.observe(hybridTime, sibling.hybridTime(), now.ownMillis(), limits.clockGuardMillis());
             }
         }
         newIds.operations().forEach(replica::markSeen);
-        replica.hybridTime(time);
+        replica.hybridTime(hybridTime);
         DigestChange digest = effects.digest();
         var event = new ReplicaEvent.ObjectChanged(
-                row.partition(), row.key().hash(), newIds.dots(), time, newIds.operations(), effects.count(), digest);
+                row.partition(), row.key().hash(), newIds.dots(), hybridTime, newIds.operations(), effects.count(), digest);
         boolean writesRow = effects.writesRow();
         draft.record(new Recorded(
                 event, writesRow ? row : null, namespaces.of(row.key()).synced()));

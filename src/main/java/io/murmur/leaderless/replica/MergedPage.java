@@ -37,15 +37,15 @@ public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash,
     ///     two keys with the same hash
     public static MergedPage of(List<RowsListed> pages, int uncertainKeysMax) {
         RowsListed shortest = shortestOf(pages);
-        TreeMap<Key, KeyReports> rows = new TreeMap<>();
+        TreeMap<Key, KeyReports> reportsByKey = new TreeMap<>();
         for (RowsListed page : pages) {
             for (ListedRow row : page.rows()) {
                 if (shortest == null || Long.compareUnsigned(row.key().hash(), shortest.nextHash()) < 0) {
-                    rows.computeIfAbsent(row.key(), _ -> new KeyReports(row)).add(row);
+                    reportsByKey.computeIfAbsent(row.key(), _ -> new KeyReports(row)).add(row);
                 }
             }
         }
-        return classify(rows, pages.size(), uncertainKeysMax, shortest);
+        return classify(reportsByKey, pages.size(), uncertainKeysMax, shortest);
     }
 
     /// Returns the page that ends first, or null if every page is the last page of its replica.
@@ -61,17 +61,17 @@ public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash,
     }
 
     private static MergedPage classify(
-            TreeMap<Key, KeyReports> rows, int replicas, int uncertainKeysMax, @Nullable RowsListed shortest) {
+            TreeMap<Key, KeyReports> reportsByKey, int replicas, int uncertainKeysMax, @Nullable RowsListed shortest) {
         List<Key> keys = new ArrayList<>();
         List<Key> uncertainKeys = new ArrayList<>();
-        long hash = 0;
-        for (Map.Entry<Key, KeyReports> row : rows.entrySet()) {
+        long previousHash = 0;
+        for (Map.Entry<Key, KeyReports> row : reportsByKey.entrySet()) {
             Key key = row.getKey();
             // The next page starts at a hash, so keys with the same hash must stay on one page.
-            if (uncertainKeys.size() >= uncertainKeysMax && key.hash() != hash) {
+            if (uncertainKeys.size() >= uncertainKeysMax && key.hash() != previousHash) {
                 return new MergedPage(keys, uncertainKeys, key.hash(), false);
             }
-            hash = key.hash();
+            previousHash = key.hash();
             boolean isUncertain = row.getValue().isUncertain(replicas);
             if (isUncertain) {
                 uncertainKeys.add(key);
@@ -86,21 +86,21 @@ public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash,
     /// The combined reports of the replicas about one key. This class is mutable.
     private static final class KeyReports {
 
-        private final long content;
+        private final long contentDigest;
         private boolean differs;
         private boolean isVisible;
-        private boolean maySurvive;
+        private boolean mayHaveValue;
         private int replicas;
 
         KeyReports(ListedRow first) {
-            this.content = first.content();
+            this.contentDigest = first.content();
         }
 
         void add(ListedRow row) {
             replicas++;
-            differs |= row.content() != content;
+            differs |= row.content() != contentDigest;
             isVisible |= row.visibility() == Visibility.LIVING;
-            maySurvive |= row.visibility() != Visibility.NOTHING;
+            mayHaveValue |= row.visibility() != Visibility.NOTHING;
         }
 
         boolean isVisible() {
@@ -109,8 +109,8 @@ public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash,
 
         /// Returns whether the key must be read. If the objects differ, even an expired value counts, because another
         /// replica may know of an extended expiry.
-        boolean isUncertain(int asked) {
-            return differs ? maySurvive : isVisible && replicas < asked;
+        boolean isUncertain(int askedReplicas) {
+            return differs ? mayHaveValue : isVisible && replicas < askedReplicas;
         }
     }
 }

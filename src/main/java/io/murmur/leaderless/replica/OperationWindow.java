@@ -35,7 +35,7 @@ public final class OperationWindow {
 
     /// The position of the newest id for each hash, which is the head of that hash's chain. A chain ends at any
     /// position before [#first], so evicted ids do not have to be unlinked.
-    private long[] newest = {};
+    private long[] chainHeads = {};
 
     /// The position of the oldest id. Ids are numbered as they are added, and the window holds the positions from
     /// `first` (inclusive) to `end` (exclusive).
@@ -43,13 +43,13 @@ public final class OperationWindow {
 
     private long end = 1;
 
-    /// The origins with evicted ids, sorted. The parallel array [#evicted] holds the greatest evicted sequence number
-    /// of each.
+    /// The origins with evicted ids, sorted. The parallel array [#evictedSequences] holds the greatest evicted
+    /// sequence number of each.
     private long[] origins = {};
 
-    private long[] evicted = {};
+    private long[] evictedSequences = {};
     /// The sequence number up to which the ids of any origin may have been evicted.
-    private long evictedOfAll;
+    private long globalEvictedSequence;
 
     /// Creates an empty window.
     ///
@@ -60,41 +60,41 @@ public final class OperationWindow {
     }
 
     public boolean contains(OperationId operation) {
-        long position = first == end ? 0 : newest[hashOf(operation)];
+        long position = first == end ? 0 : chainHeads[hashOf(operation)];
         while (position >= first) {
-            int at = entryOf(position);
-            if (ring[at] == operation.origin() && ring[at + 1] == operation.sequence()) {
+            int index = ringIndexOf(position);
+            if (ring[index] == operation.origin() && ring[index + 1] == operation.sequence()) {
                 return true;
             }
-            position = ring[at + 2];
+            position = ring[index + 2];
         }
         return false;
     }
 
     private int hashOf(OperationId operation) {
         // Use the top bits of the product as the index. The table's length is a power of two.
-        return (operation.hashCode() * HASH_MULTIPLIER) >>> Integer.numberOfLeadingZeros(newest.length - 1);
+        return (operation.hashCode() * HASH_MULTIPLIER) >>> Integer.numberOfLeadingZeros(chainHeads.length - 1);
     }
 
-    private int entryOf(long position) {
+    private int ringIndexOf(long position) {
         return LONGS_PER_ENTRY * (int) (position % capacity);
     }
 
     /// Returns whether `operation`, which is not in the window, may have been seen and evicted.
     public boolean mayHaveForgotten(OperationId operation) {
-        int at = Arrays.binarySearch(origins, operation.origin());
-        return Long.compareUnsigned(operation.sequence(), later(evictedOfAll, at >= 0 ? evicted[at] : 0)) <= 0;
+        int index = Arrays.binarySearch(origins, operation.origin());
+        return Long.compareUnsigned(operation.sequence(), maxUnsigned(globalEvictedSequence, index >= 0 ? evictedSequences[index] : 0)) <= 0;
     }
 
     /// Treats the ids of all origins up to `sequence` as possibly seen.
     public void forgetUpTo(long sequence) {
-        evictedOfAll = later(evictedOfAll, sequence);
+        globalEvictedSequence = maxUnsigned(globalEvictedSequence, sequence);
     }
 
     /// Empties the window. Afterwards its ids, and the ids of all origins up to `sequence`, count as possibly seen.
     public void forgetAll(long sequence) {
         for (; first < end; first++) {
-            forgetUpTo(ring[entryOf(first) + 1]);
+            forgetUpTo(ring[ringIndexOf(first) + 1]);
         }
         forgetUpTo(sequence);
     }
@@ -105,74 +105,74 @@ public final class OperationWindow {
         }
         if (ring.length == 0) {
             ring = new long[LONGS_PER_ENTRY * capacity];
-            newest = new long[2 * Integer.highestOneBit(capacity)];
+            chainHeads = new long[2 * Integer.highestOneBit(capacity)];
         }
-        int at = entryOf(end);
+        int index = ringIndexOf(end);
         if (end - first == capacity) {
-            recordEvicted(ring[at], ring[at + 1]);
+            recordEvicted(ring[index], ring[index + 1]);
             first++;
         }
         int hash = hashOf(operation);
-        ring[at] = operation.origin();
-        ring[at + 1] = operation.sequence();
-        ring[at + 2] = newest[hash];
-        newest[hash] = end++;
+        ring[index] = operation.origin();
+        ring[index + 1] = operation.sequence();
+        ring[index + 2] = chainHeads[hash];
+        chainHeads[hash] = end++;
     }
 
     private void recordEvicted(long origin, long sequence) {
-        int at = Arrays.binarySearch(origins, origin);
-        if (at >= 0) {
-            evicted[at] = later(evicted[at], sequence);
+        int index = Arrays.binarySearch(origins, origin);
+        if (index >= 0) {
+            evictedSequences[index] = maxUnsigned(evictedSequences[index], sequence);
             return;
         }
         // For an absent origin, `binarySearch` returns -(insertion point) - 1.
-        origins = with(origins, -at - 1, origin);
-        evicted = with(evicted, -at - 1, sequence);
+        origins = insertAt(origins, -index - 1, origin);
+        evictedSequences = insertAt(evictedSequences, -index - 1, sequence);
         if (origins.length > ORIGINS_MAX) {
-            int least = 0;
-            for (int i = 1; i < evicted.length; i++) {
-                least = Long.compareUnsigned(evicted[i], evicted[least]) < 0 ? i : least;
+            int smallest = 0;
+            for (int i = 1; i < evictedSequences.length; i++) {
+                smallest = Long.compareUnsigned(evictedSequences[i], evictedSequences[smallest]) < 0 ? i : smallest;
             }
-            forgetUpTo(evicted[least]);
-            origins = without(origins, least);
-            evicted = without(evicted, least);
+            forgetUpTo(evictedSequences[smallest]);
+            origins = removeAt(origins, smallest);
+            evictedSequences = removeAt(evictedSequences, smallest);
         }
     }
 
-    private static long[] with(long[] numbers, int at, long number) {
+    private static long[] insertAt(long[] numbers, int index, long number) {
         long[] longer = Arrays.copyOf(numbers, numbers.length + 1);
-        System.arraycopy(numbers, at, longer, at + 1, numbers.length - at);
-        longer[at] = number;
+        System.arraycopy(numbers, index, longer, index + 1, numbers.length - index);
+        longer[index] = number;
         return longer;
     }
 
-    private static long[] without(long[] numbers, int at) {
+    private static long[] removeAt(long[] numbers, int index) {
         long[] shorter = Arrays.copyOf(numbers, numbers.length - 1);
-        System.arraycopy(numbers, at + 1, shorter, at, shorter.length - at);
+        System.arraycopy(numbers, index + 1, shorter, index, shorter.length - index);
         return shorter;
     }
 
     /// Returns the greater sequence number. The comparison is unsigned, as for all parts of an [OperationId].
-    private static long later(long left, long right) {
+    private static long maxUnsigned(long left, long right) {
         return Long.compareUnsigned(left, right) >= 0 ? left : right;
     }
 
     public void writeTo(BytesWriter out) {
-        out.i64(evictedOfAll).varint(origins.length);
+        out.i64(globalEvictedSequence).varint(origins.length);
         for (int i = 0; i < origins.length; i++) {
-            out.i64(origins[i]).i64(evicted[i]);
+            out.i64(origins[i]).i64(evictedSequences[i]);
         }
         out.varint(end - first);
         for (long position = first; position < end; position++) {
-            int at = entryOf(position);
-            new OperationId(ring[at], ring[at + 1]).writeTo(out);
+            int index = ringIndexOf(position);
+            new OperationId(ring[index], ring[index + 1]).writeTo(out);
         }
     }
 
     /// Decodes a window. If it has more than `capacity` ids, the oldest ids are evicted.
     public static OperationWindow readFrom(BytesReader in, int capacity) {
         OperationWindow window = new OperationWindow(capacity);
-        window.evictedOfAll = in.i64();
+        window.globalEvictedSequence = in.i64();
         for (int origins = in.count(ORIGINS_MAX); origins > 0; origins--) {
             window.recordEvicted(in.i64(), in.i64());
         }

@@ -67,7 +67,7 @@ public final class PurgeRule {
     }
 
     /// Returns whether the clock contains none of the events of `actor` with the counters `from` to `to`.
-    public static boolean hasNone(PartitionClock clock, ActorId actor, long from, long to) {
+    public static boolean hasNoEventsInRange(PartitionClock clock, ActorId actor, long from, long to) {
         IntervalSet range = IntervalSet.EMPTY.with(from, to);
         // The range is unchanged by the subtraction only if the clock has none of its counters.
         return range.minus(clock.appliedOf(actor)).equals(range);
@@ -76,30 +76,30 @@ public final class PurgeRule {
     /// Returns the siblings of `incoming` that the replica has *seen before*. Its clock covers them, but the context
     /// of its object does not.
     public static List<Sibling> seenBefore(StoredObject current, StoredObject incoming, PartitionClock clock) {
-        List<Sibling> seen = new ArrayList<>();
+        List<Sibling> purgedSiblings = new ArrayList<>();
         for (Sibling sibling : incoming.siblings()) {
             Dot dot = sibling.dot();
             if (clock.covers(dot) && !current.context().covers(dot)) {
-                seen.add(sibling);
+                purgedSiblings.add(sibling);
             }
         }
-        return seen;
+        return purgedSiblings;
     }
 
     /// Returns whether merging `object` would bring back a value that was seen before. This applies to a value that
     /// has not expired. It also applies to an expired value that arrives together with a new sibling, because the
     /// local wall clock alone cannot decide that such a value may be dropped.
-    public static boolean wouldComeBack(List<Sibling> seen, StoredObject object, long wallMillis) {
-        boolean isAllSeen = seen.size() == object.siblings().size();
-        return seen.stream()
-                .anyMatch(sibling -> sibling.isValue() && (!isAllSeen || object.expiryTimeOf(sibling) > wallMillis));
+    public static boolean wouldResurrectValue(List<Sibling> purgedSiblings, StoredObject object, long wallMillis) {
+        boolean areAllSeenBefore = purgedSiblings.size() == object.siblings().size();
+        return purgedSiblings.stream()
+                .anyMatch(sibling -> sibling.isValue() && (!areAllSeenBefore || object.expiryTimeOf(sibling) > wallMillis));
     }
 
     /// Returns the applied dots of a message that the replica may add to its clock. There are none if some siblings
     /// of the message were seen before. Those siblings may be void and may never have been stored here, and the
     /// events that they superseded may still exist on other replicas.
-    public static List<Dot> appliedWithout(List<Sibling> seen, List<Dot> applied) {
-        return seen.isEmpty() ? applied : List.of();
+    public static List<Dot> appliedWithout(List<Sibling> purgedSiblings, List<Dot> applied) {
+        return purgedSiblings.isEmpty() ? applied : List.of();
     }
 
     /// Returns the part of `object` that remains to be merged without the siblings that were seen before.
@@ -107,12 +107,12 @@ public final class PurgeRule {
     /// None of these siblings may be visible. They are not needed any more, because the values that the deletes
     /// among them superseded are gone from every replica. The remaining siblings keep the whole context, which
     /// covers the removed siblings.
-    public static StoredObject without(List<Sibling> seen, StoredObject object) {
-        if (seen.isEmpty()) {
+    public static StoredObject without(List<Sibling> purgedSiblings, StoredObject object) {
+        if (purgedSiblings.isEmpty()) {
             return object;
         }
         List<Sibling> remaining = new ArrayList<>(object.siblings());
-        remaining.removeAll(seen);
-        return remaining.isEmpty() ? StoredObject.ABSENT : object.only(remaining);
+        remaining.removeAll(purgedSiblings);
+        return remaining.isEmpty() ? StoredObject.ABSENT : object.withSiblings(remaining);
     }
 }

@@ -66,7 +66,7 @@ final class PurgeStep {
                 new ReplicaReply.PurgeVoted(
                         request.routing().correlation(),
                         agrees,
-                        cluster.incarnationsOf(request.routing().partition())));
+                        cluster.incarnationDigestOf(request.routing().partition())));
         if (!agrees
                 && hasDigest(current, request.digest())
                 && PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
@@ -91,37 +91,37 @@ final class PurgeStep {
     /// its data directory may still contain them. A node that is not a replica has none of these events if it holds
     /// no rows for the replicas.
     void voteVoid(ReplicaDraft replica, Loaded loaded, ReplicaRequest.VoidVote request, boolean isReplica) {
-        boolean hasEnded =
+        boolean hasWriterEnded =
                 !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
-        boolean isNowhere =
+        boolean holdsNoCopy =
                 (loaded.damage() == null && (isReplica || replica.state().tree().root() == 0))
                         || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);
-        boolean hasNone = PurgeRule.hasNone(draft.clockOf(replica), request.actor(), request.from(), request.to());
-        boolean agrees = hasEnded && isNowhere && (!isReplica || hasNone);
+        boolean hasNoEvents = PurgeRule.hasNoEventsInRange(draft.clockOf(replica), request.actor(), request.from(), request.to());
+        boolean agrees = hasWriterEnded && holdsNoCopy && (!isReplica || hasNoEvents);
         int partition = request.routing().partition();
         draft.replyAfterDurable(
                 loaded.from(),
                 new ReplicaReply.PurgeVoted(
-                        request.routing().correlation(), agrees, cluster.incarnationsOf(partition)));
+                        request.routing().correlation(), agrees, cluster.incarnationDigestOf(partition)));
     }
 
     private boolean mayPurge(StoredObject current, ReplicaDraft replica, Now now) {
         PartitionClock clock = replica.state().clock();
-        boolean isKnown = safeguards.has(Safeguard.PURGE_VOTE_WITHOUT_GAPS)
+        boolean meetsPurgeRule = safeguards.has(Safeguard.PURGE_VOTE_WITHOUT_GAPS)
                 ? PurgeRule.mayPurge(current, clock, now.wallMillis())
                 : PurgeRule.isDeletedOrExpired(current, now.wallMillis());
         // If a delete's timestamp is too far ahead for the hybrid clock to adopt, the purge must wait.
-        return isKnown && timeAfter(current, replica, now) >= latest(current);
+        return meetsPurgeRule && hybridTimeAfterPurge(current, replica, now) >= latestTimestamp(current);
     }
 
     /// Returns the replica's hybrid time after the purge. Later writes must have a greater timestamp than the purged
     /// deletes, which may still exist on another replica. Under last-writer-wins, those deletes would otherwise
     /// hide the new value.
-    private long timeAfter(StoredObject purged, ReplicaDraft replica, Now now) {
-        return HybridTime.observe(replica.hybridTime(), latest(purged), now.wallMillis(), limits.clockGuardMillis());
+    private long hybridTimeAfterPurge(StoredObject purged, ReplicaDraft replica, Now now) {
+        return HybridTime.observe(replica.hybridTime(), latestTimestamp(purged), now.wallMillis(), limits.clockGuardMillis());
     }
 
-    private static long latest(StoredObject object) {
+    private static long latestTimestamp(StoredObject object) {
         return object.siblings().stream().mapToLong(Sibling::hybridTime).max().orElse(0);
     }
 
@@ -145,17 +145,17 @@ final class PurgeStep {
             Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         boolean mayPurge = hasDigest(current, request.digest()) && mayPurge(current, replica, now);
-        boolean isDeletedFirst = hasSeparateExpiry(current) && safeguards.has(Safeguard.DELETE_BEFORE_PURGE);
+        boolean mustDeleteFirst = hasSeparateExpiry(current) && safeguards.has(Safeguard.DELETE_BEFORE_PURGE);
         boolean isInitiator = loaded.from().equals(replica.self().node());
-        if (mayPurge && isDeletedFirst && isInitiator && refusalToCreate != null) {
+        if (mayPurge && mustDeleteFirst && isInitiator && refusalToCreate != null) {
             draft.refuse(loaded, refusalToCreate);
             return;
         }
-        if (mayPurge && !isDeletedFirst) {
+        if (mayPurge && !mustDeleteFirst) {
             purge(replica, request, current, now);
         } else if (mayPurge && isInitiator) {
             // Only the initiator creates the delete. The other replicas keep the key until that delete reaches them.
-            delete(replica, request.key(), current, now);
+            replaceWithDelete(replica, request.key(), current, now);
         }
         if (mayPurge && isInitiator && current.isAlive()) {
             draft.publishAfterDurable(new ReplicaNotice.KeyExpired(request.key()));
@@ -170,25 +170,25 @@ final class PurgeStep {
     /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the
     /// siblings that it replaces. No client asked for it, so under last-writer-wins it must not hide a concurrent
     /// write that this replica does not know.
-    private void delete(ReplicaDraft replica, Key key, StoredObject current, Now now) {
+    private void replaceWithDelete(ReplicaDraft replica, Key key, StoredObject current, Now now) {
         Dot dot = replica.nextDot();
-        replica.hybridTime(timeAfter(current, replica, now));
+        replica.hybridTime(hybridTimeAfterPurge(current, replica, now));
         // No client has this operation id. It is unique because the dot is unique.
         long sequence = OperationId.firstSequenceAt(now.ownMillis()) | (dot.counter() & SEQUENCE_MASK);
         OperationId operation = new OperationId(dot.actor().incarnation(), sequence);
         replica.markSeen(operation);
         StoredObject after = new ObjectMerge(safeguards)
-                .write(current, current.past(), new Sibling(dot, latest(current), operation, null));
+                .write(current, current.past(), new Sibling(dot, latestTimestamp(current), operation, null));
         List<Dot> applied = new ArrayList<>(List.of(dot));
         current.siblings().forEach(sibling -> applied.add(sibling.dot()));
         RowChange row = new RowChange(replica.state().partition(), key, current, after);
         boolean synced = namespaces.of(key).synced();
-        draft.notifyIfPurgeable(row, draft.change(row, applied, replica.hybridTime(), List.of(operation), synced));
+        draft.notifyIfPurgeable(row, draft.recordChange(row, applied, replica.hybridTime(), List.of(operation), synced));
     }
 
     private void purge(ReplicaDraft replica, ReplicaRequest.Purge request, StoredObject current, Now now) {
         int partition = request.routing().partition();
-        replica.purged(timeAfter(current, replica, now));
+        replica.recordPurge(hybridTimeAfterPurge(current, replica, now));
         RowChange row = new RowChange(partition, request.key(), current, StoredObject.ABSENT);
         draft.record(new Recorded(
                 new ReplicaEvent.Purged(
@@ -213,10 +213,10 @@ final class PurgeStep {
         List<Sibling> remaining = new ArrayList<>(current.siblings());
         remaining.removeIf(sibling -> request.dots().contains(sibling.dot()));
         if (remaining.size() < current.siblings().size()) {
-            StoredObject after = remaining.isEmpty() ? StoredObject.ABSENT : current.only(remaining);
+            StoredObject after = remaining.isEmpty() ? StoredObject.ABSENT : current.withSiblings(remaining);
             int partition = request.routing().partition();
             RowChange row = new RowChange(partition, request.key(), current, after);
-            draft.change(
+            draft.recordChange(
                     row, List.of(), 0, List.of(), namespaces.of(request.key()).synced());
         }
         draft.replyStored(loaded, StoredObject.ABSENT);

@@ -23,8 +23,8 @@ final class ReplicaDraft {
     private final LookupTable<OperationId, Boolean> operations = new LookupTable<>();
     private long lastCounter;
     private long hybridTime;
-    private long purges;
-    private boolean created;
+    private long purgeCount;
+    private boolean hasCreatedEvent;
 
     ReplicaDraft(ReplicaState state, ReplicaLimits limits, Safeguards safeguards) {
         this.state = state;
@@ -46,7 +46,7 @@ final class ReplicaDraft {
 
     /// Returns the dot for the next event of this replica.
     Dot nextDot() {
-        created = true;
+        hasCreatedEvent = true;
         return new Dot(state.self(), ++lastCounter);
     }
 
@@ -58,8 +58,8 @@ final class ReplicaDraft {
     /// of it is used. Otherwise returns null. The lease is always synced, even in namespaces that do not sync their
     /// writes, so that no dot is ever assigned twice.
     ReplicaEvent.@Nullable LeaseExtended leaseExtension() {
-        boolean low = state.leaseCeiling() - lastCounter < limits.leaseSize() / 2;
-        return usesLeases && created && low
+        boolean isLeaseLow = state.leaseCeiling() - lastCounter < limits.leaseSize() / 2;
+        return usesLeases && hasCreatedEvent && isLeaseLow
                 ? new ReplicaEvent.LeaseExtended(state.partition(), lastCounter + limits.leaseSize())
                 : null;
     }
@@ -68,19 +68,19 @@ final class ReplicaDraft {
         return hybridTime;
     }
 
-    /// Advances the hybrid time to `reading`, unless it is already later.
-    void hybridTime(long reading) {
-        hybridTime = Math.max(hybridTime, reading);
+    /// Advances the hybrid time to `timestamp`, unless it is already later.
+    void hybridTime(long timestamp) {
+        hybridTime = Math.max(hybridTime, timestamp);
     }
 
     /// Returns the purge epoch, including the purges of this batch so far.
     long purgeEpoch() {
-        return state.purgeEpoch() + purges;
+        return state.purgeEpoch() + purgeCount;
     }
 
     /// Records that a key was purged. Later writes get a timestamp greater than `time`.
-    void purged(long time) {
-        purges++;
+    void recordPurge(long time) {
+        purgeCount++;
         hybridTime(time);
     }
 

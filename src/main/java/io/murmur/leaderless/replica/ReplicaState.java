@@ -27,15 +27,15 @@ public final class ReplicaState {
     private final PartitionClock clock;
     private final OperationWindow operations;
     private MerkleTree tree = new MerkleTree();
-    private boolean treeIsWhole = true;
+    private boolean treeIsComplete = true;
     private long clockDigest;
-    private boolean clockDigestIsFresh;
+    private boolean clockDigestIsValid;
     private boolean hasBegun;
     private long journaledIncarnation;
     private long lastCounter;
     private long leaseCeiling;
     private long hybridTime;
-    private final long[] livingKeys = new long[Key.DATABASES];
+    private final long[] liveKeyCounts = new long[Key.DATABASES];
     private long purgeEpoch;
 
     /// Creates the state of an empty replica.
@@ -52,10 +52,10 @@ public final class ReplicaState {
 
     /// Applies an event.
     void evolve(ReplicaEvent event) {
-        clockDigestIsFresh = false;
+        clockDigestIsValid = false;
         switch (event) {
             case ReplicaEvent.IncarnationBegun(_, var incarnation, var forgottenUpTo) -> {
-                begin(incarnation);
+                beginIncarnation(incarnation);
                 operations.forgetUpTo(forgottenUpTo);
             }
             case ReplicaEvent.LeaseExtended(_, var ceiling) -> leaseCeiling = Math.max(leaseCeiling, ceiling);
@@ -77,10 +77,10 @@ public final class ReplicaState {
         }
     }
 
-    private void begin(long incarnation) {
+    private void beginIncarnation(long incarnation) {
         hasBegun = true;
         journaledIncarnation = incarnation;
-        clock.forgetOthersOf(new ActorId(self.node(), incarnation));
+        clock.removeOtherIncarnationsOf(new ActorId(self.node(), incarnation));
         // A replayed event may belong to an earlier incarnation, whose counters do not apply.
         if (incarnation == self.incarnation()) {
             lastCounter = clock.appliedOf(self).max();
@@ -108,12 +108,12 @@ public final class ReplicaState {
             tree.change(changed.keyHash(), digest.before(), digest.after());
         } else {
             // An older version wrote this event without the old digest, so the tree must be rebuilt.
-            treeIsWhole = false;
+            treeIsComplete = false;
         }
     }
 
     private void count(CountChange change) {
-        livingKeys[change.database()] += change.delta();
+        liveKeyCounts[change.database()] += change.delta();
     }
 
     private void advanceLastCounter(ActorId actor, long counter) {
@@ -138,9 +138,9 @@ public final class ReplicaState {
 
     /// Returns a hash of the clock. Equal clocks have equal hashes.
     public long clockDigest() {
-        if (!clockDigestIsFresh) {
+        if (!clockDigestIsValid) {
             clockDigest = clock.digest();
-            clockDigestIsFresh = true;
+            clockDigestIsValid = true;
         }
         return clockDigest;
     }
@@ -152,14 +152,14 @@ public final class ReplicaState {
 
     /// Returns whether the tree covers all objects. It does not if a version of Murmur without Merkle trees wrote
     /// some of them.
-    public boolean isTreeWhole() {
-        return treeIsWhole;
+    public boolean isTreeComplete() {
+        return treeIsComplete;
     }
 
     /// Replaces the tree with one that was built from the current rows.
-    public void replaceTree(MerkleTree whole) {
-        tree = whole;
-        treeIsWhole = true;
+    public void replaceTree(MerkleTree rebuiltTree) {
+        tree = rebuiltTree;
+        treeIsComplete = true;
     }
 
     OperationWindow operations() {
@@ -182,8 +182,8 @@ public final class ReplicaState {
     }
 
     /// Returns the number of keys with a visible value in each database.
-    public KeyCounts livingKeys() {
-        return KeyCounts.of(livingKeys);
+    public KeyCounts liveKeyCounts() {
+        return KeyCounts.of(liveKeyCounts);
     }
 
     /// Returns the *purge epoch*, a counter that increases with each purged key.
@@ -198,30 +198,30 @@ public final class ReplicaState {
 
     void writeTo(BytesWriter out) {
         out.varint(partition).varint(lastCounter).varint(leaseCeiling);
-        out.i64(hybridTime).varint(livingKeys[0]).varint(purgeEpoch);
+        out.i64(hybridTime).varint(liveKeyCounts[0]).varint(purgeEpoch);
         clock.writeTo(out);
         operations.writeTo(out);
         out.u8(hasBegun ? 1 : 0).i64(journaledIncarnation);
-        out.u8(treeIsWhole ? 1 : 0);
-        if (treeIsWhole) {
+        out.u8(treeIsComplete ? 1 : 0);
+        if (treeIsComplete) {
             tree.writeTo(out);
         }
     }
 
     /// Returns whether the replica has keys in a database other than 0.
     boolean hasOtherDatabases() {
-        return livingKeys().byDatabase().size() > 1;
+        return liveKeyCounts().byDatabase().size() > 1;
     }
 
     void writeOtherDatabasesTo(BytesWriter out) {
-        for (int database = 1; database < livingKeys.length; database++) {
-            out.varint(livingKeys[database]);
+        for (int database = 1; database < liveKeyCounts.length; database++) {
+            out.varint(liveKeyCounts[database]);
         }
     }
 
     void readOtherDatabasesFrom(BytesReader in) {
-        for (int database = 1; database < livingKeys.length; database++) {
-            livingKeys[database] = in.varint();
+        for (int database = 1; database < liveKeyCounts.length; database++) {
+            liveKeyCounts[database] = in.varint();
         }
     }
 
@@ -230,27 +230,27 @@ public final class ReplicaState {
     ///
     /// @param withTree whether the format contains the Merkle tree and the incarnation
     static ReplicaState readFrom(
-            BytesReader in, ActorId writtenAs, ActorId self, ReplicaLimits limits, boolean withTree) {
+            BytesReader in, ActorId snapshotWriter, ActorId self, ReplicaLimits limits, boolean withTree) {
         int partition = in.count(SlotHash.SLOTS - 1);
         long lastCounter = in.varint();
         long leaseCeiling = in.varint();
         long hybridTime = in.i64();
-        long livingKeys = in.varint();
+        long liveKeyCounts = in.varint();
         long purgeEpoch = in.varint();
         ReplicaState state = new ReplicaState(
                 partition, self, PartitionClock.readFrom(in), OperationWindow.readFrom(in, limits.windowSize()));
-        if (writtenAs.equals(self)) {
+        if (snapshotWriter.equals(self)) {
             state.lastCounter = lastCounter;
             state.leaseCeiling = leaseCeiling;
         }
         state.hasBegun = withTree && readFlag(in);
         state.journaledIncarnation = withTree ? in.i64() : 0;
-        state.treeIsWhole = withTree && readFlag(in);
-        if (state.treeIsWhole) {
+        state.treeIsComplete = withTree && readFlag(in);
+        if (state.treeIsComplete) {
             state.tree = MerkleTree.readFrom(in);
         }
         state.hybridTime = hybridTime;
-        state.livingKeys[0] = livingKeys;
+        state.liveKeyCounts[0] = liveKeyCounts;
         state.purgeEpoch = purgeEpoch;
         return state;
     }

@@ -18,19 +18,19 @@ public final class RowPage {
 
     /// The maximum number of rows in a page, as a multiple of the requested number of keys. It limits the work when
     /// most keys are deleted.
-    private static final int ROWS_PER_LIVING_MAX = 16;
+    private static final int ROWS_PER_LIVE_KEY_MAX = 16;
 
     /// The maximum number of rows of other databases that one page skips.
     private static final int SKIPPED_ROWS_MAX = 10_000;
 
     private final ReplicaRequest.ListRows request;
     private final List<ListedRow> rows = new ArrayList<>();
-    private int living;
+    private int liveKeys;
     private int keyBytes;
-    private int skipped;
+    private int skippedRows;
     private long lastHash;
     private long nextHash;
-    private boolean full;
+    private boolean isFull;
 
     /// Creates an empty page.
     public RowPage(ReplicaRequest.ListRows request) {
@@ -40,42 +40,42 @@ public final class RowPage {
     /// Adds the next row unless the page is full. Rows of other databases are skipped.
     ///
     /// @return whether the caller should continue with the next row
-    public boolean take(Key key, IndexRow row) {
-        boolean isFirst = rows.isEmpty() && skipped == 0;
+    public boolean add(Key key, IndexRow row) {
+        boolean isFirst = rows.isEmpty() && skippedRows == 0;
         // A page contains at least one row, and never ends between two keys with the same hash.
-        if (isEnough() && !isFirst && lastHash != key.hash()) {
+        if (hasReachedLimit() && !isFirst && lastHash != key.hash()) {
             nextHash = key.hash();
-            full = true;
+            isFull = true;
             return false;
         }
         lastHash = key.hash();
         if (key.database() != request.database()) {
-            skipped++;
+            skippedRows++;
             return true;
         }
-        Visibility shown = shown(row);
-        rows.add(new ListedRow(key, row.digest().content(), shown));
-        living += shown == Visibility.LIVING ? 1 : 0;
+        Visibility visibility = visibility(row);
+        rows.add(new ListedRow(key, row.digest().content(), visibility));
+        liveKeys += visibility == Visibility.LIVING ? 1 : 0;
         keyBytes += key.length();
         return true;
     }
 
-    private boolean isEnough() {
-        return living >= request.limit()
-                || rows.size() / ROWS_PER_LIVING_MAX >= request.limit()
+    private boolean hasReachedLimit() {
+        return liveKeys >= request.limit()
+                || rows.size() / ROWS_PER_LIVE_KEY_MAX >= request.limit()
                 || keyBytes >= KEY_BYTES_MAX
-                || skipped >= SKIPPED_ROWS_MAX;
+                || skippedRows >= SKIPPED_ROWS_MAX;
     }
 
-    private Visibility shown(IndexRow row) {
-        if (row.isLivingAt(request.wallMillis())) {
+    private Visibility visibility(IndexRow row) {
+        if (row.isLiveAt(request.wallMillis())) {
             return Visibility.LIVING;
         }
         return row.expiresAt() == IndexRow.DELETED_AT ? Visibility.NOTHING : Visibility.ENDED;
     }
 
     /// Returns the reply with the collected rows. It is marked as the last page unless a row did not fit.
-    public ReplicaReply.RowsListed listed() {
-        return new ReplicaReply.RowsListed(request.routing().correlation(), rows, nextHash, !full);
+    public ReplicaReply.RowsListed toReply() {
+        return new ReplicaReply.RowsListed(request.routing().correlation(), rows, nextHash, !isFull);
     }
 }

@@ -10,7 +10,7 @@ import io.murmur.leaderless.version.VersionVector;
 public record CausalPast(VersionVector context, Totals totals) {
 
     /// The empty history.
-    public static final CausalPast NOTHING = new CausalPast(VersionVector.EMPTY, Totals.EMPTY);
+    public static final CausalPast EMPTY = new CausalPast(VersionVector.EMPTY, Totals.EMPTY);
 
     /// Returns the history of a key that is not a counter.
     public static CausalPast of(VersionVector context) {

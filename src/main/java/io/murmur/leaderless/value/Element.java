@@ -22,10 +22,10 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
     /// The code of this kind of part in the encoded object.
     public static final int KIND = 6;
 
-    private static final int TYPE = 3;
-    private static final int HAS_VALUE = 4;
-    private static final int EXPIRES = 8;
-    private static final int REMOVED = 16;
+    private static final int TYPE_MASK = 3;
+    private static final int FLAG_HAS_VALUE = 4;
+    private static final int FLAG_EXPIRES = 8;
+    private static final int FLAG_REMOVED = 16;
 
     /// Returns the code of a collection type in the encoded object, from 1 to 3.
     public static int codeOf(KeyType type) {
@@ -89,9 +89,9 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         Value value = sibling.value();
         Expiry expiry = sibling.expiry();
         out.u8(codeOf(type)
-                | (value == null ? 0 : HAS_VALUE)
-                | (expiry == null ? 0 : EXPIRES)
-                | (name == null ? REMOVED : 0));
+                | (value == null ? 0 : FLAG_HAS_VALUE)
+                | (expiry == null ? 0 : FLAG_EXPIRES)
+                | (name == null ? FLAG_REMOVED : 0));
         if (expiry != null) {
             out.i64(expiry.atMillis());
         }
@@ -106,16 +106,16 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
     /// @throws MalformedBytes when the bytes are not an element
     public static Sibling readContent(Sibling event, BytesReader in) {
         int flags = in.u8();
-        KeyType type = typeOf(flags & TYPE);
-        boolean hasValue = (flags & HAS_VALUE) != 0;
-        boolean isRemoval = (flags & REMOVED) != 0;
+        KeyType type = typeOf(flags & TYPE_MASK);
+        boolean hasValue = (flags & FLAG_HAS_VALUE) != 0;
+        boolean isRemoval = (flags & FLAG_REMOVED) != 0;
         // A removal has no other flags. An element has a value unless it is a member of a set.
-        boolean isValid = isRemoval ? (flags & ~TYPE) == REMOVED : hasValue == (type != KeyType.SET);
+        boolean isValid = isRemoval ? (flags & ~TYPE_MASK) == FLAG_REMOVED : hasValue == (type != KeyType.SET);
         // `REMOVED` is the highest flag, so any greater bit is unknown.
-        if (!isValid || flags >= 2 * REMOVED) {
+        if (!isValid || flags >= 2 * FLAG_REMOVED) {
             throw new MalformedBytes("an element has flags " + flags + " that are not known to this version");
         }
-        Expiry expiry = (flags & EXPIRES) == 0 ? null : Expiry.at(in.i64());
+        Expiry expiry = (flags & FLAG_EXPIRES) == 0 ? null : Expiry.at(in.i64());
         Value name = isRemoval ? null : Value.ofOwned(in.bytes());
         Value value = hasValue ? Value.ofOwned(in.bytes()) : null;
         return event.with(value, expiry, new Element(type, name));

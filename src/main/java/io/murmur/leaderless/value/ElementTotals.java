@@ -37,12 +37,12 @@ public record ElementTotals(List<Entry> entries) {
     /// @param by the event that superseded the increment, or the increment itself if it has not been superseded
     public record Entry(Element element, Dot event, long total, Dot by) {}
 
-    private static final Comparator<Entry> BY_COUNT = Comparator.comparing(
+    private static final Comparator<Entry> BY_ELEMENT_AND_WRITER = Comparator.comparing(
                     (Entry entry) -> entry.element().type())
             .thenComparing(entry -> nameOf(entry.element()))
             .thenComparing(entry -> entry.event().actor());
     private static final Comparator<Entry> ORDER =
-            BY_COUNT.thenComparingLong(entry -> entry.event().counter()).thenComparing(Entry::by);
+            BY_ELEMENT_AND_WRITER.thenComparingLong(entry -> entry.event().counter()).thenComparing(Entry::by);
     private static final int ENTRY_BYTES_MIN = 1 + 1 + 2 * (ActorId.BYTES + 1) + Long.BYTES;
 
     public ElementTotals {
@@ -60,7 +60,7 @@ public record ElementTotals(List<Entry> entries) {
     /// Returns the superseded part of one writer's count, or 0 if no part of it was superseded.
     ///
     /// @param since the counter of the event that began the count
-    public long of(Element element, ActorId actor, long since) {
+    public long supersededTotal(Element element, ActorId actor, long since) {
         Entry latest = latestOf(element, actor);
         return latest == null || latest.event.counter() < since ? 0 : latest.total;
     }
@@ -75,36 +75,36 @@ public record ElementTotals(List<Entry> entries) {
         if (entries.isEmpty()) {
             return null;
         }
-        Dot any = new Dot(actor, 1);
-        Entry wanted = new Entry(element, any, 0, any);
-        int at = Collections.binarySearch(entries, wanted, BY_COUNT);
+        Dot placeholderDot = new Dot(actor, 1);
+        Entry searchKey = new Entry(element, placeholderDot, 0, placeholderDot);
+        int index = Collections.binarySearch(entries, searchKey, BY_ELEMENT_AND_WRITER);
         // The search finds any entry of this element and writer. The latest is the last of them.
-        while (at >= 0 && at + 1 < entries.size() && BY_COUNT.compare(entries.get(at + 1), wanted) == 0) {
-            at++;
+        while (index >= 0 && index + 1 < entries.size() && BY_ELEMENT_AND_WRITER.compare(entries.get(index + 1), searchKey) == 0) {
+            index++;
         }
-        return at < 0 ? null : entries.get(at);
+        return index < 0 ? null : entries.get(index);
     }
 
     /// Returns the merge (least upper bound) of these totals and `other`.
     ///
-    /// @param known the causal context that belongs to these totals
-    /// @param otherKnown the causal context that belongs to `other`
-    ElementTotals merge(VersionVector known, ElementTotals other, VersionVector otherKnown) {
+    /// @param context the causal context that belongs to these totals
+    /// @param otherContext the causal context that belongs to `other`
+    ElementTotals merge(VersionVector context, ElementTotals other, VersionVector otherContext) {
         if (equals(other)) {
             return this;
         }
         TreeSet<Entry> merged = new TreeSet<>(ORDER);
-        addSurvivors(this, other, otherKnown, merged);
-        addSurvivors(other, this, known, merged);
+        addSurvivors(this, other, otherContext, merged);
+        addSurvivors(other, this, context, merged);
         return new ElementTotals(List.copyOf(merged));
     }
 
     private static void addSurvivors(
-            ElementTotals from, ElementTotals other, VersionVector otherKnown, TreeSet<Entry> merged) {
-        TreeSet<Entry> held = new TreeSet<>(ORDER);
-        held.addAll(other.entries);
+            ElementTotals from, ElementTotals other, VersionVector otherContext, TreeSet<Entry> merged) {
+        TreeSet<Entry> otherEntries = new TreeSet<>(ORDER);
+        otherEntries.addAll(other.entries);
         for (Entry entry : from.entries) {
-            if (held.contains(entry) || !otherKnown.covers(entry.by)) {
+            if (otherEntries.contains(entry) || !otherContext.covers(entry.by)) {
                 merged.add(entry);
             }
         }
@@ -112,45 +112,45 @@ public record ElementTotals(List<Entry> entries) {
 
     /// Returns these entries together with the entries of increments that have not been superseded. The author of a
     /// write receives both kinds, so that the write can say which totals it supersedes.
-    ElementTotals and(Collection<Entry> liveIncrements) {
+    ElementTotals withLiveIncrements(Collection<Entry> liveIncrements) {
         TreeSet<Entry> all = new TreeSet<>(ORDER);
         all.addAll(entries);
         all.addAll(liveIncrements);
         return new ElementTotals(List.copyOf(all));
     }
 
-    /// Returns the entries after the event `by` has superseded the increments in `more`. Only the latest entry of
-    /// each count is kept.
+    /// Returns the entries after the event `by` has superseded the increments in `supersededIncrements`. Only the
+    /// latest entry of each count is kept.
     ///
-    /// @param alive the siblings that remain. An entry of the writer of `by` is kept only if its count continues in
-    ///     one of these siblings
-    ElementTotals after(Dot by, Collection<Entry> more, List<Sibling> alive) {
-        if (entries.isEmpty() && more.isEmpty()) {
+    /// @param remainingSiblings the siblings that remain. An entry of the writer of `by` is kept only if its count
+    ///     continues in one of these siblings
+    ElementTotals afterSuperseding(Dot by, Collection<Entry> supersededIncrements, List<Sibling> remainingSiblings) {
+        if (entries.isEmpty() && supersededIncrements.isEmpty()) {
             return this;
         }
-        TreeMap<Entry, Entry> latest = new TreeMap<>(BY_COUNT);
+        TreeMap<Entry, Entry> latest = new TreeMap<>(BY_ELEMENT_AND_WRITER);
         for (Entry entry : entries) {
             latest.merge(entry, entry, ElementTotals::later);
         }
-        for (Entry entry : more) {
+        for (Entry entry : supersededIncrements) {
             Entry superseded = new Entry(entry.element, entry.event, entry.total, by);
             latest.merge(superseded, superseded, ElementTotals::later);
         }
         List<Entry> remaining = new ArrayList<>(latest.values());
         remaining.removeIf(entry -> entry.event.actor().equals(by.actor())
-                && alive.stream()
+                && remainingSiblings.stream()
                         .noneMatch(
                                 sibling -> entry.element.equals(sibling.element()) && continuesCount(sibling, entry)));
         return new ElementTotals(remaining);
     }
 
     private static boolean continuesCount(Sibling sibling, Entry entry) {
-        RunningTotal amount = sibling.amountInElement();
+        RunningTotal amount = sibling.elementTotal();
         return amount != null && sibling.isWrittenBy(entry.event.actor()) && amount.since() <= entry.event.counter();
     }
 
-    private static Entry later(Entry one, Entry other) {
-        return other.event.counter() > one.event.counter() ? other : one;
+    private static Entry later(Entry first, Entry other) {
+        return other.event.counter() > first.event.counter() ? other : first;
     }
 
     void writeTo(BytesWriter out) {

@@ -44,7 +44,7 @@ public final class ObjectCodec {
     private ObjectCodec() {}
 
     static byte[] encode(StoredObject object) {
-        BytesWriter out = new BytesWriter(64 + sizeOfValues(object));
+        BytesWriter out = new BytesWriter(64 + estimateSize(object));
         out.u8(TYPE_REGISTER);
         out.u8(object.superseded().isEmpty() ? 0 : FLAG_SUPERSEDED);
         object.context().writeTo(out);
@@ -101,7 +101,7 @@ public final class ObjectCodec {
         }
         VersionVector context = VersionVector.readFrom(in);
         List<Sibling> siblings = siblings(in, encoded, context, parts);
-        Totals superseded = (flags & FLAG_SUPERSEDED) == 0 ? Totals.EMPTY : supersededFrom(in, encoded, context);
+        Totals superseded = (flags & FLAG_SUPERSEDED) == 0 ? Totals.EMPTY : readSupersededTotals(in, encoded, context);
         in.expectEnd();
         return StoredObject.decoded(context, siblings, superseded, encoded);
     }
@@ -113,7 +113,7 @@ public final class ObjectCodec {
         for (int i = 0; i < count; i++) {
             int start = in.position();
             Dot dot = Dot.readFrom(in);
-            Sibling sibling = withContent(dot, in.i64(), OperationId.readFrom(in), in, parts);
+            Sibling sibling = readSibling(dot, in.i64(), OperationId.readFrom(in), in, parts);
             checksum.reset();
             checksum.update(encoded, start, in.position() - start);
             if (in.i32() != (int) checksum.getValue()) {
@@ -127,7 +127,7 @@ public final class ObjectCodec {
         return List.copyOf(siblings);
     }
 
-    private static Totals supersededFrom(BytesReader in, byte[] encoded, VersionVector context) {
+    private static Totals readSupersededTotals(BytesReader in, byte[] encoded, VersionVector context) {
         int start = in.position();
         Totals superseded = Totals.readFrom(in);
         CRC32C checksum = new CRC32C();
@@ -141,7 +141,7 @@ public final class ObjectCodec {
         return CausalPast.validated(context, superseded).totals();
     }
 
-    private static Sibling withContent(
+    private static Sibling readSibling(
             Dot dot, long hybridTime, OperationId operation, BytesReader in, PartReader parts) {
         int kind = in.u8();
         return switch (kind) {
@@ -158,11 +158,11 @@ public final class ObjectCodec {
         };
     }
 
-    private static int sizeOfValues(StoredObject object) {
+    private static int estimateSize(StoredObject object) {
         // Rough sizes of a context entry and of a sibling's header. They only set the buffer's initial capacity.
         int size = object.context().size() * 24;
         for (Sibling sibling : object.siblings()) {
-            size += 80 + BytesWriter.copiedOf(sibling.length());
+            size += 80 + BytesWriter.copiedLengthOf(sibling.length());
         }
         return size;
     }

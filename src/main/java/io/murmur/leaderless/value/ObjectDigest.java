@@ -17,13 +17,13 @@ public record ObjectDigest(long version, long content) {
     public static final ObjectDigest ABSENT = of(StoredObject.ABSENT);
 
     public static ObjectDigest of(StoredObject object) {
-        BytesWriter versions = new BytesWriter(64);
-        object.context().writeTo(versions);
-        versions.varint(object.siblings().size());
+        BytesWriter versionBytes = new BytesWriter(64);
+        object.context().writeTo(versionBytes);
+        versionBytes.varint(object.siblings().size());
         for (Sibling sibling : object.siblings()) {
-            sibling.dot().writeTo(versions);
+            sibling.dot().writeTo(versionBytes);
         }
-        return new ObjectDigest(XxHash64.hash(versions.buffer(), 0, versions.size(), VERSION_SEED), contentOf(object));
+        return new ObjectDigest(XxHash64.hash(versionBytes.buffer(), 0, versionBytes.size(), VERSION_SEED), contentOf(object));
     }
 
     /// Returns only the content hash of the object.

@@ -27,12 +27,12 @@ public final class ObjectMerge {
 
     private static final Comparator<Sibling> BY_DOT = Comparator.comparing(Sibling::dot);
 
-    private final boolean byContext;
-    private final boolean subtracts;
+    private final boolean dropsCoveredSiblings;
+    private final boolean tracksSupersededTotals;
 
     public ObjectMerge(Safeguards safeguards) {
-        this.byContext = safeguards.has(Safeguard.MERGE_BY_CONTEXT);
-        this.subtracts = safeguards.has(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS);
+        this.dropsCoveredSiblings = safeguards.has(Safeguard.MERGE_BY_CONTEXT);
+        this.tracksSupersededTotals = safeguards.has(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS);
     }
 
     /// Returns the merge (least upper bound) of `left` and `right`.
@@ -45,48 +45,48 @@ public final class ObjectMerge {
         }
         List<Sibling> kept = new ArrayList<>(
                 Math.max(left.siblings().size(), right.siblings().size()) + 1);
-        int next = 0;
+        int rightIndex = 0;
         // Both lists are sorted by dot, so they are merged in one pass.
         for (Sibling sibling : left.siblings()) {
             Dot dot = sibling.dot();
-            next = addBefore(dot, right, next, left.context(), kept);
-            boolean isHeld = next < right.siblings().size()
-                    && right.siblings().get(next).dot().equals(dot);
-            if (isHeld || survives(dot, right.context())) {
+            rightIndex = addRightSiblingsBefore(dot, right, rightIndex, left.context(), kept);
+            boolean isInBoth = rightIndex < right.siblings().size()
+                    && right.siblings().get(rightIndex).dot().equals(dot);
+            if (isInBoth || survives(dot, right.context())) {
                 kept.add(sibling);
             }
-            next += isHeld ? 1 : 0;
+            rightIndex += isInBoth ? 1 : 0;
         }
-        addBefore(null, right, next, left.context(), kept);
+        addRightSiblingsBefore(null, right, rightIndex, left.context(), kept);
         VersionVector context = right.context().dominates(left.context())
                 ? right.context()
                 : left.context().merge(right.context());
         Totals superseded = left.superseded().merge(left.context(), right.superseded(), right.context());
         // A write usually supersedes all siblings that a replica holds. The received object is then the result, and
         // reusing it saves encoding it again.
-        boolean isRight = context.equals(right.context())
+        boolean equalsRight = context.equals(right.context())
                 && kept.equals(right.siblings())
                 && superseded.equals(right.superseded());
-        return isRight ? right : StoredObject.of(context, kept, superseded);
+        return equalsRight ? right : StoredObject.of(context, kept, superseded);
     }
 
-    /// Adds the surviving siblings of `right` to `kept`. Starts at index `next` and stops before `dot`, or at the end
-    /// if `dot` is null. Returns the index at which it stopped.
-    private int addBefore(@Nullable Dot dot, StoredObject right, int next, VersionVector left, List<Sibling> kept) {
-        int at = next;
-        while (at < right.siblings().size()
-                && (dot == null || right.siblings().get(at).dot().compareTo(dot) < 0)) {
-            if (survives(right.siblings().get(at).dot(), left)) {
-                kept.add(right.siblings().get(at));
+    /// Adds the surviving siblings of `right` to `kept`. Starts at index `rightIndex` and stops before `dot`, or at
+    /// the end if `dot` is null. Returns the index at which it stopped.
+    private int addRightSiblingsBefore(@Nullable Dot dot, StoredObject right, int rightIndex, VersionVector left, List<Sibling> kept) {
+        int index = rightIndex;
+        while (index < right.siblings().size()
+                && (dot == null || right.siblings().get(index).dot().compareTo(dot) < 0)) {
+            if (survives(right.siblings().get(index).dot(), left)) {
+                kept.add(right.siblings().get(index));
             }
-            at++;
+            index++;
         }
-        return at;
+        return index;
     }
 
     /// Returns whether an event that only one side holds survives the merge, given the context of the other side.
     private boolean survives(Dot dot, VersionVector other) {
-        return !byContext || !other.covers(dot);
+        return !dropsCoveredSiblings || !other.covers(dot);
     }
 
     /// Applies an expiry event to `current`. The event supersedes the earlier expiry events that its writer had seen,
@@ -99,16 +99,16 @@ public final class ObjectMerge {
     /// @param wallMillis the time that decides whether a value has expired
     public StoredObject expire(StoredObject current, Sibling written, long wallMillis) {
         Expiry expiry = Objects.requireNonNull(written.expiry());
-        VersionVector known = Objects.requireNonNull(expiry.appliesTo());
+        VersionVector writerContext = Objects.requireNonNull(expiry.appliesTo());
         List<Sibling> kept = new ArrayList<>(current.siblings());
         kept.removeIf(sibling -> sibling.isExpiry()
-                && known.covers(sibling.dot())
-                && (expiry.hasPassed(wallMillis) || !isLastPassed(sibling, current, wallMillis)));
+                && writerContext.covers(sibling.dot())
+                && (expiry.hasPassed(wallMillis) || !isLatestPassedExpiry(sibling, current, wallMillis)));
         kept.add(written);
         return sortedObject(current.context().with(written.dot()), kept, current);
     }
 
-    private static boolean isLastPassed(Sibling expiry, StoredObject current, long wallMillis) {
+    private static boolean isLatestPassedExpiry(Sibling expiry, StoredObject current, long wallMillis) {
         return hasPassed(expiry, wallMillis)
                 && current.siblings().stream()
                         .noneMatch(other -> hasPassed(other, wallMillis) && other.expiryCovers(expiry.dot()));
@@ -126,14 +126,14 @@ public final class ObjectMerge {
     /// the last expired count is kept until the next count has also expired.
     ///
     /// @param wallMillis the time that decides whether a value has expired
-    public StoredObject add(StoredObject current, Sibling written, long wallMillis) {
+    public StoredObject applyIncrement(StoredObject current, Sibling written, long wallMillis) {
         List<Sibling> kept = new ArrayList<>(current.siblings());
         kept.removeIf(sibling -> isSameCount(sibling, written));
         Sibling lastExpired = null;
         for (Sibling sibling : current.siblings()) {
-            boolean isOwn = sibling.amount() != null
+            boolean isSameWriter = sibling.keyTotal() != null
                     && sibling.isWrittenBy(written.dot().actor());
-            if (isOwn && kept.contains(sibling) && current.expiryTimeOf(sibling) <= wallMillis) {
+            if (isSameWriter && kept.contains(sibling) && current.expiryTimeOf(sibling) <= wallMillis) {
                 // Drop the previous expired count, if there is one. Removing null does nothing.
                 kept.remove(lastExpired);
                 lastExpired = sibling;
@@ -144,8 +144,8 @@ public final class ObjectMerge {
     }
 
     private static boolean isSameCount(Sibling before, Sibling written) {
-        RunningTotal left = before.amount();
-        RunningTotal right = written.amount();
+        RunningTotal left = before.keyTotal();
+        RunningTotal right = written.keyTotal();
         return left != null
                 && right != null
                 && before.isWrittenBy(written.dot().actor())
@@ -156,7 +156,7 @@ public final class ObjectMerge {
     /// and adds `written`.
     ///
     /// @param written the new events, ordered by dot: one for each element, or a single one for a removal
-    public StoredObject change(StoredObject current, Predicate<Sibling> superseded, List<Sibling> written) {
+    public StoredObject applyElementChange(StoredObject current, Predicate<Sibling> superseded, List<Sibling> written) {
         List<Sibling> kept = new ArrayList<>(current.siblings().size() + written.size());
         List<Sibling> removed = new ArrayList<>();
         for (Sibling sibling : current.siblings()) {
@@ -166,28 +166,28 @@ public final class ObjectMerge {
         kept.sort(BY_DOT);
         Dot last = written.getLast().dot();
         Totals totals =
-                subtracts ? totalsAfterElementChange(removed, last, kept, current.superseded()) : current.superseded();
+                tracksSupersededTotals ? totalsAfterElementChange(removed, last, kept, current.superseded()) : current.superseded();
         return StoredObject.of(current.context().with(last), kept, totals);
     }
 
     /// Returns the totals with the superseded increments of other writers added. A writer that supersedes its own
     /// increment continues the same count, so that increment needs no entry.
-    private static Totals totalsAfterElementChange(List<Sibling> removed, Dot by, List<Sibling> kept, Totals before) {
-        List<ElementTotals.Entry> ofOthers = new ArrayList<>(0);
+    private static Totals totalsAfterElementChange(List<Sibling> removed, Dot supersedingDot, List<Sibling> kept, Totals before) {
+        List<ElementTotals.Entry> otherWritersEntries = new ArrayList<>(0);
         for (Sibling sibling : removed) {
-            RunningTotal added = sibling.amountInElement();
+            RunningTotal added = sibling.elementTotal();
             Element element = sibling.element();
-            if (added != null && element != null && !sibling.isWrittenBy(by.actor())) {
-                ofOthers.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), by));
+            if (added != null && element != null && !sibling.isWrittenBy(supersedingDot.actor())) {
+                otherWritersEntries.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), supersedingDot));
             }
         }
-        return before.with(before.ofElements().after(by, ofOthers, kept));
+        return before.with(before.ofElements().afterSuperseding(supersedingDot, otherWritersEntries, kept));
     }
 
     /// Applies a write or a delete to `current`. It supersedes the siblings that the context of `past` covers. The
     /// other siblings are concurrent, and stay.
     public StoredObject write(StoredObject current, CausalPast past, Sibling written) {
-        List<Sibling> kept = uncovered(current, past.context());
+        List<Sibling> kept = siblingsNotCoveredBy(current, past.context());
         kept.add(written);
         kept.sort(BY_DOT);
         VersionVector context = current.context().merge(past.context()).with(written.dot());
@@ -197,8 +197,8 @@ public final class ObjectMerge {
 
     /// Returns the totals with the increments that a write supersedes added. The writers of those increments may not
     /// know of the write and continue from their old totals, so readers must be able to subtract these totals.
-    private Totals totalsAfterWrite(StoredObject current, CausalPast past, List<Sibling> kept, Dot by) {
-        if (!subtracts) {
+    private Totals totalsAfterWrite(StoredObject current, CausalPast past, List<Sibling> kept, Dot supersedingDot) {
+        if (!tracksSupersededTotals) {
             return current.superseded();
         }
         Totals superseded = current.superseded();
@@ -216,17 +216,17 @@ public final class ObjectMerge {
                 if (element == null) {
                     superseded = superseded.with(new Totals.Entry(sibling.dot(), added.total()));
                 } else {
-                    ofElements.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), by));
+                    ofElements.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), supersedingDot));
                 }
             }
         }
-        return superseded.with(superseded.ofElements().after(by, ofElements, kept));
+        return superseded.with(superseded.ofElements().afterSuperseding(supersedingDot, ofElements, kept));
     }
 
-    private static List<Sibling> uncovered(StoredObject current, VersionVector known) {
+    private static List<Sibling> siblingsNotCoveredBy(StoredObject current, VersionVector writerContext) {
         List<Sibling> kept = new ArrayList<>(current.siblings().size() + 1);
         for (Sibling sibling : current.siblings()) {
-            if (!known.covers(sibling.dot())) {
+            if (!writerContext.covers(sibling.dot())) {
                 kept.add(sibling);
             }
         }

@@ -20,8 +20,8 @@ public interface Part {
     int length();
 
     /// Returns the phrases with which `murmur explain` describes this part.
-    default PartWords words() {
-        return PartWords.PLAIN;
+    default PartWords descriptions() {
+        return PartWords.DEFAULT;
     }
 
     /// Returns the element of a collection that this part sets or increments, or null if the part belongs to the
@@ -42,10 +42,10 @@ public interface Part {
 
     /// Returns the value that readers see when all parts of this kind in `object` are combined with a plain value.
     ///
-    /// @param plain the value to combine the parts with, or null if there is none
+    /// @param plainValue the value to combine the parts with, or null if there is none
     /// @param wallMillis the time that decides whether a part has expired
-    /// @return null if `plain` is of another type, and so stays as it is
-    default @Nullable Value addedTo(@Nullable Value plain, StoredObject object, long wallMillis) {
-        return plain;
+    /// @return null if `plainValue` is of another type, and so stays as it is
+    default @Nullable Value combineWith(@Nullable Value plainValue, StoredObject object, long wallMillis) {
+        return plainValue;
     }
 }

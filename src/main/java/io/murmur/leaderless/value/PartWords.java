@@ -12,7 +12,7 @@ package io.murmur.leaderless.value;
 public record PartWords(String written, String noun, String alone, String beside, String shown, String hidden) {
 
     /// The default phrases.
-    static final PartWords PLAIN = new PartWords(
+    static final PartWords DEFAULT = new PartWords(
             "addition",
             "addition",
             "made of %s",
@@ -20,17 +20,17 @@ public record PartWords(String written, String noun, String alone, String beside
             "is added",
             "hidden: the value is something else");
 
-    private String count(String template, long events) {
-        return template.formatted(events + " " + noun + (events == 1 ? "" : "s"));
+    private String format(String template, long eventCount) {
+        return template.formatted(eventCount + " " + noun + (eventCount == 1 ? "" : "s"));
     }
 
     /// Describes a key that consists of the given number of events.
-    public String alone(long events) {
-        return count(alone, events);
+    public String alone(long eventCount) {
+        return format(alone, eventCount);
     }
 
     /// Describes the contribution of the given number of events to a plain value.
-    public String beside(long events) {
-        return count(beside, events);
+    public String beside(long eventCount) {
+        return format(beside, eventCount);
     }
 }

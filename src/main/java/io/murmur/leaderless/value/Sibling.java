@@ -43,7 +43,7 @@ public record Sibling(
     }
 
     /// Returns the running total if this is an increment of the key itself, and otherwise null.
-    public @Nullable RunningTotal amount() {
+    public @Nullable RunningTotal keyTotal() {
         return part instanceof RunningTotal total && total.element() == null ? total : null;
     }
 
@@ -53,7 +53,7 @@ public record Sibling(
     }
 
     /// Returns the running total if this is an increment of an element, and otherwise null.
-    public @Nullable RunningTotal amountInElement() {
+    public @Nullable RunningTotal elementTotal() {
         return part instanceof RunningTotal total && total.element() != null ? total : null;
     }
 
@@ -102,8 +102,8 @@ public record Sibling(
 
     /// Returns whether this is an expiry event whose writer had seen `event`.
     public boolean expiryCovers(Dot event) {
-        VersionVector known = expiry == null ? null : expiry.appliesTo();
-        return known != null && known.covers(event);
+        VersionVector writerContext = expiry == null ? null : expiry.appliesTo();
+        return writerContext != null && writerContext.covers(event);
     }
 
     /// Returns whether this is an expiry event that applies to `other`.
@@ -124,13 +124,13 @@ public record Sibling(
         return part instanceof RunningTotal total ? total.sinceMillis() : HybridTime.millisOf(hybridTime);
     }
 
-    /// Returns the same event with `shown` as its value, for readers.
-    public Sibling withVisibleValue(Value shown) {
-        return new Sibling(dot, hybridTime, operation, shown, expiry, part);
+    /// Returns the same event with `visibleValue` as its value, for readers.
+    public Sibling withVisibleValue(Value visibleValue) {
+        return new Sibling(dot, hybridTime, operation, visibleValue, expiry, part);
     }
 
     /// Orders siblings by timestamp, then by writer, then by value. The greatest sibling wins under last-writer-wins.
-    public static int compareAsWriters(Sibling left, Sibling right) {
+    public static int compareByWriteOrder(Sibling left, Sibling right) {
         int byTime = Long.compareUnsigned(left.hybridTime, right.hybridTime);
         if (byTime != 0) {
             return byTime;
@@ -139,9 +139,9 @@ public record Sibling(
         return byActor != 0 ? byActor : compareValues(left.value, right.value);
     }
 
-    /// Returns the sibling that wins under last-writer-wins, or `one` if the two are equal.
-    public static Sibling later(Sibling one, Sibling other) {
-        return compareAsWriters(one, other) >= 0 ? one : other;
+    /// Returns the sibling that wins under last-writer-wins, or `first` if the two are equal.
+    public static Sibling lastWriter(Sibling first, Sibling other) {
+        return compareByWriteOrder(first, other) >= 0 ? first : other;
     }
 
     private static int compareValues(@Nullable Value left, @Nullable Value right) {

@@ -28,7 +28,7 @@ public final class StoredObject {
     public static final StoredObject ABSENT = new StoredObject(VersionVector.EMPTY, List.of(), Totals.EMPTY);
 
     private static final Comparator<Sibling> LAST_WRITER_FIRST =
-            ((Comparator<Sibling>) Sibling::compareAsWriters).reversed();
+            ((Comparator<Sibling>) Sibling::compareByWriteOrder).reversed();
 
     private final VersionVector context;
     private final List<Sibling> siblings;
@@ -91,7 +91,7 @@ public final class StoredObject {
     /// Returns a copy of this object that has only some of its siblings.
     ///
     /// @param kept the siblings to keep, in the order of [#siblings]
-    public StoredObject only(List<Sibling> kept) {
+    public StoredObject withSiblings(List<Sibling> kept) {
         return new StoredObject(context, List.copyOf(kept), superseded);
     }
 
@@ -114,18 +114,18 @@ public final class StoredObject {
         Totals totals = superseded;
         List<ElementTotals.Entry> liveIncrements = new ArrayList<>(0);
         for (Sibling sibling : siblings) {
-            if (sibling.part() instanceof RunningTotal added) {
-                Element element = added.element();
+            if (sibling.part() instanceof RunningTotal runningTotal) {
+                Element element = runningTotal.element();
                 if (element == null) {
-                    totals = totals.with(new Totals.Entry(sibling.dot(), added.total()));
+                    totals = totals.with(new Totals.Entry(sibling.dot(), runningTotal.total()));
                 } else {
-                    liveIncrements.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), sibling.dot()));
+                    liveIncrements.add(new ElementTotals.Entry(element, sibling.dot(), runningTotal.total(), sibling.dot()));
                 }
             }
         }
-        boolean isOfElements = !liveIncrements.isEmpty();
+        boolean hasElementIncrements = !liveIncrements.isEmpty();
         return new CausalPast(
-                context, isOfElements ? totals.with(totals.ofElements().and(liveIncrements)) : totals);
+                context, hasElementIncrements ? totals.with(totals.ofElements().withLiveIncrements(liveIncrements)) : totals);
     }
 
     /// Returns whether the key was ever written, as far as this replica knows.
@@ -168,27 +168,27 @@ public final class StoredObject {
     /// - An expiry that had passed before the next one was issued stays in force, so expired values never come
     ///   back.
     public long expiryTimeOf(Sibling value) {
-        Expiry own = value.expiry();
-        long ownExpiry = own == null ? Expiry.NEVER : own.atMillis();
-        long firstIssued = Expiry.NEVER;
-        long end = Long.MIN_VALUE;
-        long passed = Expiry.NEVER;
+        Expiry valueExpiry = value.expiry();
+        long valueExpiryMillis = valueExpiry == null ? Expiry.NEVER : valueExpiry.atMillis();
+        long firstIssuedMillis = Expiry.NEVER;
+        long latestActiveExpiry = Long.MIN_VALUE;
+        long earliestPassedExpiry = Expiry.NEVER;
         for (Sibling sibling : expiries) {
             if (sibling.setsExpiryOf(value)) {
-                long at = atMillis(sibling);
-                long next = nextIssuedAt(sibling);
-                firstIssued = Math.min(firstIssued, issuedAt(sibling));
+                long expiryMillis = atMillis(sibling);
+                long nextIssuedMillis = nextIssuedAt(sibling);
+                firstIssuedMillis = Math.min(firstIssuedMillis, issuedAt(sibling));
                 // An expiry that no later event overrides is active. The latest active expiry wins.
-                end = next == Expiry.NEVER ? Math.max(end, at) : end;
+                latestActiveExpiry = nextIssuedMillis == Expiry.NEVER ? Math.max(latestActiveExpiry, expiryMillis) : latestActiveExpiry;
                 // An overridden expiry still counts if it had passed before the overriding event was issued.
-                passed = at <= next && next != Expiry.NEVER ? Math.min(passed, at) : passed;
+                earliestPassedExpiry = expiryMillis <= nextIssuedMillis && nextIssuedMillis != Expiry.NEVER ? Math.min(earliestPassedExpiry, expiryMillis) : earliestPassedExpiry;
             }
         }
         // The value's own expiry applies if no event sets one, or if it had passed before the first event.
-        if (end == Long.MIN_VALUE || ownExpiry <= firstIssued) {
-            return ownExpiry;
+        if (latestActiveExpiry == Long.MIN_VALUE || valueExpiryMillis <= firstIssuedMillis) {
+            return valueExpiryMillis;
         }
-        return Math.min(end, passed);
+        return Math.min(latestActiveExpiry, earliestPassedExpiry);
     }
 
     private static long atMillis(Sibling expiry) {
@@ -202,16 +202,16 @@ public final class StoredObject {
     /// Returns the earliest time at which an event that overrides `expiry` was issued, or [Expiry#NEVER] if there is
     /// no such event.
     private long nextIssuedAt(Sibling expiry) {
-        long next = Expiry.NEVER;
+        long nextIssuedMillis = Expiry.NEVER;
         for (Sibling sibling : expiries) {
             if (sibling.expiryCovers(expiry.dot())) {
-                next = Math.min(next, issuedAt(sibling));
+                nextIssuedMillis = Math.min(nextIssuedMillis, issuedAt(sibling));
             }
         }
-        return next;
+        return nextIssuedMillis;
     }
 
-    /// Returns the siblings that a reader sees, with the last writer first ([Sibling#compareAsWriters]).
+    /// Returns the siblings that a reader sees, with the last writer first ([Sibling#compareByWriteOrder]).
     ///
     /// The result contains only values, and only one value per operation, even if two coordinators executed that
     /// operation. Under last-writer-wins it has at most one value. It is then empty if the last writer deleted the
@@ -231,7 +231,7 @@ public final class StoredObject {
         }
         for (Sibling sibling : ordered) {
             boolean isDuplicate =
-                    visible.stream().anyMatch(shown -> shown.operation().equals(sibling.operation()));
+                    visible.stream().anyMatch(combined -> combined.operation().equals(sibling.operation()));
             if (sibling.isValue() && !isDuplicate && expiryTimeOf(sibling) > wallMillis) {
                 visible.add(sibling);
             }
@@ -244,26 +244,26 @@ public final class StoredObject {
         for (Sibling sibling : siblings) {
             Part part = sibling.part();
             if (part != null && part.element() == null && expiryTimeOf(sibling) > wallMillis) {
-                lastOfKind.merge(part.kind(), sibling, Sibling::later);
+                lastOfKind.merge(part.kind(), sibling, Sibling::lastWriter);
             }
         }
-        List<Sibling> shown = visible;
+        List<Sibling> combined = visible;
         for (Sibling last : lastOfKind.values()) {
-            shown = addedTo(shown, last, wallMillis);
+            combined = combineParts(combined, last, wallMillis);
         }
-        return shown;
+        return combined;
     }
 
     /// Combines the parts of one kind with the visible values. If there is no visible value, the result appears as
     /// the value of `last`, the latest of those parts.
-    private List<Sibling> addedTo(List<Sibling> visible, Sibling last, long wallMillis) {
+    private List<Sibling> combineParts(List<Sibling> visible, Sibling last, long wallMillis) {
         Part part = Objects.requireNonNull(last.part());
-        List<Sibling> shown = new ArrayList<>(Math.max(1, visible.size()));
+        List<Sibling> combined = new ArrayList<>(Math.max(1, visible.size()));
         for (Sibling sibling : visible.isEmpty() ? List.of(last) : visible) {
-            Value value = part.addedTo(visible.isEmpty() ? null : sibling.value(), this, wallMillis);
-            shown.add(value == null ? sibling : sibling.withVisibleValue(value));
+            Value value = part.combineWith(visible.isEmpty() ? null : sibling.value(), this, wallMillis);
+            combined.add(value == null ? sibling : sibling.withVisibleValue(value));
         }
-        return shown;
+        return combined;
     }
 
     /// Returns the data type of the key for readers, or null if nothing is visible. The type is that of the last
@@ -273,16 +273,16 @@ public final class StoredObject {
     /// @param wallMillis the time that decides whether a value has expired
     public @Nullable KeyType typeAt(ConflictRule rule, long wallMillis) {
         Sibling last = null;
-        boolean hasOthers = false;
+        boolean hasNonElements = false;
         for (Sibling sibling : siblings) {
             if (sibling.element() == null) {
-                hasOthers = true;
+                hasNonElements = true;
             } else if (!sibling.isRemoval() && expiryTimeOf(sibling) > wallMillis) {
-                last = last == null ? sibling : Sibling.later(last, sibling);
+                last = last == null ? sibling : Sibling.lastWriter(last, sibling);
             }
         }
-        List<Sibling> plain = hasOthers ? visible(rule, wallMillis) : List.of();
-        boolean isPlain = !plain.isEmpty() && (last == null || Sibling.compareAsWriters(plain.getFirst(), last) > 0);
+        List<Sibling> plainValues = hasNonElements ? visible(rule, wallMillis) : List.of();
+        boolean isPlain = !plainValues.isEmpty() && (last == null || Sibling.compareByWriteOrder(plainValues.getFirst(), last) > 0);
         Element element = last == null ? null : last.element();
         return isPlain ? KeyType.STRING : element == null ? null : element.type();
     }
@@ -322,7 +322,7 @@ public final class StoredObject {
 
     /// Returns an estimate of the bytes that the object occupies in memory after it was read or received. The
     /// estimate covers the encoded form and the decoded values. It is 0 for a key that was never written.
-    public long weight() {
+    public long memoryBytes() {
         return isKnown() ? 2L * encoded().length : 0;
     }
 

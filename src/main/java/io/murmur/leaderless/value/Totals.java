@@ -38,7 +38,7 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
     }
 
     /// Returns the entry of one writer, or null if there is none.
-    public @Nullable Entry of(ActorId actor) {
+    public @Nullable Entry entryOf(ActorId actor) {
         for (Entry entry : entries) {
             if (entry.dot.actor().equals(actor)) {
                 return entry;
@@ -49,9 +49,9 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
 
     /// Returns the merge (least upper bound) of these totals and `other`.
     ///
-    /// @param known the causal context that belongs to these totals
-    /// @param otherKnown the causal context that belongs to `other`
-    public Totals merge(VersionVector known, Totals other, VersionVector otherKnown) {
+    /// @param context the causal context that belongs to these totals
+    /// @param otherContext the causal context that belongs to `other`
+    public Totals merge(VersionVector context, Totals other, VersionVector otherContext) {
         if (equals(other)) {
             return this;
         }
@@ -59,12 +59,12 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         for (Entry entry : other.entries) {
             merged = merged.with(entry);
         }
-        return merged.with(ofElements.merge(known, other.ofElements, otherKnown));
+        return merged.with(ofElements.merge(context, other.ofElements, otherContext));
     }
 
-    /// Returns a copy in which `others` replaces the totals of elements.
-    Totals with(ElementTotals others) {
-        return others.equals(ofElements) ? this : new Totals(entries, others);
+    /// Returns a copy in which `elementTotals` replaces the totals of elements.
+    Totals with(ElementTotals elementTotals) {
+        return elementTotals.equals(ofElements) ? this : new Totals(entries, elementTotals);
     }
 
     /// Returns a copy that includes `added`, unless these totals already have a later entry of the same writer.
@@ -78,11 +78,11 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
                 latest = entry;
             }
         }
-        int at = 0;
-        while (at < merged.size() && merged.get(at).dot.compareTo(latest.dot) < 0) {
-            at++;
+        int insertionIndex = 0;
+        while (insertionIndex < merged.size() && merged.get(insertionIndex).dot.compareTo(latest.dot) < 0) {
+            insertionIndex++;
         }
-        merged.add(at, latest);
+        merged.add(insertionIndex, latest);
         return new Totals(merged, ofElements);
     }
 

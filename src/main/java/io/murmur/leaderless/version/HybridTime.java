@@ -21,16 +21,17 @@ public final class HybridTime {
         return timestamp >>> COUNTER_BITS;
     }
 
-    /// Returns the timestamp for the next event. It is greater than `last`, and not earlier than the wall clock.
-    public static long next(long last, long wallMillis) {
-        return Math.max(last + 1, atMillis(wallMillis));
+    /// Returns the timestamp for the next event. It is greater than `lastTimestamp`, and not earlier than the wall
+    /// clock.
+    public static long next(long lastTimestamp, long wallMillis) {
+        return Math.max(lastTimestamp + 1, atMillis(wallMillis));
     }
 
     /// Returns the clock's new value after a timestamp from another node has arrived.
     ///
     /// The clock adopts the timestamp unless it is more than `guardMillis` ahead of the wall clock. So one wrong
     /// clock cannot move the clocks of other nodes ahead. The event itself keeps its timestamp in either case.
-    public static long observe(long last, long seen, long wallMillis, long guardMillis) {
-        return millisOf(seen) - wallMillis > guardMillis ? last : Math.max(last, seen);
+    public static long observe(long lastTimestamp, long receivedTimestamp, long wallMillis, long guardMillis) {
+        return millisOf(receivedTimestamp) - wallMillis > guardMillis ? lastTimestamp : Math.max(lastTimestamp, receivedTimestamp);
     }
 }

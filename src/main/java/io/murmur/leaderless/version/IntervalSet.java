@@ -28,14 +28,14 @@ public final class IntervalSet {
         return bounds.length == 0;
     }
 
-    public int intervals() {
+    public int intervalCount() {
         return bounds.length / 2;
     }
 
     /// Returns the number of counters in the set.
     public long size() {
         long size = 0;
-        for (int i = 0; i < intervals(); i++) {
+        for (int i = 0; i < intervalCount(); i++) {
             size += to(i) - from(i) + 1;
         }
         return size;
@@ -64,10 +64,10 @@ public final class IntervalSet {
     }
 
     public boolean contains(long counter) {
-        int at = Arrays.binarySearch(bounds, counter);
+        int index = Arrays.binarySearch(bounds, counter);
         // The counter is a bound, or its insertion point is odd, which is between the start and the end of an
         // interval.
-        return at >= 0 || (-at - 1) % 2 == 1;
+        return index >= 0 || (-index - 1) % 2 == 1;
     }
 
     /// Returns this set with the counters `from` to `to` added, both inclusive.
@@ -96,12 +96,12 @@ public final class IntervalSet {
             high = Math.max(high, bounds[end + 1]);
             end += 2;
         }
-        long[] joined = new long[first + 2 + bounds.length - end];
-        System.arraycopy(bounds, 0, joined, 0, first);
-        joined[first] = low;
-        joined[first + 1] = high;
-        System.arraycopy(bounds, end, joined, first + 2, bounds.length - end);
-        return new IntervalSet(joined);
+        long[] merged = new long[first + 2 + bounds.length - end];
+        System.arraycopy(bounds, 0, merged, 0, first);
+        merged[first] = low;
+        merged[first + 1] = high;
+        System.arraycopy(bounds, end, merged, first + 2, bounds.length - end);
+        return new IntervalSet(merged);
     }
 
     /// Returns the union of this set and `other`.
@@ -109,36 +109,36 @@ public final class IntervalSet {
         if (isEmpty() || other.isEmpty()) {
             return isEmpty() ? other : this;
         }
-        long[] joined = new long[bounds.length + other.bounds.length];
+        long[] merged = new long[bounds.length + other.bounds.length];
         int size = 0;
-        int mine = 0;
-        int theirs = 0;
-        while (mine < intervals() || theirs < other.intervals()) {
-            boolean takesMine = theirs == other.intervals() || (mine < intervals() && from(mine) <= other.from(theirs));
-            long from = takesMine ? from(mine) : other.from(theirs);
-            long to = takesMine ? to(mine++) : other.to(theirs++);
+        int thisIndex = 0;
+        int otherIndex = 0;
+        while (thisIndex < intervalCount() || otherIndex < other.intervalCount()) {
+            boolean takesThis = otherIndex == other.intervalCount() || (thisIndex < intervalCount() && from(thisIndex) <= other.from(otherIndex));
+            long from = takesThis ? from(thisIndex) : other.from(otherIndex);
+            long to = takesThis ? to(thisIndex++) : other.to(otherIndex++);
             // Counters are positive, so the subtraction cannot underflow.
-            if (size > 0 && joined[size - 1] >= from - 1) {
-                joined[size - 1] = Math.max(joined[size - 1], to);
+            if (size > 0 && merged[size - 1] >= from - 1) {
+                merged[size - 1] = Math.max(merged[size - 1], to);
             } else {
-                joined[size++] = from;
-                joined[size++] = to;
+                merged[size++] = from;
+                merged[size++] = to;
             }
         }
-        return new IntervalSet(Arrays.copyOf(joined, size));
+        return new IntervalSet(Arrays.copyOf(merged, size));
     }
 
     /// Returns the counters of this set that are not in `other`.
     public IntervalSet minus(IntervalSet other) {
         long[] remaining = new long[bounds.length + other.bounds.length];
         int size = 0;
-        int next = 0;
-        for (int i = 0; i < intervals(); i++) {
+        int otherStart = 0;
+        for (int i = 0; i < intervalCount(); i++) {
             long from = from(i);
-            while (next < other.intervals() && other.to(next) < from) {
-                next++;
+            while (otherStart < other.intervalCount() && other.to(otherStart) < from) {
+                otherStart++;
             }
-            for (int j = next; j < other.intervals() && other.from(j) <= to(i) && from > 0; j++) {
+            for (int j = otherStart; j < other.intervalCount() && other.from(j) <= to(i) && from > 0; j++) {
                 if (other.from(j) > from) {
                     remaining[size++] = from;
                     remaining[size++] = other.from(j) - 1;
@@ -163,7 +163,7 @@ public final class IntervalSet {
     }
 
     public void writeTo(BytesWriter out) {
-        out.varint(intervals());
+        out.varint(intervalCount());
         long previous = 0;
         for (long bound : bounds) {
             out.varint(bound - previous);
@@ -175,20 +175,20 @@ public final class IntervalSet {
     ///
     /// @throws MalformedBytes when the bytes are not a set in canonical form
     public static IntervalSet readFrom(BytesReader in) {
-        int intervals = in.count(in.remaining() / INTERVAL_BYTES_MIN);
-        long[] bounds = new long[2 * intervals];
+        int intervalCount = in.count(in.remaining() / INTERVAL_BYTES_MIN);
+        long[] bounds = new long[2 * intervalCount];
         long previous = 0;
         for (int i = 0; i < bounds.length; i++) {
-            long step = in.varint();
+            long delta = in.varint();
             // The first start is at least 1, an end may equal its start, and a gap has at least one counter.
-            long least = i == 0 ? 1 : i % 2 == 1 ? 0 : 2;
-            bounds[i] = previous + step;
-            if (step < least || bounds[i] < previous) {
+            long minDelta = i == 0 ? 1 : i % 2 == 1 ? 0 : 2;
+            bounds[i] = previous + delta;
+            if (delta < minDelta || bounds[i] < previous) {
                 throw new MalformedBytes("the intervals of a clock are not in order");
             }
             previous = bounds[i];
         }
-        return intervals == 0 ? EMPTY : new IntervalSet(bounds);
+        return intervalCount == 0 ? EMPTY : new IntervalSet(bounds);
     }
 
     @Override
@@ -204,7 +204,7 @@ public final class IntervalSet {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("[");
-        for (int i = 0; i < intervals(); i++) {
+        for (int i = 0; i < intervalCount(); i++) {
             text.append(i == 0 ? "" : ", ").append(from(i)).append("..").append(to(i));
         }
         return text.append(']').toString();

@@ -21,7 +21,7 @@ public final class PartitionClock {
 
     private static final int ACTORS_MAX = 1 << 16;
 
-    private static final IntervalSet ALL = IntervalSet.EMPTY.with(1, LAST_COUNTER);
+    private static final IntervalSet ALL_COUNTERS = IntervalSet.EMPTY.with(1, LAST_COUNTER);
 
     /// The node and the incarnation of each writer, as pairs of longs in the order of [#actors]. [#applied] holds the
     /// counters in the same order. The binary search reads only this array. That saves cache misses, because
@@ -30,7 +30,7 @@ public final class PartitionClock {
 
     private ActorId[] actors = {};
     private IntervalSet[] applied = {};
-    private int count;
+    private int actorCount;
 
     public void add(Dot dot) {
         if (!covers(dot)) {
@@ -48,15 +48,15 @@ public final class PartitionClock {
     }
 
     public IntervalSet appliedOf(ActorId actor) {
-        int at = indexOf(actor);
-        return at >= 0 ? applied[at] : IntervalSet.EMPTY;
+        int index = indexOf(actor);
+        return index >= 0 ? applied[index] : IntervalSet.EMPTY;
     }
 
     /// Returns the index of the writer. If the writer is absent, the result is negative as in
     /// [Arrays#binarySearch(long[], long)].
     private int indexOf(ActorId actor) {
         int from = 0;
-        int to = count - 1;
+        int to = actorCount - 1;
         while (from <= to) {
             int middle = (from + to) >>> 1;
             int byNode = Long.compareUnsigned(ids[2 * middle], actor.node().bits());
@@ -72,44 +72,44 @@ public final class PartitionClock {
 
     /// Returns the counters of each writer that has any, sorted by writer.
     public Map<ActorId, IntervalSet> byActor() {
-        Map<ActorId, IntervalSet> all = new LinkedHashMap<>();
-        for (int i = 0; i < count; i++) {
-            all.put(actors[i], applied[i]);
+        Map<ActorId, IntervalSet> countersByActor = new LinkedHashMap<>();
+        for (int i = 0; i < actorCount; i++) {
+            countersByActor.put(actors[i], applied[i]);
         }
-        return all;
+        return countersByActor;
     }
 
     public boolean isEmpty() {
-        return count == 0;
+        return actorCount == 0;
     }
 
     /// Returns a version vector that has, for each writer, the last counter before the first gap.
     public VersionVector withoutGaps() {
-        ActorId[] writers = new ActorId[count];
-        long[] counters = new long[count];
+        ActorId[] writers = new ActorId[actorCount];
+        long[] counters = new long[actorCount];
         int size = 0;
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < actorCount; i++) {
             long counter = applied[i].contiguousTo();
             if (counter > 0) {
                 writers[size] = actors[i];
                 counters[size++] = counter;
             }
         }
-        return size == count
+        return size == actorCount
                 ? VersionVector.of(writers, counters)
                 : VersionVector.of(Arrays.copyOf(writers, size), Arrays.copyOf(counters, size));
     }
 
     /// Returns the counters of `actor` that this clock lacks, including future counters.
     public IntervalSet missingOf(ActorId actor) {
-        return ALL.minus(appliedOf(actor));
+        return ALL_COUNTERS.minus(appliedOf(actor));
     }
 
     /// Returns the number of dots. The dots of a writer that creates no more events are not counted once all of them
     /// are in the clock.
     public long size() {
         long size = 0;
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < actorCount; i++) {
             size += applied[i].max() < LAST_COUNTER ? applied[i].size() : 0;
         }
         return size;
@@ -133,7 +133,7 @@ public final class PartitionClock {
     /// Returns the dots of this clock that are not in `other`.
     public PartitionClock minus(PartitionClock other) {
         PartitionClock remaining = new PartitionClock();
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < actorCount; i++) {
             remaining.put(actors[i], applied[i].minus(other.appliedOf(actors[i])));
         }
         return remaining;
@@ -142,14 +142,14 @@ public final class PartitionClock {
     /// Returns the dots up to and including `last`, in the sort order of dots.
     public PartitionClock upTo(Dot last) {
         PartitionClock head = new PartitionClock();
-        for (int i = 0; i < count && actors[i].compareTo(last.actor()) <= 0; i++) {
+        for (int i = 0; i < actorCount && actors[i].compareTo(last.actor()) <= 0; i++) {
             head.put(actors[i], actors[i].equals(last.actor()) ? applied[i].upTo(last.counter()) : applied[i]);
         }
         return head;
     }
 
     /// Removes the counters of all other incarnations of the actor's node.
-    public void forgetOthersOf(ActorId actor) {
+    public void removeOtherIncarnationsOf(ActorId actor) {
         Map<ActorId, IntervalSet> kept = byActor();
         kept.keySet().removeIf(other -> other.node().equals(actor.node()) && !other.equals(actor));
         clear();
@@ -157,33 +157,33 @@ public final class PartitionClock {
     }
 
     public void clear() {
-        count = 0;
+        actorCount = 0;
     }
 
     private void put(ActorId actor, IntervalSet counters) {
-        int at = indexOf(actor);
-        if (at >= 0) {
-            applied[at] = counters;
+        int index = indexOf(actor);
+        if (index >= 0) {
+            applied[index] = counters;
         } else if (!counters.isEmpty()) {
             // A negative index encodes the insertion point.
-            insert(-at - 1, actor, counters);
+            insert(-index - 1, actor, counters);
         }
     }
 
-    private void insert(int at, ActorId actor, IntervalSet counters) {
-        if (count == actors.length) {
-            actors = Arrays.copyOf(actors, 2 * count + 1);
+    private void insert(int index, ActorId actor, IntervalSet counters) {
+        if (actorCount == actors.length) {
+            actors = Arrays.copyOf(actors, 2 * actorCount + 1);
             applied = Arrays.copyOf(applied, actors.length);
             ids = Arrays.copyOf(ids, 2 * actors.length);
         }
-        System.arraycopy(actors, at, actors, at + 1, count - at);
-        System.arraycopy(applied, at, applied, at + 1, count - at);
-        System.arraycopy(ids, 2 * at, ids, 2 * at + 2, 2 * (count - at));
-        actors[at] = actor;
-        applied[at] = counters;
-        ids[2 * at] = actor.node().bits();
-        ids[2 * at + 1] = actor.incarnation();
-        count++;
+        System.arraycopy(actors, index, actors, index + 1, actorCount - index);
+        System.arraycopy(applied, index, applied, index + 1, actorCount - index);
+        System.arraycopy(ids, 2 * index, ids, 2 * index + 2, 2 * (actorCount - index));
+        actors[index] = actor;
+        applied[index] = counters;
+        ids[2 * index] = actor.node().bits();
+        ids[2 * index + 1] = actor.incarnation();
+        actorCount++;
     }
 
     public PartitionClock copy() {
@@ -191,13 +191,13 @@ public final class PartitionClock {
         copy.ids = ids.clone();
         copy.actors = actors.clone();
         copy.applied = applied.clone();
-        copy.count = count;
+        copy.actorCount = actorCount;
         return copy;
     }
 
     public void writeTo(BytesWriter out) {
-        out.varint(count);
-        for (int i = 0; i < count; i++) {
+        out.varint(actorCount);
+        for (int i = 0; i < actorCount; i++) {
             actors[i].writeTo(out);
             applied[i].writeTo(out);
         }
@@ -226,7 +226,7 @@ public final class PartitionClock {
         if (counters.isEmpty()) {
             throw new MalformedBytes("a clock lists the actor " + actor + " without any counters");
         }
-        if (count > 0 && actors[count - 1].compareTo(actor) >= 0) {
+        if (actorCount > 0 && actors[actorCount - 1].compareTo(actor) >= 0) {
             throw new MalformedBytes("the actors of a clock are not in order");
         }
         put(actor, counters);

@@ -103,9 +103,9 @@ public final class VersionVector {
             // Merge the two sorted lists. A writer that is in both advances both indexes.
             int order = compareHeads(i, other, j);
             mergedActors[size] = order <= 0 ? actors[i] : other.actors[j];
-            long mine = order <= 0 ? counters[i++] : 0;
-            long theirs = order >= 0 ? other.counters[j++] : 0;
-            mergedCounters[size++] = Math.max(mine, theirs);
+            long thisCounter = order <= 0 ? counters[i++] : 0;
+            long otherCounter = order >= 0 ? other.counters[j++] : 0;
+            mergedCounters[size++] = Math.max(thisCounter, otherCounter);
         }
         return new VersionVector(Arrays.copyOf(mergedActors, size), Arrays.copyOf(mergedCounters, size));
     }

@@ -5,11 +5,11 @@ package io.murmur.machine.dialogue;
 public final class Correlations {
 
     /// The high bits that all correlations of this dialogue share.
-    private final long first;
+    private final long prefix;
     private long lastUsed;
 
-    Correlations(long first) {
-        this.first = first;
+    Correlations(long prefix) {
+        this.prefix = prefix;
     }
 
     /// Returns an unused correlation number.
@@ -24,6 +24,6 @@ public final class Correlations {
         // Round up to the next multiple of `count` above `lastUsed`. `-count` is a mask that clears the low bits.
         long next = (lastUsed + count) & -count;
         lastUsed = next + count - 1;
-        return first | (next & DialogueTable.REQUEST_MASK);
+        return prefix | (next & DialogueTable.REQUEST_MASK);
     }
 }

@@ -24,7 +24,7 @@ public final class Poll {
         IMPOSSIBLE
     }
 
-    private final int needed;
+    private final int quorumSize;
     private final RetryPolicy retryPolicy;
     private final Tally agreed;
     private final Tally declined;
@@ -36,15 +36,15 @@ public final class Poll {
     /// Creates a poll whose request has not been sent yet.
     ///
     /// @param nodes the nodes to ask
-    /// @param needed the number of nodes that have to agree
-    public Poll(List<NodeId> nodes, int needed, RetryPolicy retryPolicy) {
-        this(Voters.of(nodes), needed, retryPolicy);
+    /// @param quorumSize the number of nodes that have to agree
+    public Poll(List<NodeId> nodes, int quorumSize, RetryPolicy retryPolicy) {
+        this(Voters.of(nodes), quorumSize, retryPolicy);
     }
 
     /// Creates a poll for [Voters], which are two lists while a replica moves.
-    public Poll(Voters voters, int needed, RetryPolicy retryPolicy) {
+    public Poll(Voters voters, int quorumSize, RetryPolicy retryPolicy) {
         this.nodes = voters.nodes();
-        this.needed = needed;
+        this.quorumSize = quorumSize;
         this.retryPolicy = retryPolicy;
         this.agreed = new Tally(voters);
         this.declined = new Tally(voters);
@@ -52,34 +52,34 @@ public final class Poll {
 
     /// Sends the request to all nodes that have not agreed. That includes nodes that have declined, because their
     /// state may have changed.
-    public void ask(Message request, int timeoutMillis, Now now, Outputs<?> out) {
+    public void send(Message request, int timeoutMillis, Now now, Outputs<?> out) {
         attempts++;
-        retryAtNanos = now.nanosAfterMillis(retryPolicy.millisAfter(attempts));
+        retryAtNanos = now.nanosAfterMillis(retryPolicy.timeoutMillisOf(attempts));
         for (NodeId node : nodes) {
-            if (!agreed.has(node)) {
+            if (!agreed.contains(node)) {
                 out.send(node, request, timeoutMillis);
             }
         }
     }
 
     /// Sends a request that must be handled however late it arrives.
-    public void ask(Message request, Now now, Outputs<?> out) {
-        ask(request, Outputs.NO_DEADLINE, now, out);
+    public void send(Message request, Now now, Outputs<?> out) {
+        send(request, Outputs.NO_DEADLINE, now, out);
     }
 
     /// Sends a request that the receiver may drop once the next attempt is due.
-    public void askWithTimeout(Message request, Now now, Outputs<?> out) {
-        ask(request, (int) Math.min(Integer.MAX_VALUE, retryPolicy.millisAfter(attempts + 1)), now, out);
+    public void sendWithTimeout(Message request, Now now, Outputs<?> out) {
+        send(request, (int) Math.min(Integer.MAX_VALUE, retryPolicy.timeoutMillisOf(attempts + 1)), now, out);
     }
 
     /// Waits for one interval without sending. This does not count towards [RetryPolicy#attemptsMax].
-    public void pass(Now now) {
-        retryAtNanos = now.nanosAfterMillis(retryPolicy.millisAfter(1));
+    public void postponeRetry(Now now) {
+        retryAtNanos = now.nanosAfterMillis(retryPolicy.timeoutMillisOf(1));
     }
 
     /// Checks the timeout on a tick.
     ///
-    /// @return whether the caller should retry with [#ask]
+    /// @return whether the caller should retry with [#send]
     public boolean tick(Now now) {
         if (!now.hasReached(retryAtNanos)) {
             return false;
@@ -99,7 +99,7 @@ public final class Poll {
 
     /// Records a negative reply. It is ignored if the node has already agreed.
     public void decline(NodeId node) {
-        if (!agreed.has(node)) {
+        if (!agreed.contains(node)) {
             declined.add(node);
         }
     }
@@ -122,7 +122,7 @@ public final class Poll {
 
     /// Returns whether `node` has agreed.
     public boolean hasAgreed(NodeId node) {
-        return agreed.has(node);
+        return agreed.contains(node);
     }
 
     /// Returns the size of the quorum that has agreed.
@@ -131,19 +131,19 @@ public final class Poll {
     }
 
     /// Returns whether the required number of nodes has agreed.
-    public boolean isEnough() {
-        return agreed.quorum() >= needed;
+    public boolean hasQuorum() {
+        return agreed.quorum() >= quorumSize;
     }
 
     /// Returns whether the nodes that have agreed or are reachable are enough for the quorum.
-    public boolean canBeEnough(Predicate<NodeId> isReachable) {
-        return agreed.canReach(needed, isReachable);
+    public boolean canReachQuorum(Predicate<NodeId> isReachable) {
+        return agreed.canReach(quorumSize, isReachable);
     }
 
     public Status status() {
-        if (isEnough()) {
+        if (hasQuorum()) {
             return Status.ENOUGH;
         }
-        return isOver() || declined.quorumOfOthers() < needed ? Status.IMPOSSIBLE : Status.OPEN;
+        return isOver() || declined.quorumOfUncounted() < quorumSize ? Status.IMPOSSIBLE : Status.OPEN;
     }
 }

@@ -10,7 +10,7 @@ public final class Tally {
 
     private final Voters voters;
     private final List<NodeId> nodes;
-    private final BitSet done;
+    private final BitSet counted;
 
     /// Creates an empty tally.
     public Tally(List<NodeId> nodes) {
@@ -21,7 +21,7 @@ public final class Tally {
     public Tally(Voters voters) {
         this.voters = voters;
         this.nodes = voters.nodes();
-        this.done = new BitSet(nodes.size());
+        this.counted = new BitSet(nodes.size());
     }
 
     /// Counts `node`. Nodes that are not in the list are ignored.
@@ -29,10 +29,10 @@ public final class Tally {
     /// @return whether the node is in the list and was not counted before
     public boolean add(NodeId node) {
         int index = nodes.indexOf(node);
-        if (index < 0 || done.get(index)) {
+        if (index < 0 || counted.get(index)) {
             return false;
         }
-        done.set(index);
+        counted.set(index);
         return true;
     }
 
@@ -40,38 +40,38 @@ public final class Tally {
     public void remove(NodeId node) {
         int index = nodes.indexOf(node);
         if (index >= 0) {
-            done.clear(index);
+            counted.clear(index);
         }
     }
 
     /// Returns whether `node` is counted.
-    public boolean has(NodeId node) {
+    public boolean contains(NodeId node) {
         int index = nodes.indexOf(node);
-        return index >= 0 && done.get(index);
+        return index >= 0 && counted.get(index);
     }
 
     /// Returns whether the nodes that are counted or reachable form a quorum of `needed`.
     public boolean canReach(int needed, Predicate<NodeId> isReachable) {
-        return voters.count(node -> has(node) || isReachable.test(node)) >= needed;
+        return voters.count(node -> contains(node) || isReachable.test(node)) >= needed;
     }
 
     /// Returns the size of the largest quorum that the counted nodes form.
     public int quorum() {
-        return voters.isJoint() ? voters.count(this::has) : count();
+        return voters.isJoint() ? voters.count(this::contains) : count();
     }
 
     /// Returns the size of the largest quorum that the uncounted nodes form.
-    public int quorumOfOthers() {
-        return voters.count(node -> !has(node));
+    public int quorumOfUncounted() {
+        return voters.count(node -> !contains(node));
     }
 
     /// Returns the number of counted nodes.
     public int count() {
-        return done.cardinality();
+        return counted.cardinality();
     }
 
     /// Resets the tally to empty.
     public void clear() {
-        done.clear();
+        counted.clear();
     }
 }

@@ -31,19 +31,19 @@ public record Voters(
         return nodes.size() - (joining != null && leaving != null ? 1 : 0);
     }
 
-    /// Returns the size of the largest quorum among the nodes that satisfy `counts`.
-    public int count(Predicate<NodeId> counts) {
-        int all = 0;
+    /// Returns the size of the largest quorum among the nodes that satisfy `isCounted`.
+    public int count(Predicate<NodeId> isCounted) {
+        int total = 0;
         for (NodeId node : nodes) {
-            all += counts.test(node) ? 1 : 0;
+            total += isCounted.test(node) ? 1 : 0;
         }
-        return isJoint() ? Math.min(without(joining, all, counts), without(leaving, all, counts)) : all;
+        return isJoint() ? Math.min(countWithout(joining, total, isCounted), countWithout(leaving, total, isCounted)) : total;
     }
 
-    /// Returns the count within one of the two lists, namely the one that lacks `outside`.
-    private int without(@Nullable NodeId outside, int all, Predicate<NodeId> counts) {
-        int counted = all - (outside != null && counts.test(outside) ? 1 : 0);
+    /// Returns the count within one of the two lists, namely the one that lacks `excluded`.
+    private int countWithout(@Nullable NodeId excluded, int total, Predicate<NodeId> isCounted) {
+        int counted = total - (excluded != null && isCounted.test(excluded) ? 1 : 0);
         // A complete list satisfies every quorum, even if it is the shorter one.
-        return counted == nodes.size() - (outside == null ? 0 : 1) ? size() : counted;
+        return counted == nodes.size() - (excluded == null ? 0 : 1) ? size() : counted;
     }
 }

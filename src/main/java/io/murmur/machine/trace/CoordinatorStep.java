@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param beganNanos the earliest time at which both the turn had begun and the trigger had arrived
 /// @param cause the call whose reply triggered the step; null for the first step, and after a timeout
-/// @param before after a timeout, the step whose requests got no reply; otherwise null
-/// @param silentSinceNanos the time at which those requests were sent; valid only if `before` is set
+/// @param timedOutStep after a timeout, the step whose requests got no reply; otherwise null
+/// @param silentSinceNanos the time at which those requests were sent; valid only if `timedOutStep` is set
 record CoordinatorStep(
         Turn turn,
         long beganNanos,
         @Nullable RemoteCall cause,
-        @Nullable CoordinatorStep before,
+        @Nullable CoordinatorStep timedOutStep,
         long silentSinceNanos) {
 
     /// Returns the first step of an operation.
@@ -21,18 +21,18 @@ record CoordinatorStep(
         return new CoordinatorStep(turn, Math.max(turn.beganNanos(), arrivedNanos), null, null, 0);
     }
 
-    static CoordinatorStep after(RemoteCall cause, Turn turn) {
+    static CoordinatorStep afterReply(RemoteCall cause, Turn turn) {
         return new CoordinatorStep(turn, Math.max(turn.beganNanos(), cause.arrivedNanos()), cause, null, 0);
     }
 
-    /// Returns the step that follows when the requests of `before` have timed out.
-    static CoordinatorStep afterTimeout(CoordinatorStep before, Turn turn) {
-        long began = Math.max(turn.beganNanos(), before.beganNanos());
-        return new CoordinatorStep(turn, began, null, before, before.sentNanos(began));
+    /// Returns the step that follows when the requests of `timedOutStep` have timed out.
+    static CoordinatorStep afterTimeout(CoordinatorStep timedOutStep, Turn turn) {
+        long startNanos = Math.max(turn.beganNanos(), timedOutStep.beganNanos());
+        return new CoordinatorStep(turn, startNanos, null, timedOutStep, timedOutStep.sentNanos(startNanos));
     }
 
-    /// Returns the time at which the step's messages were sent, capped at `latest`.
-    long sentNanos(long latest) {
-        return Math.max(beganNanos, turn.sentNanos(latest));
+    /// Returns the time at which the step's messages were sent, capped at `latestNanos`.
+    long sentNanos(long latestNanos) {
+        return Math.max(beganNanos, turn.sentNanos(latestNanos));
     }
 }

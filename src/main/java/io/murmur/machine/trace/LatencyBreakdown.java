@@ -15,11 +15,11 @@ public record LatencyBreakdown(List<Span> path, List<RemoteCallReport> hops) {
         hops = List.copyOf(hops);
     }
 
-    /// Returns the time spent on `part`, in nanoseconds.
-    public long nanosOf(TimeKind part) {
+    /// Returns the time spent on `kind`, in nanoseconds.
+    public long nanosOf(TimeKind kind) {
         long nanos = 0;
         for (Span span : path) {
-            nanos += span.stage().part() == part ? span.nanos() : 0;
+            nanos += span.stage().timeKind() == kind ? span.nanos() : 0;
         }
         return nanos;
     }

@@ -25,7 +25,7 @@ public final class OperationTrace {
     private @Nullable RemoteCall cause;
     /// The step of the current turn; null until the operation does something in that turn.
     private @Nullable CoordinatorStep current;
-    private @Nullable CoordinatorStep latest;
+    private @Nullable CoordinatorStep latestStep;
     private long answeredNanos;
 
     /// Creates the trace of an operation that has just arrived.
@@ -48,35 +48,35 @@ public final class OperationTrace {
     }
 
     /// Begins the first step, or a step after a timeout.
-    public void step(Turn now) {
-        turn = now;
+    public void step(Turn currentTurn) {
+        turn = currentTurn;
         cause = null;
         current = null;
     }
 
     /// Begins a step that is triggered by a node's reply to the request with this `correlation`.
-    public void step(Turn now, NodeId from, long correlation, ServiceTime serviceTime) {
-        step(now, from, correlation, serviceTime, List.of());
+    public void step(Turn currentTurn, NodeId from, long correlation, ServiceTime serviceTime) {
+        step(currentTurn, from, correlation, serviceTime, List.of());
     }
 
     /// Begins a step that is triggered by a reply that contains the remote node's own spans.
-    public void step(Turn now, NodeId from, long correlation, ServiceTime serviceTime, List<Span> remoteSpans) {
-        step(now);
-        RemoteCall call = findOpen(from, correlation);
+    public void step(Turn currentTurn, NodeId from, long correlation, ServiceTime serviceTime, List<Span> remoteSpans) {
+        step(currentTurn);
+        RemoteCall call = findUnanswered(from, correlation);
         if (call != null) {
-            call.answer(serviceTime, from.equals(self), remoteSpans);
+            call.recordReply(serviceTime, from.equals(self), remoteSpans);
             cause = call;
         } else {
             // A replica that creates an event replies twice: with the event, and when the event is stored.
-            for (RemoteCall answered : hops) {
-                cause = answered.isOf(from, correlation) ? answered : cause;
+            for (RemoteCall answeredCall : hops) {
+                cause = answeredCall.matches(from, correlation) ? answeredCall : cause;
             }
         }
     }
 
-    private @Nullable RemoteCall findOpen(NodeId node, long correlation) {
+    private @Nullable RemoteCall findUnanswered(NodeId node, long correlation) {
         for (RemoteCall call : hops) {
-            if (!call.isAnswered() && call.isOf(node, correlation)) {
+            if (!call.isAnswered() && call.matches(node, correlation)) {
                 return call;
             }
         }
@@ -86,10 +86,10 @@ public final class OperationTrace {
     /// Records a request. A retry before the reply counts as the same request.
     ///
     /// @param isForwarded whether `to` takes over as the coordinator of the operation
-    public void ask(NodeId to, long correlation, boolean isForwarded) {
-        RemoteCall known = findOpen(to, correlation);
-        if (known != null) {
-            known.askAgain();
+    public void recordRequest(NodeId to, long correlation, boolean isForwarded) {
+        RemoteCall pendingCall = findUnanswered(to, correlation);
+        if (pendingCall != null) {
+            pendingCall.recordRetry();
         } else {
             hops.add(new RemoteCall(to, correlation, currentStep(), isForwarded));
         }
@@ -100,17 +100,17 @@ public final class OperationTrace {
         if (step == null) {
             step = newStep();
             current = step;
-            latest = step;
+            latestStep = step;
         }
         return step;
     }
 
     private CoordinatorStep newStep() {
-        Turn now = turn == null ? new Turn(arrivedNanos) : turn;
+        Turn currentTurn = turn == null ? new Turn(arrivedNanos) : turn;
         if (cause != null) {
-            return CoordinatorStep.after(cause, now);
+            return CoordinatorStep.afterReply(cause, currentTurn);
         }
-        return latest == null ? CoordinatorStep.first(now, arrivedNanos) : CoordinatorStep.afterTimeout(latest, now);
+        return latestStep == null ? CoordinatorStep.first(currentTurn, arrivedNanos) : CoordinatorStep.afterTimeout(latestStep, currentTurn);
     }
 
     /// Records that the operation ends in this step. The time of the reply is the start of the step until
@@ -131,31 +131,31 @@ public final class OperationTrace {
     /// Returns the critical path from the arrival to the reply.
     public List<Span> path() {
         List<Span> path = new ArrayList<>();
-        addBackward(path);
+        appendReversedPath(path);
         Collections.reverse(path);
         return path;
     }
 
     /// Appends the critical path in reverse order.
-    public void addBackward(List<Span> path) {
-        long until = answeredNanos;
-        CoordinatorStep step = latest;
+    public void appendReversedPath(List<Span> path) {
+        long endNanos = answeredNanos;
+        CoordinatorStep step = latestStep;
         while (step != null) {
-            Span.add(path, Stage.COORDINATOR, self, until - step.beganNanos());
-            RemoteCall answered = step.cause();
-            CoordinatorStep before = step.before();
+            Span.addIfNotEmpty(path, Stage.COORDINATOR, self, endNanos - step.beganNanos());
+            RemoteCall answeredCall = step.cause();
+            CoordinatorStep timedOutStep = step.timedOutStep();
             // The step was triggered by a reply, by a timeout, or, in the last branch, by the operation's arrival.
-            if (answered != null) {
-                Span.add(path, Stage.COORDINATOR_QUEUE, self, step.beganNanos() - answered.arrivedNanos());
-                answered.addBackward(path);
-                until = answered.departedNanos();
-                step = answered.askedIn();
-            } else if (before != null) {
-                Span.add(path, Stage.SILENCE, self, step.beganNanos() - step.silentSinceNanos());
-                until = step.silentSinceNanos();
-                step = before;
+            if (answeredCall != null) {
+                Span.addIfNotEmpty(path, Stage.COORDINATOR_QUEUE, self, step.beganNanos() - answeredCall.arrivedNanos());
+                answeredCall.appendReversedSpans(path);
+                endNanos = answeredCall.departedNanos();
+                step = answeredCall.sendingStep();
+            } else if (timedOutStep != null) {
+                Span.addIfNotEmpty(path, Stage.SILENCE, self, step.beganNanos() - step.silentSinceNanos());
+                endNanos = step.silentSinceNanos();
+                step = timedOutStep;
             } else {
-                Span.add(path, Stage.COORDINATOR_QUEUE, self, step.beganNanos() - arrivedNanos);
+                Span.addIfNotEmpty(path, Stage.COORDINATOR_QUEUE, self, step.beganNanos() - arrivedNanos);
                 step = null;
             }
         }
@@ -171,7 +171,7 @@ public final class OperationTrace {
     }
 
     private boolean isCritical(RemoteCall call) {
-        for (CoordinatorStep step = latest; step != null; step = previous(step)) {
+        for (CoordinatorStep step = latestStep; step != null; step = previous(step)) {
             if (step.cause() == call) {
                 return true;
             }
@@ -180,7 +180,7 @@ public final class OperationTrace {
     }
 
     private static @Nullable CoordinatorStep previous(CoordinatorStep step) {
-        RemoteCall answered = step.cause();
-        return answered == null ? step.before() : answered.askedIn();
+        RemoteCall answeredCall = step.cause();
+        return answeredCall == null ? step.timedOutStep() : answeredCall.sendingStep();
     }
 }

@@ -9,9 +9,9 @@ final class RemoteCall {
 
     private final NodeId node;
     private final long correlation;
-    private final CoordinatorStep askedIn;
+    private final CoordinatorStep sendingStep;
     private final boolean isForwarded;
-    private int asked = 1;
+    private int sendCount = 1;
     private boolean isAnswered;
     private long departedNanos;
     private long waitedNanos;
@@ -23,63 +23,63 @@ final class RemoteCall {
     ///
     /// @param correlation the request's number, which is the same for each retry
     /// @param isForwarded whether the node takes over as the coordinator, instead of acting as a replica
-    RemoteCall(NodeId node, long correlation, CoordinatorStep askedIn, boolean isForwarded) {
+    RemoteCall(NodeId node, long correlation, CoordinatorStep sendingStep, boolean isForwarded) {
         this.node = node;
         this.correlation = correlation;
-        this.askedIn = askedIn;
+        this.sendingStep = sendingStep;
         this.isForwarded = isForwarded;
     }
 
-    boolean isOf(NodeId to, long requestCorrelation) {
+    boolean matches(NodeId to, long requestCorrelation) {
         return correlation == requestCorrelation && node.equals(to);
     }
 
-    void askAgain() {
-        asked++;
+    void recordRetry() {
+        sendCount++;
     }
 
     /// Records the reply. The times that it reports are capped at the time between request and reply.
     ///
     /// @param isLocal whether the request went to this node itself, so that there is no network time
     /// @param spans the spans that the node reported; empty for a replica
-    void answer(ServiceTime serviceTime, boolean isLocal, List<Span> spans) {
+    void recordReply(ServiceTime serviceTime, boolean isLocal, List<Span> spans) {
         isAnswered = true;
         remoteSpans = spans;
-        arrivedNanos = Math.max(serviceTime.arrivedNanos(), askedIn.beganNanos());
+        arrivedNanos = Math.max(serviceTime.arrivedNanos(), sendingStep.beganNanos());
         long remoteNanos = Math.min(
-                serviceTime.waitedNanos() + serviceTime.workedNanos() + networkOf(spans),
-                arrivedNanos - askedIn.beganNanos());
+                serviceTime.waitedNanos() + serviceTime.workedNanos() + networkNanosOf(spans),
+                arrivedNanos - sendingStep.beganNanos());
         // The request must have left early enough for the remote time to fit before the reply's arrival.
-        departedNanos = isLocal ? arrivedNanos - remoteNanos : askedIn.sentNanos(arrivedNanos - remoteNanos);
+        departedNanos = isLocal ? arrivedNanos - remoteNanos : sendingStep.sentNanos(arrivedNanos - remoteNanos);
         workedNanos = Math.min(serviceTime.workedNanos(), remoteNanos);
         waitedNanos = Math.min(serviceTime.waitedNanos(), remoteNanos - workedNanos);
     }
 
     /// Appends the spans from request to reply in reverse order. Their sum is the time between the two.
-    void addBackward(List<Span> path) {
-        long unaccounted = waitedNanos + workedNanos;
+    void appendReversedSpans(List<Span> path) {
+        long unaccountedNanos = waitedNanos + workedNanos;
         for (Span span : remoteSpans) {
-            unaccounted -= span.stage().part() == TimeKind.NETWORK ? 0 : span.nanos();
+            unaccountedNanos -= span.stage().timeKind() == TimeKind.NETWORK ? 0 : span.nanos();
         }
         // The time between the end of the reported spans and the sending of the reply.
-        long leaving = Math.max(0, unaccounted);
-        long network = networkNanos() - networkOf(remoteSpans) + Math.min(0, unaccounted);
+        long replyNanos = Math.max(0, unaccountedNanos);
+        long linkNanos = networkNanos() - networkNanosOf(remoteSpans) + Math.min(0, unaccountedNanos);
         // Without remote spans, or if they exceed the round trip, use only the totals that the reply reports.
-        if (remoteSpans.isEmpty() || network < 0) {
-            Span.add(path, isForwarded ? Stage.OWNER : Stage.REPLICA, node, workedNanos);
-            Span.add(path, isForwarded ? Stage.OWNER_QUEUE : Stage.REPLICA_QUEUE, node, waitedNanos);
-            Span.add(path, Stage.LINK, node, networkNanos());
+        if (remoteSpans.isEmpty() || linkNanos < 0) {
+            Span.addIfNotEmpty(path, isForwarded ? Stage.OWNER : Stage.REPLICA, node, workedNanos);
+            Span.addIfNotEmpty(path, isForwarded ? Stage.OWNER_QUEUE : Stage.REPLICA_QUEUE, node, waitedNanos);
+            Span.addIfNotEmpty(path, Stage.LINK, node, networkNanos());
         } else {
-            Span.add(path, Stage.COORDINATOR, node, leaving);
+            Span.addIfNotEmpty(path, Stage.COORDINATOR, node, replyNanos);
             path.addAll(remoteSpans.reversed());
-            Span.add(path, Stage.LINK, node, network);
+            Span.addIfNotEmpty(path, Stage.LINK, node, linkNanos);
         }
     }
 
-    private static long networkOf(List<Span> spans) {
+    private static long networkNanosOf(List<Span> spans) {
         long nanos = 0;
         for (Span span : spans) {
-            nanos += span.stage().part() == TimeKind.NETWORK ? span.nanos() : 0;
+            nanos += span.stage().timeKind() == TimeKind.NETWORK ? span.nanos() : 0;
         }
         return nanos;
     }
@@ -88,8 +88,8 @@ final class RemoteCall {
         return isAnswered;
     }
 
-    CoordinatorStep askedIn() {
-        return askedIn;
+    CoordinatorStep sendingStep() {
+        return sendingStep;
     }
 
     long departedNanos() {
@@ -106,6 +106,6 @@ final class RemoteCall {
     }
 
     RemoteCallReport report(boolean isCritical) {
-        return new RemoteCallReport(node, asked, isAnswered, isCritical, networkNanos(), waitedNanos, workedNanos);
+        return new RemoteCallReport(node, sendCount, isAnswered, isCritical, networkNanos(), waitedNanos, workedNanos);
     }
 }

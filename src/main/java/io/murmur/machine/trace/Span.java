@@ -10,7 +10,7 @@ import java.util.List;
 public record Span(Stage stage, NodeId node, long nanos) {
 
     /// Appends a span unless it is empty.
-    public static void add(List<Span> path, Stage stage, NodeId node, long nanos) {
+    public static void addIfNotEmpty(List<Span> path, Stage stage, NodeId node, long nanos) {
         if (nanos != 0) {
             path.add(new Span(stage, node, nanos));
         }

@@ -42,14 +42,14 @@ public enum Stage {
     /// The second round of Paxos, until a majority has the value on disk.
     ACCEPT(TimeKind.NETWORK);
 
-    private final TimeKind part;
+    private final TimeKind timeKind;
 
-    Stage(TimeKind part) {
-        this.part = part;
+    Stage(TimeKind timeKind) {
+        this.timeKind = timeKind;
     }
 
-    public TimeKind part() {
-        return part;
+    public TimeKind timeKind() {
+        return timeKind;
     }
 
     /// Returns the name that command replies use.

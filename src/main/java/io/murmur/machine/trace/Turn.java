@@ -22,9 +22,9 @@ public final class Turn {
         isSent = true;
     }
 
-    /// Returns the time at which the messages were sent, or `latest` if that is earlier. The first message may have
-    /// arrived before the last one was sent.
-    long sentNanos(long latest) {
-        return isSent ? Math.min(sentNanos, latest) : latest;
+    /// Returns the time at which the messages were sent, or `latestNanos` if that is earlier. The first message may
+    /// have arrived before the last one was sent.
+    long sentNanos(long latestNanos) {
+        return isSent ? Math.min(sentNanos, latestNanos) : latestNanos;
     }
 }

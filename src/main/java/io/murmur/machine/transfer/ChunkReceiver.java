@@ -32,7 +32,7 @@ public final class ChunkReceiver {
     private final LinkedHashMap<TransferId, Incoming> transfers = new LinkedHashMap<>();
     /// The most recently ended transfers, each with the reply for late messages. They keep a message from being
     /// received twice.
-    private final LinkedHashMap<TransferId, ChunkMessage.ToSender> ended = new LinkedHashMap<>();
+    private final LinkedHashMap<TransferId, ChunkMessage.ToSender> endedTransfers = new LinkedHashMap<>();
 
     /// Creates a receiver.
     ///
@@ -46,9 +46,9 @@ public final class ChunkReceiver {
     public void on(NodeId from, ChunkMessage.ToReceiver message, Now now, Outputs<TransferResult> out) {
         TransferId id = message.transfer();
         Incoming transfer = transfers.get(id);
-        ChunkMessage.ToSender end = ended.get(id);
+        ChunkMessage.ToSender end = endedTransfers.get(id);
         if (transfer != null) {
-            onKnown(transfer, message, now, out);
+            onMessageForOpenTransfer(transfer, message, now, out);
         } else if (message instanceof Stopped) {
             // Never reply to this message, because it may itself be the reply to a late grant.
         } else if (end != null) {
@@ -56,25 +56,25 @@ public final class ChunkReceiver {
         } else if (message instanceof Offered offered) {
             offered(from, offered, now, out);
         } else if (message instanceof Sent) {
-            out.send(from, lost(id));
+            out.send(from, unknownTransfer(id));
         }
     }
 
-    private void onKnown(Incoming transfer, ChunkMessage.ToReceiver message, Now now, Outputs<TransferResult> out) {
+    private void onMessageForOpenTransfer(Incoming transfer, ChunkMessage.ToReceiver message, Now now, Outputs<TransferResult> out) {
         switch (message) {
             case Offered _ -> {
-                transfer.heard(now);
+                transfer.markAlive(now);
                 out.send(transfer.from(), transfer.grant());
             }
             case Sent sent -> {
-                if (transfer.take(sent)) {
-                    transfer.heard(now);
+                if (transfer.storePiece(sent)) {
+                    transfer.markAlive(now);
                     onPieceStored(transfer, now, out);
                 }
             }
             case Stopped _ -> {
-                end(transfer, lost(transfer.id()));
-                admit(out);
+                end(transfer, unknownTransfer(transfer.id()));
+                admitWaitingOffers(out);
             }
         }
     }
@@ -88,9 +88,9 @@ public final class ChunkReceiver {
         } else {
             Incoming transfer = new Incoming(from, offered, limits.credit().windowPieces(), now);
             // If the sender has too many waiting offers, this one is not stored. The sender will repeat it.
-            if (waiting(from) < limits.waitingPerPeerMax()) {
+            if (countWaitingFrom(from) < limits.waitingPerPeerMax()) {
                 transfers.put(id, transfer);
-                admit(out);
+                admitWaitingOffers(out);
             }
             if (!transfer.isAdmitted()) {
                 // The grant allows no pieces. It only shows the sender that the receiver is alive.
@@ -101,77 +101,77 @@ public final class ChunkReceiver {
 
     /// Assigns memory to waiting offers. The oldest offer of the sender with the least memory comes first. If it
     /// does not fit yet, all other offers wait too, so that no offer starves.
-    private void admit(Outputs<TransferResult> out) {
-        Incoming next = next();
-        while (next != null && limits.incoming().fitsInTotal(next.bytes(), held(_ -> true))) {
-            next.admit();
-            out.send(next.from(), next.grant());
-            next = next();
+    private void admitWaitingOffers(Outputs<TransferResult> out) {
+        Incoming nextToAdmit = nextToAdmit();
+        while (nextToAdmit != null && limits.incoming().fitsInTotal(nextToAdmit.bytes(), admittedSizes(_ -> true))) {
+            nextToAdmit.admit();
+            out.send(nextToAdmit.from(), nextToAdmit.grant());
+            nextToAdmit = nextToAdmit();
         }
     }
 
     /// Returns the next offer to admit, or null if there is none. A sender that has used up its share is skipped.
-    private @Nullable Incoming next() {
+    private @Nullable Incoming nextToAdmit() {
         Set<NodeId> senders = new TreeSet<>();
-        Incoming next = null;
-        long least = Long.MAX_VALUE;
-        for (Incoming each : transfers.values()) {
+        Incoming nextToAdmit = null;
+        long leastBytes = Long.MAX_VALUE;
+        for (Incoming candidate : transfers.values()) {
             // Only the oldest waiting offer of each sender is a candidate.
-            if (!each.isAdmitted() && senders.add(each.from())) {
-                var held = held(transfer -> transfer.from().equals(each.from()));
-                if (held.getSum() < least && limits.incoming().fitsForPeer(each.bytes(), held)) {
-                    next = each;
-                    least = held.getSum();
+            if (!candidate.isAdmitted() && senders.add(candidate.from())) {
+                var admittedSizes = admittedSizes(transfer -> transfer.from().equals(candidate.from()));
+                if (admittedSizes.getSum() < leastBytes && limits.incoming().fitsForPeer(candidate.bytes(), admittedSizes)) {
+                    nextToAdmit = candidate;
+                    leastBytes = admittedSizes.getSum();
                 }
             }
         }
-        return next;
+        return nextToAdmit;
     }
 
-    private LongSummaryStatistics held(Predicate<Incoming> which) {
+    private LongSummaryStatistics admittedSizes(Predicate<Incoming> predicate) {
         return transfers.values().stream()
-                .filter(transfer -> transfer.isAdmitted() && which.test(transfer))
+                .filter(transfer -> transfer.isAdmitted() && predicate.test(transfer))
                 .mapToLong(Incoming::bytes)
                 .summaryStatistics();
     }
 
     private void onPieceStored(Incoming transfer, Now now, Outputs<TransferResult> out) {
-        ByteSlice whole = transfer.whole();
-        if (whole == null) {
+        ByteSlice completeMessage = transfer.completeMessage();
+        if (completeMessage == null) {
             out.send(transfer.from(), transfer.grant());
             return;
         }
-        boolean isDamaged = transfer.isDamaged(whole);
+        boolean isDamaged = transfer.isDamaged(completeMessage);
         ChunkMessage.ToSender answer = isDamaged ? new Stopped(transfer.id(), StopReason.DAMAGED) : transfer.grant();
         end(transfer, answer);
         out.send(transfer.from(), answer);
         if (!isDamaged) {
             out.answer(
                     transfer.id().number(),
-                    new TransferResult.Arrived(transfer.from(), whole, transfer.remainingMillis(now)));
+                    new TransferResult.Arrived(transfer.from(), completeMessage, transfer.remainingMillis(now)));
         }
-        admit(out);
+        admitWaitingOffers(out);
     }
 
     /// Handles a timer tick: drops the transfers that have been silent for too long.
     public void tick(Now now, Outputs<TransferResult> out) {
         for (Incoming transfer : List.copyOf(transfers.values())) {
             if (transfer.isSilent(now, limits.timeouts().silenceMillis())) {
-                end(transfer, lost(transfer.id()));
+                end(transfer, unknownTransfer(transfer.id()));
             }
         }
-        admit(out);
+        admitWaitingOffers(out);
     }
 
-    private static Stopped lost(TransferId id) {
+    private static Stopped unknownTransfer(TransferId id) {
         return new Stopped(id, StopReason.UNKNOWN_TRANSFER);
     }
 
     private void end(Incoming transfer, ChunkMessage.ToSender answer) {
         transfers.remove(transfer.id());
-        ended.put(transfer.id(), answer);
-        if (ended.size() > limits.endedMax()) {
-            ended.pollFirstEntry();
+        endedTransfers.put(transfer.id(), answer);
+        if (endedTransfers.size() > limits.endedMax()) {
+            endedTransfers.pollFirstEntry();
         }
     }
 
@@ -185,7 +185,7 @@ public final class ChunkReceiver {
         return transfers.values();
     }
 
-    private long waiting(NodeId from) {
+    private long countWaitingFrom(NodeId from) {
         return transfers.values().stream()
                 .filter(transfer -> !transfer.isAdmitted() && transfer.from().equals(from))
                 .count();

@@ -46,7 +46,7 @@ public final class ChunkSender {
     /// @param remainingMillis the time after which the message is useless; [ChunkMessage.Offered#UNLIMITED] if
     ///     there is no limit
     public void submit(Subject subject, ByteChain message, int remainingMillis, Now now, Outputs<TransferResult> out) {
-        if (transfers.values().stream().anyMatch(known -> known.subject().equals(subject))) {
+        if (transfers.values().stream().anyMatch(existing -> existing.subject().equals(subject))) {
             return;
         }
         GiveUpReason refusal = refusalOf(subject.to(), message.length(), remainingMillis);
@@ -57,7 +57,7 @@ public final class ChunkSender {
         }
         var transfer = new Outgoing(new TransferId(++lastNumber, boot), subject, message, remainingMillis, limits);
         transfers.put(transfer.id(), transfer);
-        transfer.begin(now, out);
+        transfer.start(now, out);
     }
 
     private @Nullable GiveUpReason refusalOf(NodeId to, int bytes, int remainingMillis) {
@@ -66,15 +66,15 @@ public final class ChunkSender {
         } else if (remainingMillis == 0) {
             return GiveUpReason.EXPIRED;
         }
-        boolean hasRoom = limits.outgoing().fitsInTotal(bytes, held(_ -> true))
+        boolean hasCapacity = limits.outgoing().fitsInTotal(bytes, openSizes(_ -> true))
                 && limits.outgoing()
-                        .fitsForPeer(bytes, held(transfer -> transfer.to().equals(to)));
-        return hasRoom ? null : GiveUpReason.NO_ROOM;
+                        .fitsForPeer(bytes, openSizes(transfer -> transfer.to().equals(to)));
+        return hasCapacity ? null : GiveUpReason.NO_ROOM;
     }
 
-    private LongSummaryStatistics held(Predicate<Outgoing> which) {
+    private LongSummaryStatistics openSizes(Predicate<Outgoing> predicate) {
         return transfers.values().stream()
-                .filter(which)
+                .filter(predicate)
                 .mapToLong(Outgoing::bytes)
                 .summaryStatistics();
     }
@@ -96,7 +96,7 @@ public final class ChunkSender {
             }
             case Stopped stopped -> {
                 if (transfer != null) {
-                    giveUp(transfer, GiveUpReason.of(stopped.reason()), out);
+                    failTransfer(transfer, GiveUpReason.of(stopped.reason()), out);
                 }
             }
         }
@@ -105,35 +105,35 @@ public final class ChunkSender {
 
     /// Handles a timer tick. Must be called several times within [TransferLimits.Timeouts#resendMillis].
     public void tick(Now now, Outputs<TransferResult> out) {
-        Set<NodeId> silent = new TreeSet<>();
+        Set<NodeId> affectedReceivers = new TreeSet<>();
         for (Outgoing transfer : List.copyOf(transfers.values())) {
             if (transfer.isExpired(now)) {
-                giveUp(transfer, GiveUpReason.EXPIRED, out);
+                failTransfer(transfer, GiveUpReason.EXPIRED, out);
             } else if (transfer.isOfferDue(now)) {
                 transfer.offer(now, out);
             } else if (transfer.isUnanswered()) {
-                giveUp(transfer, GiveUpReason.SILENT, out);
+                failTransfer(transfer, GiveUpReason.SILENT, out);
             } else {
                 continue;
             }
             // A failure or a repeated offer reduces the pieces in flight to this receiver, so more may be sent.
-            silent.add(transfer.to());
+            affectedReceivers.add(transfer.to());
         }
-        silent.forEach(to -> sendPieces(to, out));
+        affectedReceivers.forEach(to -> sendPieces(to, out));
     }
 
     /// Sends the pieces that `to` has granted, round-robin over its transfers, until the maximum number of pieces
     /// is in flight.
     private void sendPieces(NodeId to, Outputs<TransferResult> out) {
-        int more = limits.credit().inFlightPiecesMax() - inFlightPieces(to);
-        for (Outgoing next = next(to); next != null && more > 0; next = next(to)) {
-            out.send(to, next.nextPiece());
-            transfers.putLast(next.id(), next);
-            more--;
+        int remainingPieces = limits.credit().inFlightPiecesMax() - inFlightPieces(to);
+        for (Outgoing nextSendable = nextSendable(to); nextSendable != null && remainingPieces > 0; nextSendable = nextSendable(to)) {
+            out.send(to, nextSendable.nextPiece());
+            transfers.putLast(nextSendable.id(), nextSendable);
+            remainingPieces--;
         }
     }
 
-    private @Nullable Outgoing next(NodeId to) {
+    private @Nullable Outgoing nextSendable(NodeId to) {
         for (Outgoing transfer : transfers.values()) {
             if (transfer.maySend() && transfer.to().equals(to)) {
                 return transfer;
@@ -142,7 +142,7 @@ public final class ChunkSender {
         return null;
     }
 
-    private void giveUp(Outgoing transfer, GiveUpReason reason, Outputs<TransferResult> out) {
+    private void failTransfer(Outgoing transfer, GiveUpReason reason, Outputs<TransferResult> out) {
         transfers.remove(transfer.id());
         out.send(transfer.to(), new Stopped(transfer.id(), StopReason.WITHDRAWN));
         Subject subject = transfer.subject();

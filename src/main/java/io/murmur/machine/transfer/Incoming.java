@@ -22,17 +22,17 @@ final class Incoming {
     private final Offered offered;
     private final int windowPieces;
     private final long offeredNanos;
-    private final BitSet arrived = new BitSet();
+    private final BitSet arrivedPieces = new BitSet();
     private byte @Nullable [] message;
     private boolean admitted;
-    private long heardNanos;
+    private long lastMessageNanos;
 
     Incoming(NodeId from, Offered offered, int windowPieces, Now now) {
         this.from = from;
         this.offered = offered;
         this.windowPieces = windowPieces;
         this.offeredNanos = now.nanos();
-        this.heardNanos = now.nanos();
+        this.lastMessageNanos = now.nanos();
     }
 
     NodeId from() {
@@ -55,55 +55,55 @@ final class Incoming {
         admitted = true;
     }
 
-    void heard(Now now) {
-        heardNanos = now.nanos();
+    void markAlive(Now now) {
+        lastMessageNanos = now.nanos();
     }
 
     boolean isSilent(Now now, long silenceMillis) {
-        return now.nanos() - heardNanos >= silenceMillis * NANOS_PER_MILLI;
+        return now.nanos() - lastMessageNanos >= silenceMillis * NANOS_PER_MILLI;
     }
 
     int remainingMillis(Now now) {
-        long passedMillis = (now.nanos() - offeredNanos) / NANOS_PER_MILLI;
+        long elapsedMillis = (now.nanos() - offeredNanos) / NANOS_PER_MILLI;
         return offered.remainingMillis() == Offered.UNLIMITED
                 ? Offered.UNLIMITED
-                : (int) Math.max(0, offered.remainingMillis() - passedMillis);
+                : (int) Math.max(0, offered.remainingMillis() - elapsedMillis);
     }
 
     /// Returns the grant for the sender, which allows a window of pieces from the first missing one.
     Granted grant() {
-        int received = arrived.nextClearBit(0);
+        int firstMissing = arrivedPieces.nextClearBit(0);
         // A selective acknowledgement: one bit for each of the 64 pieces after the first missing one.
-        long[] beyond = arrived.get(received + 1, received + 1 + Long.SIZE).toLongArray();
-        int upToPiece = admitted ? Math.min(offered.pieces(), received + windowPieces) : 0;
-        return new Granted(id(), received, beyond.length == 0 ? 0 : beyond[0], upToPiece);
+        long[] laterPieces = arrivedPieces.get(firstMissing + 1, firstMissing + 1 + Long.SIZE).toLongArray();
+        int upToPiece = admitted ? Math.min(offered.pieceCount(), firstMissing + windowPieces) : 0;
+        return new Granted(id(), firstMissing, laterPieces.length == 0 ? 0 : laterPieces[0], upToPiece);
     }
 
     /// Stores a piece, and returns whether it is valid for this message. The check keeps a bug in the sender from
     /// doing harm.
-    boolean take(Sent sent) {
+    boolean storePiece(Sent sent) {
         int index = sent.index();
-        boolean fits = admitted
+        boolean isValid = admitted
                 && index >= 0
-                && index < offered.pieces()
+                && index < offered.pieceCount()
                 && sent.piece().length() == offered.lengthOf(index);
-        if (fits) {
+        if (isValid) {
             byte[] target = message == null ? new byte[offered.bytes()] : message;
             message = target;
             sent.piece().copyTo(target, index * offered.pieceBytes());
-            arrived.set(index);
+            arrivedPieces.set(index);
         }
-        return fits;
+        return isValid;
     }
 
     /// Returns the complete message, or null while pieces are missing.
     @Nullable
-    ByteSlice whole() {
-        return message == null || arrived.cardinality() < offered.pieces() ? null : ByteSlice.ofOwned(message);
+    ByteSlice completeMessage() {
+        return message == null || arrivedPieces.cardinality() < offered.pieceCount() ? null : ByteSlice.ofOwned(message);
     }
 
-    boolean isDamaged(ByteSlice whole) {
-        return whole.crc32c() != offered.checksum();
+    boolean isDamaged(ByteSlice completeMessage) {
+        return completeMessage.crc32c() != offered.checksum();
     }
 
     /// Returns the size of the allocated buffer.

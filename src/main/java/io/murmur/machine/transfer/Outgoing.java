@@ -24,11 +24,11 @@ final class Outgoing {
     private long deadlineNanos;
     /// Times the repetitions of the offer. Each grant replaces it, which resets the count of attempts.
     private Poll offer;
-    private int received;
-    private int next;
+    private int acknowledgedPieces;
+    private int nextIndex;
     /// The index of the first piece that the receiver has not granted yet.
-    private int upToPiece;
-    private boolean allSentOnce;
+    private int grantedEnd;
+    private boolean wasEveryPieceSent;
 
     Outgoing(TransferId id, Subject subject, ByteChain message, int remainingMillis, TransferLimits limits) {
         this.subject = subject;
@@ -36,11 +36,11 @@ final class Outgoing {
         this.timeouts = limits.timeouts();
         this.offered = new Offered(
                 id, subject.targetBoot(), message.length(), limits.pieceBytes(), message.crc32c(0), remainingMillis);
-        this.offer = newOffer();
+        this.offer = newOfferPoll();
     }
 
-    private Poll newOffer() {
-        return new Poll(List.of(to()), 1, timeouts.offers());
+    private Poll newOfferPoll() {
+        return new Poll(List.of(to()), 1, timeouts.offerRetryPolicy());
     }
 
     TransferId id() {
@@ -59,13 +59,13 @@ final class Outgoing {
         return message.length();
     }
 
-    private boolean isLimited() {
+    private boolean hasDeadline() {
         return offered.remainingMillis() != Offered.UNLIMITED;
     }
 
     /// Offers the message for the first time.
-    void begin(Now now, Outputs<?> out) {
-        deadlineNanos = now.nanosAfterMillis(isLimited() ? offered.remainingMillis() : timeouts.lifetimeMillisMax());
+    void start(Now now, Outputs<?> out) {
+        deadlineNanos = now.nanosAfterMillis(hasDeadline() ? offered.remainingMillis() : timeouts.lifetimeMillisMax());
         offer(now, out);
     }
 
@@ -76,8 +76,8 @@ final class Outgoing {
     /// Offers the message. When the offer is resent, the pieces in flight count as lost, and may be sent again.
     void offer(Now now, Outputs<?> out) {
         long remainingMillis = Math.max(0, deadlineNanos - now.nanos()) / NANOS_PER_MILLI;
-        next = received;
-        offer.ask(offered.within(isLimited() ? (int) remainingMillis : Offered.UNLIMITED), now, out);
+        nextIndex = acknowledgedPieces;
+        offer.send(offered.withRemainingMillis(hasDeadline() ? (int) remainingMillis : Offered.UNLIMITED), now, out);
     }
 
     /// Returns whether to [#offer] again, because the receiver has been silent for a while.
@@ -93,38 +93,38 @@ final class Outgoing {
     /// Handles a grant, which proves that the receiver is alive and so restarts the timeout. An impossible grant is
     /// ignored, so that a bug in the receiver does no harm.
     void accept(Granted granted, Now now) {
-        boolean isPossible = granted.received() <= granted.upToPiece() && granted.upToPiece() <= offered.pieces();
+        boolean isPossible = granted.received() <= granted.upToPiece() && granted.upToPiece() <= offered.pieceCount();
         if (isPossible) {
             // Grants may arrive out of order, so the values only grow.
-            received = Math.max(received, granted.received());
-            upToPiece = Math.max(upToPiece, granted.upToPiece());
-            next = Math.max(next, received);
-            offer = newOffer();
-            offer.pass(now);
+            acknowledgedPieces = Math.max(acknowledgedPieces, granted.received());
+            grantedEnd = Math.max(grantedEnd, granted.upToPiece());
+            nextIndex = Math.max(nextIndex, acknowledgedPieces);
+            offer = newOfferPoll();
+            offer.postponeRetry(now);
         }
     }
 
     boolean isDelivered() {
-        return received == offered.pieces();
+        return acknowledgedPieces == offered.pieceCount();
     }
 
     int inFlightPieces() {
-        return next - received;
+        return nextIndex - acknowledgedPieces;
     }
 
     boolean maySend() {
-        return next < upToPiece;
+        return nextIndex < grantedEnd;
     }
 
     Sent nextPiece() {
-        int index = next++;
-        allSentOnce |= next == offered.pieces();
-        int from = index * offered.pieceBytes();
-        return new Sent(id(), index, message.slice(from, offered.lengthOf(index)));
+        int index = nextIndex++;
+        wasEveryPieceSent |= nextIndex == offered.pieceCount();
+        int offset = index * offered.pieceBytes();
+        return new Sent(id(), index, message.slice(offset, offered.lengthOf(index)));
     }
 
     /// Returns whether some piece was never sent, so that the receiver cannot have the message.
     boolean isSurelyNotDelivered() {
-        return !allSentOnce;
+        return !wasEveryPieceSent;
     }
 }

@@ -37,29 +37,29 @@ public record TransferLimits(
         public static final int WINDOW_PIECES_MAX = Long.SIZE;
 
         public Credit {
-            require(windowPieces, 1, WINDOW_PIECES_MAX, "credit.window-pieces");
-            require(inFlightPiecesMax, 1, 1 << 16, "credit.in-flight-pieces-max");
+            requireInRange(windowPieces, 1, WINDOW_PIECES_MAX, "credit.window-pieces");
+            requireInRange(inFlightPiecesMax, 1, 1 << 16, "credit.in-flight-pieces-max");
         }
     }
 
     /// Memory limits, in total and for each peer.
     public record MemoryLimits(long bytesMax, long bytesPerPeerMax, int transfersMax, int transfersPerPeerMax) {
         public MemoryLimits {
-            require(bytesPerPeerMax, 1, 1L << 40, "(outgoing or incoming).bytes-per-peer-max");
-            require(bytesMax, bytesPerPeerMax, 1L << 40, "(outgoing or incoming).bytes-max");
-            require(transfersPerPeerMax, 1, 1 << 20, "(outgoing or incoming).transfers-per-peer-max");
-            require(transfersMax, transfersPerPeerMax, 1 << 20, "(outgoing or incoming).transfers-max");
+            requireInRange(bytesPerPeerMax, 1, 1L << 40, "(outgoing or incoming).bytes-per-peer-max");
+            requireInRange(bytesMax, bytesPerPeerMax, 1L << 40, "(outgoing or incoming).bytes-max");
+            requireInRange(transfersPerPeerMax, 1, 1 << 20, "(outgoing or incoming).transfers-per-peer-max");
+            requireInRange(transfersMax, transfersPerPeerMax, 1 << 20, "(outgoing or incoming).transfers-max");
         }
 
-        /// Returns whether a message fits within the total limits. `held` has the sizes of all other messages.
-        boolean fitsInTotal(int bytes, LongSummaryStatistics held) {
-            return held.getSum() + bytes <= bytesMax && held.getCount() < transfersMax;
+        /// Returns whether a message fits within the total limits. `usage` has the sizes of all other messages.
+        boolean fitsInTotal(int bytes, LongSummaryStatistics usage) {
+            return usage.getSum() + bytes <= bytesMax && usage.getCount() < transfersMax;
         }
 
-        /// Returns whether a message fits within the limits of its peer. `held` has the sizes of that peer's
+        /// Returns whether a message fits within the limits of its peer. `usage` has the sizes of that peer's
         /// other messages.
-        boolean fitsForPeer(int bytes, LongSummaryStatistics held) {
-            return held.getSum() + bytes <= bytesPerPeerMax && held.getCount() < transfersPerPeerMax;
+        boolean fitsForPeer(int bytes, LongSummaryStatistics usage) {
+            return usage.getSum() + bytes <= bytesPerPeerMax && usage.getCount() < transfersPerPeerMax;
         }
     }
 
@@ -76,13 +76,13 @@ public record TransferLimits(
         public static final int BACKOFF_MAX = 8;
 
         public Timeouts {
-            require(resendMillis, 1, 60_000, "patience.resend-interval");
-            require(attemptsMax, 1, 1000, "patience.attempts-max");
-            require(lifetimeMillisMax, resendMillis, 3_600_000, "patience.lifetime-max");
-            require(silenceMillis, 2 * BACKOFF_MAX * resendMillis, 3_600_000, "patience.silence-timeout");
+            requireInRange(resendMillis, 1, 60_000, "patience.resend-interval");
+            requireInRange(attemptsMax, 1, 1000, "patience.attempts-max");
+            requireInRange(lifetimeMillisMax, resendMillis, 3_600_000, "patience.lifetime-max");
+            requireInRange(silenceMillis, 2 * BACKOFF_MAX * resendMillis, 3_600_000, "patience.silence-timeout");
         }
 
-        RetryPolicy offers() {
+        RetryPolicy offerRetryPolicy() {
             // The first offer is an attempt too.
             return new RetryPolicy(resendMillis, BACKOFF_MAX * resendMillis, attemptsMax + 1);
         }
@@ -99,15 +99,15 @@ public record TransferLimits(
             new Timeouts(250, 8, 30_000, 10_000));
 
     public TransferLimits {
-        require(pieceBytes, Offered.PIECE_BYTES_MIN, 1 << 20, "piece-bytes");
-        require(messageBytesMax, pieceBytes, 1 << 30, "message-bytes-max");
-        require(outgoing.bytesPerPeerMax(), messageBytesMax, 1L << 40, "outgoing.bytes-per-peer-max");
-        require(incoming.bytesPerPeerMax(), messageBytesMax, 1L << 40, "incoming.bytes-per-peer-max");
-        require(waitingPerPeerMax, outgoing.transfersPerPeerMax(), 1 << 20, "waiting-per-peer-max");
-        require(endedMax, 1, 1 << 24, "ended-max");
+        requireInRange(pieceBytes, Offered.PIECE_BYTES_MIN, 1 << 20, "piece-bytes");
+        requireInRange(messageBytesMax, pieceBytes, 1 << 30, "message-bytes-max");
+        requireInRange(outgoing.bytesPerPeerMax(), messageBytesMax, 1L << 40, "outgoing.bytes-per-peer-max");
+        requireInRange(incoming.bytesPerPeerMax(), messageBytesMax, 1L << 40, "incoming.bytes-per-peer-max");
+        requireInRange(waitingPerPeerMax, outgoing.transfersPerPeerMax(), 1 << 20, "waiting-per-peer-max");
+        requireInRange(endedMax, 1, 1 << 24, "ended-max");
     }
 
-    private static void require(long value, long min, long max, String key) {
+    private static void requireInRange(long value, long min, long max, String key) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
                     "murmur.transfer." + key + " is " + value + "; it must be from " + min + " to " + max);

@@ -26,13 +26,13 @@ final class LostProtectionCheck {
     ///
     /// @param isLocal whether the node is reachable only from this machine. In that case only the password is
     ///     checked.
-    static void require(NodeSettings settings, boolean isLocal) throws BadSettings {
+    static void check(NodeSettings settings, boolean isLocal) throws BadSettings {
         Path directory = directoryOf(settings.place().dataLocation());
         Set<Protection> lost = EnumSet.noneOf(Protection.class);
         try {
-            lost.addAll(lostIn(directory, settings.protection()));
-        } catch (IOException unreadable) {
-            throw new BadSettings(List.of(String.valueOf(unreadable.getMessage())));
+            lost.addAll(findLostProtections(directory, settings.protection()));
+        } catch (IOException failure) {
+            throw new BadSettings(List.of(String.valueOf(failure.getMessage())));
         }
         if (isLocal) {
             lost.retainAll(Set.of(Protection.PASSWORD));
@@ -44,23 +44,23 @@ final class LostProtectionCheck {
 
     private static Path directoryOf(DataLocation location) {
         // Earlier versions resolved a relative path differently, so the data may be at another location.
-        Path former = location.former();
-        return former != null && Files.exists(former.resolve(ProtectionFile.NAME)) ? former : location.path();
+        Path legacyPath = location.legacyPath();
+        return legacyPath != null && Files.exists(legacyPath.resolve(ProtectionFile.NAME)) ? legacyPath : location.path();
     }
 
-    private static Set<Protection> lostIn(Path directory, ProtectionSettings settings) throws IOException {
+    private static Set<Protection> findLostProtections(Path directory, ProtectionSettings settings) throws IOException {
         Set<Protection> lost = EnumSet.noneOf(Protection.class);
         lost.addAll(ProtectionFile.read(new DurableFile(directory.resolve(ProtectionFile.NAME))));
         // A password that an ACL command has set is stored in the data directory. It is lost only if the
         // configuration hides that stored user.
-        if (isDefaultUserRestricted(SharedUsers.tableIn(directory))) {
-            if (settings.hidesDefaultUser()) {
+        if (isDefaultUserRestricted(SharedUsers.readTableFrom(directory))) {
+            if (settings.overridesDefaultUser()) {
                 lost.add(Protection.PASSWORD);
             } else {
                 lost.remove(Protection.PASSWORD);
             }
         }
-        lost.removeAll(settings.demanded());
+        lost.removeAll(settings.required());
         lost.removeAll(settings.waived());
         return lost;
     }
@@ -69,7 +69,7 @@ final class LostProtectionCheck {
     private static boolean isDefaultUserRestricted(UserTable table) {
         var record = table.records().get(User.DEFAULT);
         String text = record == null ? null : record.text();
-        return text != null && !User.of(User.DEFAULT, text).isOpen();
+        return text != null && !User.parse(User.DEFAULT, text).isOpen();
     }
 
     private static String messageFor(Path directory, Set<Protection> lost) {

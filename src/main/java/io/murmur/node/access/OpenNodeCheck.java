@@ -16,7 +16,7 @@ import java.util.List;
 /// before.
 public final class OpenNodeCheck {
 
-    private static final String KEY = "murmur.access." + AccessReader.MAY_BE_OPEN;
+    private static final String MAY_BE_OPEN_KEY = "murmur.access." + AccessReader.MAY_BE_OPEN;
 
     private OpenNodeCheck() {}
 
@@ -26,9 +26,9 @@ public final class OpenNodeCheck {
     ///     from a version without this check.
     /// @throws BadSettings if a new node is open and the operator has not accepted that risk, or if the node has
     ///     lost its earlier protection
-    public static List<String> require(NodeSettings settings, Network network) throws BadSettings {
+    public static List<String> check(NodeSettings settings, Network network) throws BadSettings {
         boolean isLocal = isLoopback(settings.place().bindHost(), network);
-        LostProtectionCheck.require(settings, isLocal);
+        LostProtectionCheck.check(settings, isLocal);
         List<String> remedies = remediesFor(settings);
         if (settings.access().mayBeOpen() || remedies.isEmpty() || isLocal) {
             return List.of();
@@ -40,7 +40,7 @@ public final class OpenNodeCheck {
             return List.of(message);
         }
         throw new BadSettings(
-                List.of(message + "; or, if the network is protected by other means, set " + KEY + " = true"));
+                List.of(message + "; or, if the network is protected by other means, set " + MAY_BE_OPEN_KEY + " = true"));
     }
 
     /// Returns the changes of configuration that would protect the node. The list is empty if the node is
@@ -57,13 +57,13 @@ public final class OpenNodeCheck {
     }
 
     private static boolean isLoopback(String host, Network network) {
-        List<InetAddress> bound = network.addressesOf(host);
-        return !bound.isEmpty() && bound.stream().allMatch(InetAddress::isLoopbackAddress);
+        List<InetAddress> addresses = network.addressesOf(host);
+        return !addresses.isEmpty() && addresses.stream().allMatch(InetAddress::isLoopbackAddress);
     }
 
     /// Returns whether a data directory exists at the location.
     public static boolean hasData(DataLocation location) {
-        Path former = location.former();
-        return DataDirectory.isIn(location.path()) || (former != null && DataDirectory.isIn(former));
+        Path legacyPath = location.legacyPath();
+        return DataDirectory.containsNodeData(location.path()) || (legacyPath != null && DataDirectory.containsNodeData(legacyPath));
     }
 }

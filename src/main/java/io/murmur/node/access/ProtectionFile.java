@@ -52,26 +52,26 @@ public final class ProtectionFile {
             throw new MalformedBytes("format " + format + " is not known to this version");
         }
         int bits = in.u8();
-        Set<Protection> found = EnumSet.noneOf(Protection.class);
+        Set<Protection> protections = EnumSet.noneOf(Protection.class);
         for (Protection protection : Protection.values()) {
             if ((bits & bitOf(protection)) != 0) {
-                found.add(protection);
+                protections.add(protection);
             }
         }
-        return found;
+        return protections;
     }
 
     /// Records the protections that the configuration requires, and removes those that it explicitly switches off.
     /// Must be called at each start.
     public static void update(DurableFile file, ProtectionSettings settings) throws IOException {
-        Set<Protection> before = read(file);
-        Set<Protection> after = EnumSet.noneOf(Protection.class);
-        after.addAll(before);
-        after.removeAll(settings.waived());
-        after.addAll(settings.demanded());
-        if (!after.equals(before)) {
+        Set<Protection> recorded = read(file);
+        Set<Protection> updated = EnumSet.noneOf(Protection.class);
+        updated.addAll(recorded);
+        updated.removeAll(settings.waived());
+        updated.addAll(settings.required());
+        if (!updated.equals(recorded)) {
             // Each protection has its own bit, so the sum is the bitwise OR.
-            int bits = after.stream().mapToInt(ProtectionFile::bitOf).sum();
+            int bits = updated.stream().mapToInt(ProtectionFile::bitOf).sum();
             file.write(new BytesWriter(2).u8(FORMAT).u8(bits).toByteArray());
         }
     }

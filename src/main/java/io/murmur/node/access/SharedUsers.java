@@ -53,12 +53,12 @@ public final class SharedUsers implements UserStore {
     private static final int FORMAT = 1;
     /// The maximum number of queued messages. Further messages are dropped, and later rounds send their content
     /// again.
-    private static final int WAITING_MAX = 256;
+    private static final int QUEUE_CAPACITY = 256;
 
-    private static final long COMPARE_SECONDS_MAX = 5;
+    private static final long COMPARE_TIMEOUT_SECONDS = 5;
 
     private final DurableFile file;
-    private final Inbox<UserActor.Command> inbox = new Inbox<>(WAITING_MAX);
+    private final Inbox<UserActor.Command> inbox = new Inbox<>(QUEUE_CAPACITY);
     private final Users users;
     private volatile CommonFeatures features = _ -> false;
     private volatile BooleanSupplier isConfirmed = () -> false;
@@ -81,23 +81,23 @@ public final class SharedUsers implements UserStore {
 
     /// Starts to synchronize the users with other nodes.
     ///
-    /// @param others all other members
-    /// @param every the interval at which this node compares its users with one other member
+    /// @param otherMembers all other members
+    /// @param interval the interval at which this node compares its users with one other member
     /// @param confirmed whether another member has confirmed that no other process runs as this node
     public void start(
             ActorRef<NodeGuardian.Command> guardian,
-            Supplier<List<NodeId>> others,
-            Duration every,
+            Supplier<List<NodeId>> otherMembers,
+            Duration interval,
             Outbox outbox,
-            CommonFeatures common,
+            CommonFeatures commonFeatures,
             BooleanSupplier confirmed) {
-        features = common;
+        features = commonFeatures;
         isConfirmed = confirmed;
-        var machine = new UserExchange(others, new SplittableRandom(), Safeguards.ALL);
+        var userExchange = new UserExchange(otherMembers, new SplittableRandom(), Safeguards.ALL);
         NodeGuardian.start(
                 guardian,
                 UserActor.create(
-                        new UserActor.Dependencies(machine, every, users::table, this::learn, outbox, NodeClock.SYSTEM),
+                        new UserActor.Dependencies(userExchange, interval, users::table, this::mergeRemoteUsers, outbox, NodeClock.SYSTEM),
                         inbox),
                 "users",
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
@@ -105,21 +105,21 @@ public final class SharedUsers implements UserStore {
 
     /// Fetches the users from the reachable members, so that this node does not accept a user who was locked out
     /// while the node was down. Waits a few seconds at most.
-    public void compareWith(List<NodeId> reachable) throws InterruptedException {
+    public void fetchUsersFrom(List<NodeId> reachable) throws InterruptedException {
         CompletableFuture<Void> compared = new CompletableFuture<>();
         inbox.offer(new UserActor.Command.CompareWith(reachable, compared));
         try {
-            compared.get(COMPARE_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException late) {
-            LOG.warn("Not all nodes have reported their users within {} s", COMPARE_SECONDS_MAX);
+            compared.get(COMPARE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException failure) {
+            LOG.warn("Not all nodes have reported their users within {} s", COMPARE_TIMEOUT_SECONDS);
         }
     }
 
-    private void learn(UserTable newer) {
+    private void mergeRemoteUsers(UserTable remoteTable) {
         // A user can be set only if all nodes support shared users. So they all do, even if this node has not yet
         // heard from each of them.
         features = CommonFeatures.ALL;
-        users.learn(newer);
+        users.merge(remoteTable);
         try {
             users.save();
         } catch (IOException failed) {
@@ -131,7 +131,7 @@ public final class SharedUsers implements UserStore {
     /// this process may not read the file.
     ///
     /// @throws IOException with a message for the operator if the file is damaged
-    static UserTable tableIn(Path directory) throws IOException {
+    static UserTable readTableFrom(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         return Files.isReadable(file) ? read(new DurableFile(file)) : UserTable.EMPTY;
     }
@@ -168,11 +168,11 @@ public final class SharedUsers implements UserStore {
     }
 
     @Override
-    public void admitChange() throws IOException {
+    public void checkChangeAllowed() throws IOException {
         if (!features.has(Feature.SHARED_USERS)) {
             throw new IOException("not all nodes of the cluster support users yet: upgrade the others first");
         } else if (!isConfirmed.getAsBoolean()) {
-            throw new NotNow("no other node has confirmed yet that no copy of this node is running; not executed, start"
+            throw new TemporarilyUnavailable("no other node has confirmed yet that no copy of this node is running; not executed, start"
                     + " another node, or send the command to a running one");
         }
     }
@@ -184,7 +184,7 @@ public final class SharedUsers implements UserStore {
     }
 
     @Override
-    public void changed(UserTable table) {
-        inbox.offer(new UserActor.Command.TellChange());
+    public void onChanged(UserTable table) {
+        inbox.offer(new UserActor.Command.AnnounceChange());
     }
 }

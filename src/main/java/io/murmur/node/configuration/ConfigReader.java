@@ -58,7 +58,7 @@ public final class ConfigReader {
     }
 
     /// Returns the names of the blocks below this path, in ascending order.
-    public List<String> blocks() {
+    public List<String> blockNames() {
         return config.getObject(path).keySet().stream().sorted().toList();
     }
 
@@ -79,14 +79,14 @@ public final class ConfigReader {
     }
 
     /// Returns the missing variable that the value of a key refers to, or null if there is none.
-    public @Nullable MissingVariable missingAt(String key) {
-        return problems.missingAt(pathOf(key));
+    public @Nullable MissingVariable missingVariableAt(String key) {
+        return problems.missingVariableAt(pathOf(key));
     }
 
     /// Records that the value of a key is not allowed.
     ///
     /// @param allowed a description of the allowed values, which follows "it must be" in the message
-    public void refuse(String key, String allowed) {
+    public void reject(String key, String allowed) {
         problems.add(pathOf(key), valueOf(key), allowed);
     }
 
@@ -98,16 +98,16 @@ public final class ConfigReader {
 
     /// Reads an integer, or a word that stands for an integer.
     ///
-    /// @param meaning the integer that `word` stands for
-    public int integerOr(String word, int meaning, String key, int min, int max) {
+    /// @param mappedValue the integer that `word` stands for
+    public int integerOrKeyword(String word, int mappedValue, String key, int min, int max) {
         String text = tryRead(Config::getString, key);
         if (word.equals(text)) {
-            return meaning;
+            return mappedValue;
         }
         Long value = tryRead(ConfigReader::integerAt, key);
         if (value == null || value < min || value > max) {
-            refuse(key, word + " or a whole number from " + min + " to " + max);
-            return meaning;
+            reject(key, word + " or a whole number from " + min + " to " + max);
+            return mappedValue;
         }
         return value.intValue();
     }
@@ -125,26 +125,26 @@ public final class ConfigReader {
     public long size(String key, long min, long max) {
         String allowed = "a size from " + Units.size(min) + " to " + Units.size(max) + ", such as 64 KiB";
         return read(
-                key, allowed, (from, at) -> from.getMemorySize(at).toBytes(), value -> value >= min && value <= max);
+                key, allowed, (source, at) -> source.getMemorySize(at).toBytes(), value -> value >= min && value <= max);
     }
 
     /// Reads a duration in milliseconds.
     public long millis(String key, long min, long max) {
         String allowed =
                 "a duration from " + Units.duration(min) + " to " + Units.duration(max) + ", such as 250 ms or 5 s";
-        return read(key, allowed, (from, at) -> from.getDuration(at).toMillis(), value -> value >= min && value <= max);
+        return read(key, allowed, (source, at) -> source.getDuration(at).toMillis(), value -> value >= min && value <= max);
     }
 
-    /// Reads one of the keys of `words`, and returns the value that `words` has for it.
-    public <T> T choice(String key, Map<String, T> words) {
-        String allowed = "one of " + String.join(", ", words.keySet());
-        String word = read(key, allowed, Config::getString, words::containsKey);
-        T meaning = words.get(word);
+    /// Reads one of the keys of `valuesByName`, and returns the value that `valuesByName` has for it.
+    public <T> T choice(String key, Map<String, T> valuesByName) {
+        String allowed = "one of " + String.join(", ", valuesByName.keySet());
+        String word = read(key, allowed, Config::getString, valuesByName::containsKey);
+        T mappedValue = valuesByName.get(word);
         // An invalid value has been replaced by the default, so only a bug in `reference.conf` leads here.
-        if (meaning == null) {
+        if (mappedValue == null) {
             throw new IllegalStateException("the reference says " + word + " for " + pathOf(key));
         }
-        return meaning;
+        return mappedValue;
     }
 
     /// Reads a string that may be empty. Also returns an empty string if the value is invalid.
@@ -156,7 +156,7 @@ public final class ConfigReader {
     public String text(String key, String allowed) {
         String text = tryRead(Config::getString, key);
         if (text == null || text.isBlank()) {
-            refuse(key, allowed);
+            reject(key, allowed);
             return "";
         }
         return text;
@@ -166,7 +166,7 @@ public final class ConfigReader {
     public List<String> texts(String key, String allowed) {
         List<String> texts = tryRead(Config::getStringList, key);
         if (texts == null) {
-            refuse(key, allowed);
+            reject(key, allowed);
             return List.of();
         }
         return List.copyOf(texts);
@@ -177,7 +177,7 @@ public final class ConfigReader {
         if (value != null && isAllowed.test(value)) {
             return value;
         }
-        refuse(key, allowed);
+        reject(key, allowed);
         return getter.get(reference, join(referencePath, key));
     }
 

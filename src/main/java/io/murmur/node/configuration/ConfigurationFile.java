@@ -28,7 +28,7 @@ public final class ConfigurationFile {
     static final String USERS = "murmur.access.users";
     /// The blocks whose entries the user names freely, each with the entry in `reference.conf` that serves as the
     /// template for the allowed keys.
-    private static final Map<String, String> OPEN_BLOCKS = Map.of(NAMESPACES, "default", USERS, "default");
+    private static final Map<String, String> TEMPLATE_BY_OPEN_BLOCK = Map.of(NAMESPACES, "default", USERS, "default");
 
     private ConfigurationFile() {}
 
@@ -61,22 +61,22 @@ public final class ConfigurationFile {
             Problems encodingProblems = new Problems();
             PlainText.check(resolved.root(), encodingProblems);
             encodingProblems.throwIfAny();
-            List<MissingVariable> missing = MissingVariables.in(
+            List<MissingVariable> missing = MissingVariables.findAll(
                     parsed, environment, reference(), variables -> resolved(parsed, variables, environment));
             return new Content(
                     resolved,
                     // A missing variable does no harm if an environment variable overrides the whole setting.
                     missing.stream()
-                            .filter(each -> !environment.containsKey(EnvironmentOverrides.nameOf(each.path())))
+                            .filter(variable -> !environment.containsKey(EnvironmentOverrides.variableNameOf(variable.path())))
                             .toList(),
                     isEmpty(file, parsed));
         } catch (ConfigException e) {
-            throw unreadable(file, e);
+            throw unreadableError(file, e);
         }
     }
 
     private static Config parsed(Path file) throws BadSettings {
-        String obstacle = PlainText.obstacle(file);
+        String obstacle = PlainText.findProblem(file);
         if (obstacle != null) {
             throw new BadSettings(List.of("the configuration cannot be read: " + obstacle));
         }
@@ -86,11 +86,11 @@ public final class ConfigurationFile {
             requireNoMisplacedKeys(parsed);
             return parsed;
         } catch (ConfigException e) {
-            throw unreadable(file, e);
+            throw unreadableError(file, e);
         }
     }
 
-    private static BadSettings unreadable(Path file, ConfigException cause) {
+    private static BadSettings unreadableError(Path file, ConfigException cause) {
         return new BadSettings(List.of("the configuration " + file + " cannot be read: " + HoconErrors.message(cause)));
     }
 
@@ -117,11 +117,11 @@ public final class ConfigurationFile {
     /// Rejects top-level keys that look like Murmur settings. Keys outside `murmur` serve only as variables, so a
     /// misplaced setting would silently have no effect.
     private static void requireNoMisplacedKeys(Config parsed) throws BadSettings {
-        ConfigObject ours = reference().getObject(ROOT);
+        ConfigObject murmurBlock = reference().getObject(ROOT);
         List<String> misplaced = new ArrayList<>();
         parsed.root().forEach((key, value) -> {
             boolean isTypo = !key.equals(ROOT) && Levenshtein.distance(key, ROOT) <= TYPO_DISTANCE_MAX;
-            if (isTypo || ours.containsKey(key)) {
+            if (isTypo || murmurBlock.containsKey(key)) {
                 misplaced.add(key + " (" + value.origin().description() + ") has no effect outside of " + ROOT
                         + " { }; did you mean " + (isTypo ? ROOT : ROOT + "." + key) + "?");
             }
@@ -136,10 +136,10 @@ public final class ConfigurationFile {
     ///
     /// @param overrides variables that take precedence over those of the environment
     private static Config resolved(Config config, Config overrides, Map<String, String> environment) {
-        Map<String, String> free = new TreeMap<>(environment);
+        Map<String, String> usableVariables = new TreeMap<>(environment);
         // A variable named `murmur` or `pekko` would collide with the section of that name.
-        free.keySet().removeAll(List.of(ROOT, PEKKO));
-        Config variables = ConfigValueFactory.fromMap(free, "environment").toConfig();
+        usableVariables.keySet().removeAll(List.of(ROOT, PEKKO));
+        Config variables = ConfigValueFactory.fromMap(usableVariables, "environment").toConfig();
         Config resolved = config.withFallback(reference())
                 .withFallback(overrides)
                 .withFallback(variables)
@@ -154,17 +154,17 @@ public final class ConfigurationFile {
     public static Config complete(Config config, Map<String, String> environment, Problems problems)
             throws BadSettings {
         Config reference = reference();
-        Config complete = FormerKeys.renamed(config, reference, problems).withFallback(reference);
+        Config complete = FormerKeys.replaceFormerNames(config, reference, problems).withFallback(reference);
         ConfigValue root = complete.root().get(ROOT);
-        if (!(root instanceof ConfigObject ours)) {
+        if (!(root instanceof ConfigObject murmurBlock)) {
             throw new BadSettings(List.of(ROOT + " is not a block; it must be murmur { ... }"));
         }
-        KnownKeys known = new KnownKeys(ROOT, reference.getObject(ROOT), OPEN_BLOCKS);
-        if (!known.check(ours, problems)) {
+        KnownKeys known = new KnownKeys(ROOT, reference.getObject(ROOT), TEMPLATE_BY_OPEN_BLOCK);
+        if (!known.check(murmurBlock, problems)) {
             problems.throwIfAny();
         }
         Config overridden =
-                EnvironmentOverrides.apply(complete, environment, settable(complete, known.paths()), problems);
+                EnvironmentOverrides.apply(complete, environment, settablePaths(complete, known.paths()), problems);
         return DependentDefaults.fill(overridden, reference);
     }
 
@@ -176,20 +176,20 @@ public final class ConfigurationFile {
 
     /// Returns the keys that `config` may set, in ascending order. Some of them may have no value.
     static List<String> keysOf(Config config) {
-        KnownKeys known = new KnownKeys(ROOT, reference().getObject(ROOT), OPEN_BLOCKS);
-        return settable(config, known.paths()).stream().sorted().toList();
+        KnownKeys known = new KnownKeys(ROOT, reference().getObject(ROOT), TEMPLATE_BY_OPEN_BLOCK);
+        return settablePaths(config, known.paths()).stream().sorted().toList();
     }
 
     /// Returns the keys of `reference.conf`, plus the corresponding keys for each configured namespace and user.
-    private static List<String> settable(Config config, List<String> known) {
+    private static List<String> settablePaths(Config config, List<String> known) {
         List<String> paths = new ArrayList<>(known);
-        OPEN_BLOCKS.forEach((block, named) -> {
-            String model = block + "." + named + ".";
+        TEMPLATE_BY_OPEN_BLOCK.forEach((block, templateName) -> {
+            String templatePrefix = block + "." + templateName + ".";
             for (String name : config.getObject(block).keySet()) {
                 String prefix = block + "." + ConfigUtil.joinPath(name) + ".";
                 known.stream()
-                        .filter(path -> path.startsWith(model))
-                        .map(path -> prefix + path.substring(model.length()))
+                        .filter(path -> path.startsWith(templatePrefix))
+                        .map(path -> prefix + path.substring(templatePrefix.length()))
                         .filter(path -> !paths.contains(path))
                         .forEach(paths::add);
             }

@@ -13,12 +13,12 @@ final class DependentDefaults {
     private static final String NAMESPACES = "murmur.namespaces";
     private static final String DEFAULT = "default";
     private static final String PASSIVE = "passive";
-    private static final String WRITE = "write-quorum";
-    private static final String READ = "read-quorum";
-    private static final int HEARTBEATS_PER_SILENCE = 6;
-    private static final long MEMTABLES_MIN = 4L << 20;
+    private static final String WRITE_QUORUM = "write-quorum";
+    private static final String READ_QUORUM = "read-quorum";
+    private static final int HEARTBEATS_UNTIL_UNREACHABLE = 6;
+    private static final long MEMTABLE_BYTES_MIN = 4L << 20;
     /// The time that a shutdown needs in addition to the time for clients.
-    private static final long STOP_MILLIS = 4_000;
+    private static final long SHUTDOWN_MARGIN_MILLIS = 4_000;
 
     private final Config reference;
     private Config config;
@@ -42,12 +42,12 @@ final class DependentDefaults {
         fillSize(
                 "murmur.storage.memtables",
                 "murmur.storage.cache",
-                defaultValue -> Math.clamp(size("storage.cache") / 2, MEMTABLES_MIN, defaultValue));
+                defaultValue -> Math.clamp(size("storage.cache") / 2, MEMTABLE_BYTES_MIN, defaultValue));
         fillMillis(
                 "murmur.membership.unreachable-after",
                 "murmur.membership.heartbeat-interval",
                 defaultValue ->
-                        Math.max(defaultValue, HEARTBEATS_PER_SILENCE * millis("membership.heartbeat-interval")));
+                        Math.max(defaultValue, HEARTBEATS_UNTIL_UNREACHABLE * millis("membership.heartbeat-interval")));
         fillMillis(
                 "murmur.formation.round-max",
                 "murmur.formation.round-min",
@@ -56,7 +56,7 @@ final class DependentDefaults {
                 "murmur.shutdown.limit",
                 "murmur.shutdown.leave and murmur.shutdown.drain",
                 defaultValue ->
-                        Math.max(defaultValue, millis("shutdown.leave") + millis("shutdown.drain") + STOP_MILLIS));
+                        Math.max(defaultValue, millis("shutdown.leave") + millis("shutdown.drain") + SHUTDOWN_MARGIN_MILLIS));
     }
 
     private long millis(String key) {
@@ -76,16 +76,16 @@ final class DependentDefaults {
         fill(key, dependsOn, reference.getMemorySize(key).toBytes(), formula, false);
     }
 
-    private void fill(String key, String dependsOn, long defaultValue, LongUnaryOperator formula, boolean isTime) {
+    private void fill(String key, String dependsOn, long defaultValue, LongUnaryOperator formula, boolean isDuration) {
         if (isSet(key)) {
             return;
         }
         try {
             long value = formula.applyAsLong(defaultValue);
             if (value != defaultValue) {
-                set(key, isTime ? Units.duration(value) : Units.size(value), "it follows " + dependsOn);
+                set(key, isDuration ? Units.duration(value) : Units.size(value), "it follows " + dependsOn);
             }
-        } catch (ConfigException wrong) {
+        } catch (ConfigException invalid) {
             // The setting that this default depends on is invalid. The reader of that setting reports the problem.
             return;
         }
@@ -96,22 +96,22 @@ final class DependentDefaults {
     /// write quorum to 1 keeps the normal default for its read quorum, for compatibility with earlier versions.
     private void fillQuorums() {
         boolean passiveByDefault = isPassive(DEFAULT);
-        boolean hasWrite = isSet(pathOf(DEFAULT, WRITE));
-        boolean hasRead = isSet(pathOf(DEFAULT, READ));
-        boolean isOne = hasWrite && "1".equals(textAt(pathOf(DEFAULT, WRITE)));
+        boolean defaultSetsWriteQuorum = isSet(pathOf(DEFAULT, WRITE_QUORUM));
+        boolean defaultSetsReadQuorum = isSet(pathOf(DEFAULT, READ_QUORUM));
+        boolean defaultWriteQuorumIsOne = defaultSetsWriteQuorum && "1".equals(textAt(pathOf(DEFAULT, WRITE_QUORUM)));
         for (String name : config.getObject(NAMESPACES).keySet()) {
             boolean isPassive = config.hasPath(pathOf(name, "protocol")) ? isPassive(name) : passiveByDefault;
             // Skip a namespace that sets its own write quorum, or inherits a suitable one from the default namespace.
             // A passive namespace can inherit an explicit 1. Any other namespace can inherit every write quorum
             // except the implicit 1 of a passive default namespace.
-            if (isSet(pathOf(name, WRITE)) || (isPassive ? isOne : hasWrite || !passiveByDefault)) {
+            if (isSet(pathOf(name, WRITE_QUORUM)) || (isPassive ? defaultWriteQuorumIsOne : defaultSetsWriteQuorum || !passiveByDefault)) {
                 continue;
             }
             String quorum = isPassive ? "1" : "majority";
             String reason = "it follows " + pathOf(name, "protocol");
-            set(pathOf(name, WRITE), quorum, reason);
-            if (!hasRead && !isSet(pathOf(name, READ))) {
-                set(pathOf(name, READ), quorum, reason);
+            set(pathOf(name, WRITE_QUORUM), quorum, reason);
+            if (!defaultSetsReadQuorum && !isSet(pathOf(name, READ_QUORUM))) {
+                set(pathOf(name, READ_QUORUM), quorum, reason);
             }
         }
     }

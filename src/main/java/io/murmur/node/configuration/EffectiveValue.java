@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 public record EffectiveValue(
         String key, String text, String source, @Nullable Path file, boolean isSecret) {
 
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9 ._-]*[A-Za-z0-9])?");
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9 ._-]*[A-Za-z0-9])?");
 
     /// Returns the values of all keys, sorted by key.
     ///
     /// @throws BadSettings if the file cannot be read or has unknown keys
-    public static List<EffectiveValue> all(Path file, Map<String, String> environment) throws BadSettings {
+    public static List<EffectiveValue> loadAll(Path file, Map<String, String> environment) throws BadSettings {
         Problems problems = new Problems();
         Config complete = ConfigurationFile.complete(
                 ConfigurationFile.parse(file, environment).config(), environment, problems);
@@ -41,26 +41,26 @@ public record EffectiveValue(
                 continue;
             }
             ConfigValue value = complete.getValue(key);
-            String text = textOf(key, value);
+            String text = format(key, value);
             if (ConfigurationFile.isDefault(reference, key, value)) {
                 values.add(new EffectiveValue(key, text, "default", null, false));
                 continue;
             }
             ConfigOrigin origin = value.origin();
-            Path from = origin.filename() == null ? null : Path.of(origin.filename());
-            values.add(new EffectiveValue(key, text, sourceOf(origin), from, Secrets.isIn(key, value)));
+            Path sourceFile = origin.filename() == null ? null : Path.of(origin.filename());
+            values.add(new EffectiveValue(key, text, sourceOf(origin), sourceFile, Secrets.containsSecret(key, value)));
         }
         return values;
     }
 
     /// Formats a value. A string is quoted only if necessary, because `5 s` is easier to read without quotes.
-    private static String textOf(String key, ConfigValue value) {
-        String text = Secrets.shown(key, value);
+    private static String format(String key, ConfigValue value) {
+        String text = Secrets.redact(key, value);
         // Strip the quotes. The result is used only if the value is a string.
-        String bare = text.substring(1, Math.max(1, text.length() - 1));
+        String unquoted = text.substring(1, Math.max(1, text.length() - 1));
         boolean isPlain = value.valueType() == ConfigValueType.STRING
-                && PLAIN.matcher(bare).matches();
-        return isPlain ? bare : text;
+                && NEEDS_NO_QUOTES.matcher(unquoted).matches();
+        return isPlain ? unquoted : text;
     }
 
     private static String sourceOf(ConfigOrigin origin) {

@@ -37,29 +37,29 @@ final class EnvironmentOverrides {
     /// @param problems receives an entry for each variable that begins with `MURMUR_` but matches no key
     static Config apply(Config config, Map<String, String> environment, List<String> paths, Problems problems) {
         Config reference = ConfigurationFile.reference();
-        Map<String, String> ours = new TreeMap<>(environment);
-        ours.keySet().removeIf(name -> !name.startsWith(PREFIX) || TOOL_VARIABLES.contains(name));
-        TreeSet<String> names = new TreeSet<>();
+        Map<String, String> murmurVariables = new TreeMap<>(environment);
+        murmurVariables.keySet().removeIf(name -> !name.startsWith(PREFIX) || TOOL_VARIABLES.contains(name));
+        TreeSet<String> validNames = new TreeSet<>();
         Config result = config;
         for (String path : paths) {
-            String former = FormerKeys.formerPathOf(path);
+            String formerPath = FormerKeys.formerPathOf(path);
             // The current name is applied last, so it wins if both variables are set.
-            for (String spelling : former == null ? List.of(path) : List.of(former, path)) {
-                String name = nameOf(spelling);
-                names.add(name);
-                String value = ours.get(name);
+            for (String spelling : formerPath == null ? List.of(path) : List.of(formerPath, path)) {
+                String name = variableNameOf(spelling);
+                validNames.add(name);
+                String value = murmurVariables.get(name);
                 if (value != null) {
-                    result = result.withValue(path, override(name, value, isList(reference, path)));
+                    result = result.withValue(path, parseOverride(name, value, isList(reference, path)));
                 }
             }
         }
-        ours.keySet().stream()
-                .filter(name -> !names.contains(name))
-                .forEach(name -> problems.add(unknownVariableMessage(name, List.copyOf(names))));
+        murmurVariables.keySet().stream()
+                .filter(name -> !validNames.contains(name))
+                .forEach(name -> problems.add(unknownVariableMessage(name, List.copyOf(validNames))));
         return result;
     }
 
-    static String nameOf(String path) {
+    static String variableNameOf(String path) {
         return path.replace("\"", "").replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
@@ -67,7 +67,7 @@ final class EnvironmentOverrides {
         return reference.hasPath(path) && reference.getValue(path).valueType() == ConfigValueType.LIST;
     }
 
-    private static ConfigValue override(String name, String value, boolean isList) {
+    private static ConfigValue parseOverride(String name, String value, boolean isList) {
         String origin = "environment variable " + name;
         if (!isList) {
             return ConfigValueFactory.fromAnyRef(value, origin);
@@ -79,8 +79,8 @@ final class EnvironmentOverrides {
         return ConfigValueFactory.fromIterable(elements, origin);
     }
 
-    private static String unknownVariableMessage(String name, List<String> names) {
-        String nearest = KnownKeys.nearest(name, names);
+    private static String unknownVariableMessage(String name, List<String> validNames) {
+        String nearest = KnownKeys.nearest(name, validNames);
         return "the environment variable " + name + " matches no Murmur setting; "
                 + (nearest == null ? "unset it or rename it" : "did you mean " + nearest + "?");
     }

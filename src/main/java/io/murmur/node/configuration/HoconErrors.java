@@ -26,10 +26,10 @@ final class HoconErrors {
 
     /// A pattern in an error message of the library, and the text that replaces it. The text may refer to groups of
     /// the pattern, such as `$1`.
-    private record Mistake(Pattern symptom, String message) {
+    private record Mistake(Pattern pattern, String message) {
 
-        static Mistake of(String symptom, String message) {
-            return new Mistake(Pattern.compile(symptom), message);
+        static Mistake of(String pattern, String message) {
+            return new Mistake(Pattern.compile(pattern), message);
         }
     }
 
@@ -38,7 +38,7 @@ final class HoconErrors {
         String text =
                 Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
         for (Mistake mistake : MISTAKES) {
-            text = mistake.symptom.matcher(text).replaceAll(mistake.message);
+            text = mistake.pattern.matcher(text).replaceAll(mistake.message);
         }
         return text;
     }

@@ -21,15 +21,15 @@ final class HoconFile {
     private static final Pattern LINE_END = Pattern.compile("\r+\n|\r");
     /// The extension of properties files. The library parses them with the JDK's reader, which supports all line
     /// endings.
-    private static final String PROPERTIES = ".properties";
+    private static final String PROPERTIES_EXTENSION = ".properties";
 
     private HoconFile() {}
 
     /// Returns whether the file has line endings that the library does not recognize.
     static boolean hasUnsupportedLineEndings(File file) {
         return file.isFile()
-                && !file.getName().endsWith(PROPERTIES)
-                && LONE_CARRIAGE_RETURN.matcher(textOf(file)).find();
+                && !file.getName().endsWith(PROPERTIES_EXTENSION)
+                && LONE_CARRIAGE_RETURN.matcher(readText(file)).find();
     }
 
     /// Parses a file. Relative includes are resolved against the directory of the file.
@@ -38,21 +38,21 @@ final class HoconFile {
     static Config parse(File file, ConfigParseOptions options) {
         if (!hasUnsupportedLineEndings(file)) {
             // The library cannot resolve relative includes if the path of the file has no directory.
-            File located = file.getParentFile() == null ? file.getAbsoluteFile() : file;
-            return ConfigFactory.parseFile(located, options.setIncluder(new RequiredIncludes(null)));
+            File fileWithDirectory = file.getParentFile() == null ? file.getAbsoluteFile() : file;
+            return ConfigFactory.parseFile(fileWithDirectory, options.setIncluder(new RequiredIncludes(null)));
         }
-        String text = LINE_END.matcher(textOf(file)).replaceAll("\n");
+        String text = LINE_END.matcher(readText(file)).replaceAll("\n");
         return ConfigFactory.parseReader(
                 new StringReader(text),
                 options.setIncluder(new RequiredIncludes(file.getAbsoluteFile().getParentFile()))
                         .setOriginDescription(file.getPath()));
     }
 
-    private static String textOf(File file) {
+    private static String readText(File file) {
         try {
             return new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw new ConfigException.Generic(FileErrors.describe(unreadable), unreadable);
+        } catch (IOException failure) {
+            throw new ConfigException.Generic(FileErrors.describe(failure), failure);
         }
     }
 }

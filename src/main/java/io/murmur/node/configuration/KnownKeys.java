@@ -17,29 +17,29 @@ import org.jspecify.annotations.Nullable;
 final class KnownKeys {
 
     private final String root;
-    private final ConfigObject known;
+    private final ConfigObject reference;
     private final Map<String, String> openBlocks;
     private final List<String> paths = new ArrayList<>();
 
     /// Collects the keys of `reference.conf`.
     ///
-    /// @param root the path of `known`
+    /// @param root the path of `reference`
     /// @param openBlocks the paths of the blocks whose inner blocks have freely chosen names, each with the name of
     ///     its model block
-    KnownKeys(String root, ConfigObject known, Map<String, String> openBlocks) {
+    KnownKeys(String root, ConfigObject reference, Map<String, String> openBlocks) {
         this.root = root;
-        this.known = known;
+        this.reference = reference;
         this.openBlocks = openBlocks;
-        collect(root, known);
+        collect(root, reference);
     }
 
     private void collect(String path, ConfigObject object) {
         object.forEach((key, value) -> {
-            String at = path + "." + ConfigUtil.joinPath(key);
+            String keyPath = path + "." + ConfigUtil.joinPath(key);
             if (value instanceof ConfigObject block) {
-                collect(at, block);
+                collect(keyPath, block);
             } else {
-                paths.add(at);
+                paths.add(keyPath);
             }
         });
         paths.sort(Comparator.naturalOrder());
@@ -54,41 +54,41 @@ final class KnownKeys {
     ///
     /// @return whether all blocks and values are where they are expected
     boolean check(ConfigObject object, Problems problems) {
-        return check(root, object, known, problems);
+        return check(root, object, reference, problems);
     }
 
     private boolean check(String path, ConfigObject object, ConfigObject schema, Problems problems) {
-        boolean blocksAreBlocks = true;
+        boolean hasValidStructure = true;
         String model = openBlocks.get(path);
         for (Map.Entry<String, ConfigValue> entry : object.entrySet()) {
-            String at = path + "." + ConfigUtil.joinPath(entry.getKey());
+            String keyPath = path + "." + ConfigUtil.joinPath(entry.getKey());
             // In a block with freely chosen names, every entry is checked against the model block.
             ConfigValue expected = schema.get(model == null ? entry.getKey() : model);
-            ConfigValue found = entry.getValue();
+            ConfigValue actual = entry.getValue();
             if (expected == null) {
-                problems.add(at + " is not a Murmur setting (" + found.origin().description() + "); "
-                        + adviceOn(at, path, schema));
-            } else if (expected instanceof ConfigObject block && found instanceof ConfigObject inner) {
-                blocksAreBlocks &= check(at, inner, block, problems);
+                problems.add(keyPath + " is not a Murmur setting (" + actual.origin().description() + "); "
+                        + adviceFor(keyPath, path, schema));
+            } else if (expected instanceof ConfigObject block && actual instanceof ConfigObject inner) {
+                hasValidStructure &= check(keyPath, inner, block, problems);
             } else if (expected instanceof ConfigObject block) {
-                problems.add(at, found, "a block { } with the keys " + String.join(", ", sorted(block)));
-                blocksAreBlocks = false;
-            } else if (found.valueType() == ConfigValueType.OBJECT) {
-                problems.add(at, found, "a value, not a block");
-                blocksAreBlocks = false;
+                problems.add(keyPath, actual, "a block { } with the keys " + String.join(", ", sortedKeys(block)));
+                hasValidStructure = false;
+            } else if (actual.valueType() == ConfigValueType.OBJECT) {
+                problems.add(keyPath, actual, "a value, not a block");
+                hasValidStructure = false;
             }
         }
-        return blocksAreBlocks;
+        return hasValidStructure;
     }
 
-    private String adviceOn(String at, String parent, ConfigObject siblings) {
-        String nearest = nearest(at, paths);
+    private String adviceFor(String keyPath, String parent, ConfigObject siblings) {
+        String nearest = nearest(keyPath, paths);
         return nearest == null
-                ? parent + " has the keys " + String.join(", ", sorted(siblings))
+                ? parent + " has the keys " + String.join(", ", sortedKeys(siblings))
                 : "did you mean " + nearest + "?";
     }
 
-    private static List<String> sorted(ConfigObject block) {
+    private static List<String> sortedKeys(ConfigObject block) {
         return block.keySet().stream().sorted().toList();
     }
 
@@ -96,7 +96,7 @@ final class KnownKeys {
     static @Nullable String nearest(String name, List<String> candidates) {
         String best = null;
         // Up to half of the key's letters may differ, and always at least two.
-        int bestDistance = Math.max(2, lastOf(name).length() / 2);
+        int bestDistance = Math.max(2, lastSegment(name).length() / 2);
         for (String candidate : candidates) {
             int distance = distance(name, candidate);
             // The first candidate may equal the limit. Later ones must be better, so the first of equals wins.
@@ -111,11 +111,11 @@ final class KnownKeys {
     /// Returns the smaller of two edit distances: the distance between the whole names, and the distance between
     /// their last parts plus one. The second distance finds a key that is in the wrong block.
     private static int distance(String name, String candidate) {
-        int elsewhere = Levenshtein.distance(lastOf(name), lastOf(candidate)) + 1;
-        return Math.min(elsewhere, Levenshtein.distance(name, candidate));
+        int distanceInOtherBlock = Levenshtein.distance(lastSegment(name), lastSegment(candidate)) + 1;
+        return Math.min(distanceInOtherBlock, Levenshtein.distance(name, candidate));
     }
 
-    private static String lastOf(String path) {
+    private static String lastSegment(String path) {
         return path.substring(path.lastIndexOf('.') + 1);
     }
 }

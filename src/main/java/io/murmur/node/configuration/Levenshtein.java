@@ -17,11 +17,11 @@ final class Levenshtein {
             int diagonal = row[0];
             row[0] = i;
             for (int j = 1; j <= right.length(); j++) {
-                int replaced = diagonal + (left.charAt(i - 1) == right.charAt(j - 1) ? 0 : 1);
+                int replaceCost = diagonal + (left.charAt(i - 1) == right.charAt(j - 1) ? 0 : 1);
                 diagonal = row[j];
                 // Here, row[j] is still the cell above (a deletion), and row[j - 1] is the cell to the left (an
                 // insertion).
-                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+                row[j] = Math.min(replaceCost, Math.min(row[j], row[j - 1]) + 1);
             }
         }
         return row[right.length()];

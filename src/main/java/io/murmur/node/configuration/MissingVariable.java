@@ -39,7 +39,7 @@ public record MissingVariable(String path, String name, Effect effect) {
     }
 
     /// Returns whether the affected value is the value of `key`.
-    public boolean isAt(String key) {
+    public boolean affects(String key) {
         return ConfigUtil.splitPath(path).equals(ConfigUtil.splitPath(key));
     }
 }

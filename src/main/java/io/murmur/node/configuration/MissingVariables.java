@@ -25,20 +25,20 @@ import java.util.stream.Collectors;
 /// value. The values that then contain the marker refer to that variable.
 final class MissingVariables {
 
-    private static final String MARK = "\u0000";
+    private static final String MARKER = "\u0000";
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{\\??([^}]+)}");
 
-    private final Config plain;
+    private final Config unmarked;
     private final Config reference;
     private final String name;
-    private final boolean isEmpty;
+    private final boolean isSetButEmpty;
     private final List<MissingVariable> found = new ArrayList<>();
 
-    private MissingVariables(Config plain, Config reference, String name, boolean isEmpty) {
-        this.plain = plain;
+    private MissingVariables(Config unmarked, Config reference, String name, boolean isSetButEmpty) {
+        this.unmarked = unmarked;
         this.reference = reference;
         this.name = name;
-        this.isEmpty = isEmpty;
+        this.isSetButEmpty = isSetButEmpty;
     }
 
     /// Returns an entry for each value that refers to a missing variable.
@@ -47,15 +47,15 @@ final class MissingVariables {
     /// @param environment the environment variables
     /// @param resolve resolves the configuration with the given variables, which take precedence over those of the
     ///     environment
-    static List<MissingVariable> in(
+    static List<MissingVariable> findAll(
             Config parsed, Map<String, String> environment, Config reference, Function<Config, Config> resolve) {
-        Config plain = resolve.apply(ConfigFactory.empty());
+        Config unmarked = resolve.apply(ConfigFactory.empty());
         List<MissingVariable> found = new ArrayList<>();
         for (String name : namesIn(parsed)) {
             if (environment.getOrDefault(name, "").isEmpty()) {
-                MissingVariables one = new MissingVariables(plain, reference, name, environment.containsKey(name));
-                one.findUses(resolve);
-                found.addAll(one.found);
+                MissingVariables finder = new MissingVariables(unmarked, reference, name, environment.containsKey(name));
+                finder.findUses(resolve);
+                found.addAll(finder.found);
             }
         }
         return found;
@@ -75,12 +75,12 @@ final class MissingVariables {
     /// Resolves the configuration with the marker, and records the values that contain it. Tries the marker as a
     /// string first and then as a list, because a string is invalid where the variable is concatenated with a list.
     private void findUses(Function<Config, Config> resolve) {
-        for (Object mark : List.of(MARK, List.of(MARK))) {
+        for (Object marker : List.of(MARKER, List.of(MARKER))) {
             try {
-                Config variables = ConfigFactory.empty().withValue(name, ConfigValueFactory.fromAnyRef(mark));
+                Config variables = ConfigFactory.empty().withValue(name, ConfigValueFactory.fromAnyRef(marker));
                 walk(List.of(), resolve.apply(variables).root());
                 return;
-            } catch (ConfigException doesNotFit) {
+            } catch (ConfigException wrongType) {
                 // The marker has the wrong type here. Discard partial results and try its next form.
                 found.clear();
             }
@@ -97,28 +97,28 @@ final class MissingVariables {
 
     private void recordIfMarked(List<String> path, ConfigValue marked, boolean isElement) {
         String text = marked.unwrapped() instanceof String string ? string : "";
-        boolean isWhole = text.equals(MARK);
+        boolean isWholeValue = text.equals(MARKER);
         // If the whole value is an empty variable, the reader of that setting decides whether an empty value is
         // valid.
-        if (text.contains(MARK) && !(isWhole && isEmpty)) {
-            String at = ConfigUtil.joinPath(path);
-            found.add(new MissingVariable(at, name, effect(at, isWhole, isElement)));
+        if (text.contains(MARKER) && !(isWholeValue && isSetButEmpty)) {
+            String keyPath = ConfigUtil.joinPath(path);
+            found.add(new MissingVariable(keyPath, name, effectOf(keyPath, isWholeValue, isElement)));
         }
     }
 
-    private MissingVariable.Effect effect(String at, boolean isWhole, boolean isElement) {
-        if (!isWhole) {
+    private MissingVariable.Effect effectOf(String keyPath, boolean isWholeValue, boolean isElement) {
+        if (!isWholeValue) {
             return MissingVariable.Effect.TEXT;
         }
-        if (!plain.hasPath(at) || ConfigurationFile.isDefault(reference, at, plain.getValue(at))) {
+        if (!unmarked.hasPath(keyPath) || ConfigurationFile.isDefault(reference, keyPath, unmarked.getValue(keyPath))) {
             return MissingVariable.Effect.DEFAULT;
         }
         return isElement ? MissingVariable.Effect.LIST : MissingVariable.Effect.EARLIER;
     }
 
     private static List<String> append(List<String> path, String key) {
-        List<String> longer = new ArrayList<>(path);
-        longer.add(key);
-        return longer;
+        List<String> extended = new ArrayList<>(path);
+        extended.add(key);
+        return extended;
     }
 }

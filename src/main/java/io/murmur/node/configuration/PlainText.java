@@ -15,13 +15,13 @@ final class PlainText {
 
     private static final String SAVE_AS = "; save it as UTF-8";
     /// The replacement character that the library inserts for invalid UTF-8.
-    private static final String UNREADABLE = "\uFFFD";
+    private static final String REPLACEMENT_CHARACTER = "\uFFFD";
     private static final String CURLY_QUOTES = "\u201C\u201D\u201E\u201F\u2018\u2019\u201A\u00AB\u00BB";
 
     private PlainText() {}
 
     /// Returns why the file cannot be used as a configuration, or null if it can.
-    static @Nullable String obstacle(Path file) {
+    static @Nullable String findProblem(Path file) {
         if (Files.isDirectory(file)) {
             return file + " is a directory; name a file in it";
         } else if (Files.exists(file) && !Files.isRegularFile(file)) {
@@ -32,8 +32,8 @@ final class PlainText {
             return isUtf16(Files.readAllBytes(file))
                     ? file + " is saved as UTF-16, which some editors call Unicode" + SAVE_AS
                     : null;
-        } catch (IOException unreadable) {
-            return FileErrors.describe(unreadable);
+        } catch (IOException failure) {
+            return FileErrors.describe(failure);
         }
     }
 
@@ -43,9 +43,9 @@ final class PlainText {
         if (bytes.length < 2) {
             return false;
         }
-        boolean marked = (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)
+        boolean hasByteOrderMark = (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)
                 || (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF);
-        return marked || (bytes[0] == 0) != (bytes[1] == 0);
+        return hasByteOrderMark || (bytes[0] == 0) != (bytes[1] == 0);
     }
 
     /// Reports each string that was decoded incorrectly or begins with a typographic quote. Comments are ignored.
@@ -65,9 +65,9 @@ final class PlainText {
         }
     }
 
-    private static void checkText(String text, ConfigValue at, Problems problems) {
-        String where = "\"" + text + "\" (" + at.origin().description() + ") ";
-        if (text.contains(UNREADABLE)) {
+    private static void checkText(String text, ConfigValue value, Problems problems) {
+        String where = "\"" + text + "\" (" + value.origin().description() + ") ";
+        if (text.contains(REPLACEMENT_CHARACTER)) {
             problems.add(where + "contains bytes that are not valid UTF-8" + SAVE_AS);
         } else if (!text.isEmpty() && CURLY_QUOTES.indexOf(text.charAt(0)) >= 0) {
             problems.add(where + "begins with a typographic quote; write plain ones: \"");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Collects the problems of a configuration in the order in which they are found. Not thread-safe.
 public final class Problems {
 
-    private static final int SHOWN_MAX = 120;
+    private static final int VALUE_CHARS_MAX = 120;
 
     private final List<String> messages = new ArrayList<>();
     private final List<MissingVariable> missing;
@@ -24,8 +24,8 @@ public final class Problems {
     }
 
     /// Returns the missing variable that the value of a key refers to, or null if there is none.
-    public @Nullable MissingVariable missingAt(String path) {
-        return missing.stream().filter(each -> each.isAt(path)).findFirst().orElse(null);
+    public @Nullable MissingVariable missingVariableAt(String path) {
+        return missing.stream().filter(candidate -> candidate.affects(path)).findFirst().orElse(null);
     }
 
     /// Returns all missing variables that values refer to.
@@ -43,8 +43,8 @@ public final class Problems {
     /// @param value the configured value, or null if the key is not set
     /// @param allowed a description of the allowed values, which follows "it must be" in the message
     public void add(String path, @Nullable ConfigValue value, String allowed) {
-        MissingVariable variable = missingAt(path);
-        messages.add(path + " is " + shown(path, value) + (variable == null ? "" : ", since " + variable.reason())
+        MissingVariable variable = missingVariableAt(path);
+        messages.add(path + " is " + describeValue(path, value) + (variable == null ? "" : ", since " + variable.reason())
                 + "; it must be " + allowed);
     }
 
@@ -62,12 +62,12 @@ public final class Problems {
         }
     }
 
-    private static String shown(String path, @Nullable ConfigValue value) {
+    private static String describeValue(String path, @Nullable ConfigValue value) {
         if (value == null || value.valueType() == ConfigValueType.NULL) {
             return "not set";
         }
-        String text = Secrets.shown(path, value);
-        String start = text.length() <= SHOWN_MAX ? text : text.substring(0, SHOWN_MAX) + "...";
-        return start + " (" + value.origin().description() + ")";
+        String text = Secrets.redact(path, value);
+        String truncated = text.length() <= VALUE_CHARS_MAX ? text : text.substring(0, VALUE_CHARS_MAX) + "...";
+        return truncated + " (" + value.origin().description() + ")";
     }
 }

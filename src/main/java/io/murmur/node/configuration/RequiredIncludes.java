@@ -40,38 +40,38 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
     }
 
     @Override
-    public ConfigObject include(ConfigIncludeContext context, String what) {
-        File beside = beside(context, what);
+    public ConfigObject include(ConfigIncludeContext context, String target) {
+        File beside = beside(context, target);
         if (beside != null) {
             return includeFile(context, beside);
         }
         // The library also tries file extensions for a name that has none.
-        File complete = beside(context, what + ".conf");
-        if (complete != null) {
-            requireText(complete);
+        File withExtension = beside(context, target + ".conf");
+        if (withExtension != null) {
+            requireUtf8(withExtension);
         }
         // The default includer cannot load the file if it does not know the directory, or the file's line endings.
-        if (complete != null && (directory != null || HoconFile.hasUnsupportedLineEndings(complete))) {
-            return includeFile(context, complete);
+        if (withExtension != null && (directory != null || HoconFile.hasUnsupportedLineEndings(withExtension))) {
+            return includeFile(context, withExtension);
         }
         try {
-            return defaultIncluder(ConfigIncluder.class).include(new Strict(context), what);
+            return defaultIncluder(ConfigIncluder.class).include(new StrictContext(context), target);
         } catch (ConfigException.IO missing) {
-            throw missingFileError(what, missing);
+            throw missingFileError(target, missing);
         }
     }
 
     @Override
-    public ConfigObject includeFile(ConfigIncludeContext context, File what) {
-        File beside = what.isAbsolute() ? what : beside(context, what.getPath());
-        File found = beside == null ? what : beside;
+    public ConfigObject includeFile(ConfigIncludeContext context, File target) {
+        File beside = target.isAbsolute() ? target : beside(context, target.getPath());
+        File found = beside == null ? target : beside;
         if (!found.exists()) {
             throw missingFileError(found.getPath(), null);
         }
-        requireText(found);
+        requireUtf8(found);
         return HoconFile.hasUnsupportedLineEndings(found)
                 ? HoconFile.parse(found, context.parseOptions()).root()
-                : defaultIncluder(ConfigIncluderFile.class).includeFile(new Strict(context), found);
+                : defaultIncluder(ConfigIncluderFile.class).includeFile(new StrictContext(context), found);
     }
 
     /// Returns the file with this name in the directory of the including file, or null if it does not exist.
@@ -92,21 +92,21 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
         return new ConfigException.Generic("it includes " + name + ", which does not exist" + where, cause);
     }
 
-    private static void requireText(File file) {
-        String obstacle = PlainText.obstacle(file.toPath());
-        if (obstacle != null) {
-            throw new ConfigException.Generic(obstacle);
+    private static void requireUtf8(File file) {
+        String problem = PlainText.findProblem(file.toPath());
+        if (problem != null) {
+            throw new ConfigException.Generic(problem);
         }
     }
 
     @Override
-    public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
-        return defaultIncluder(ConfigIncluderURL.class).includeURL(new Strict(context), what);
+    public ConfigObject includeURL(ConfigIncludeContext context, URL target) {
+        return defaultIncluder(ConfigIncluderURL.class).includeURL(new StrictContext(context), target);
     }
 
     @Override
-    public ConfigObject includeResources(ConfigIncludeContext context, String what) {
-        return defaultIncluder(ConfigIncluderClasspath.class).includeResources(new Strict(context), what);
+    public ConfigObject includeResources(ConfigIncludeContext context, String target) {
+        return defaultIncluder(ConfigIncluderClasspath.class).includeResources(new StrictContext(context), target);
     }
 
     /// Returns the library's default includer. The library sets it as the fallback before it calls this class. The
@@ -116,7 +116,7 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
     }
 
     /// An include context whose parse options do not allow missing files.
-    private record Strict(ConfigIncludeContext context) implements ConfigIncludeContext {
+    private record StrictContext(ConfigIncludeContext context) implements ConfigIncludeContext {
 
         @Override
         public @Nullable ConfigParseable relativeTo(String name) {
@@ -130,7 +130,7 @@ final class RequiredIncludes implements ConfigIncluder, ConfigIncluderFile, Conf
 
         @Override
         public ConfigIncludeContext setParseOptions(ConfigParseOptions options) {
-            return new Strict(context.setParseOptions(options));
+            return new StrictContext(context.setParseOptions(options));
         }
     }
 }

@@ -6,8 +6,8 @@ import com.typesafe.config.ConfigValue;
 /// Hides passwords in configuration values that are printed or logged.
 final class Secrets {
 
-    private static final String USERS = ConfigurationFile.USERS + ".";
-    private static final String RULES = ".rules";
+    private static final String USERS_PREFIX = ConfigurationFile.USERS + ".";
+    private static final String RULES_SUFFIX = ".rules";
     private static final String HIDDEN = "\"(hidden)\"";
     private static final String KEY_PASSWORD = "murmur.tls.key-password";
 
@@ -16,22 +16,22 @@ final class Secrets {
     private Secrets() {}
 
     /// Returns whether a value contains a password or another secret.
-    static boolean isIn(String path, ConfigValue value) {
-        return !shown(path, value).equals(value.render(ConfigRenderOptions.concise()));
+    static boolean containsSecret(String path, ConfigValue value) {
+        return !redact(path, value).equals(value.render(ConfigRenderOptions.concise()));
     }
 
     /// Returns the value of a key in HOCON syntax, with secrets hidden. Of a user's settings, only the limits and the
     /// rules are shown, and the rules lack their passwords and hashes.
-    static String shown(String path, ConfigValue value) {
+    static String redact(String path, ConfigValue value) {
         String text = value.render(ConfigRenderOptions.concise());
         if (path.equals(KEY_PASSWORD) || (path.equals(JOIN_TOKEN) && !text.equals("\"\""))) {
             return HIDDEN;
         }
         // The limits of a user are the keys that end in "-max".
-        if (!path.startsWith(USERS) || path.endsWith("-max")) {
+        if (!path.startsWith(USERS_PREFIX) || path.endsWith("-max")) {
             return text;
         }
         // In ACL rules, > and < precede a password, and # and ! precede its hash. So ">secret" becomes ">...".
-        return path.endsWith(RULES) ? text.replaceAll("([><#!])[^\\s\"]+", "$1...") : HIDDEN;
+        return path.endsWith(RULES_SUFFIX) ? text.replaceAll("([><#!])[^\\s\"]+", "$1...") : HIDDEN;
     }
 }

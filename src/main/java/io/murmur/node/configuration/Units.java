@@ -19,20 +19,20 @@ final class Units {
     private Units() {}
 
     static String size(long bytes) {
-        return inUnitOf(SIZES, bytes);
+        return format(SIZES, bytes);
     }
 
     static String duration(long millis) {
-        return inUnitOf(DURATIONS, millis);
+        return format(DURATIONS, millis);
     }
 
     /// Formats a value in the largest unit that represents it exactly.
-    private static String inUnitOf(List<Unit> units, long value) {
-        Unit best = units.stream()
+    private static String format(List<Unit> units, long value) {
+        Unit largestUnit = units.stream()
                 // Every unit divides 0, so 0 is excluded here and gets the smallest unit.
                 .filter(unit -> value != 0 && value % unit.factor == 0)
                 .findFirst()
                 .orElse(units.getLast());
-        return value / best.factor + " " + best.name;
+        return value / largestUnit.factor + " " + largestUnit.name;
     }
 }

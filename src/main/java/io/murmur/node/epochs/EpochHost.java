@@ -52,11 +52,11 @@ import org.slf4j.LoggerFactory;
 public final class EpochHost implements EpochActor.Host {
 
     /// The name of the file that holds this node's Paxos promise as a steward.
-    private static final String PROMISE = "promise";
+    private static final String PROMISE_FILE = "promise";
 
     private static final Logger LOG = LoggerFactory.getLogger(EpochHost.class);
-    private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final long GUARD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long SIZE_REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long FOUNDER_GUARD_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /// The part of the node that serves data, as this class sees it.
     public interface Member {
@@ -65,40 +65,40 @@ public final class EpochHost implements EpochActor.Host {
         boolean isConfirmed();
 
         /// Returns whether a member is reachable and its replicas serve requests.
-        boolean counts(NodeId node);
+        boolean isServing(NodeId node);
 
         /// Returns whether this node and the given member can reach each other.
         boolean isReachable(NodeId node);
 
         /// Returns this node's progress in the running plan.
-        Steps.Facts facts();
+        Steps.NodeProgress facts();
 
         /// Returns the approximate number of bytes that this node stores.
         long storedBytes();
 
         /// Applies an epoch that has already been stored on disk.
-        void follow(FormedCluster formed) throws IOException, BadSettings;
+        void applyEpoch(FormedCluster formed) throws IOException, BadSettings;
     }
 
     private final NodeSettings settings;
     private final DataDirectory data;
-    private final EpochMessenger mail;
+    private final EpochMessenger messenger;
     private final AddressBook addresses;
     private final RecoveryState recoveries;
     private final FeatureTracker features;
     private final Member member;
-    private final MoveRate rate = new MoveRate();
+    private final MoveRate moveRate = new MoveRate();
     private volatile FormedCluster formed;
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
-    private long guardedNanos = System.nanoTime() - GUARD_NANOS;
+    private long lastGuardNanos = System.nanoTime() - FOUNDER_GUARD_INTERVAL_NANOS;
     private long measuredBytes;
-    private long measuredNanos = System.nanoTime() - MEASURE_NANOS;
+    private long lastMeasuredNanos = System.nanoTime() - SIZE_REFRESH_NANOS;
 
     public EpochHost(
             NodeSettings settings,
             DataDirectory data,
             FormedCluster formed,
-            EpochMessenger mail,
+            EpochMessenger messenger,
             AddressBook addresses,
             RecoveryState recoveries,
             FeatureTracker features,
@@ -106,7 +106,7 @@ public final class EpochHost implements EpochActor.Host {
         this.settings = settings;
         this.data = data;
         this.formed = formed;
-        this.mail = mail;
+        this.messenger = messenger;
         this.addresses = addresses;
         this.recoveries = recoveries;
         this.features = features;
@@ -116,7 +116,7 @@ public final class EpochHost implements EpochActor.Host {
     /// Reads this node's Paxos promise. If there is no readable promise, writes an empty one. Must be called before
     /// the rebuild of a data directory that has lost data can end.
     public Promise readPromise() throws IOException {
-        DurableFile file = data.file(PROMISE);
+        DurableFile file = data.file(PROMISE_FILE);
         // Incarnation 0 marks a steward that may have forgotten an earlier promise.
         long incarnation = data.isRebuilding() ? 0 : data.identity().incarnation();
         try {
@@ -131,18 +131,18 @@ public final class EpochHost implements EpochActor.Host {
                     corrupt.getMessage());
             incarnation = 0;
         }
-        Promise none = Promise.none(incarnation);
-        file.write(EpochFormat.encode(none));
-        return none;
+        Promise emptyPromise = Promise.none(incarnation);
+        file.write(EpochFormat.encode(emptyPromise));
+        return emptyPromise;
     }
 
     /// Starts the actor that takes part in deciding epochs.
     public void start(ActorRef<NodeGuardian.Command> guardian, Introduction self, Promise promise) {
         var agreement = new EpochAgreement(self, formed, promise, new SecureRandom(), Safeguards.ALL);
-        ActorRef<EpochActor.Command> started = NodeGuardian.start(
+        ActorRef<EpochActor.Command> epochActor = NodeGuardian.start(
                 guardian, EpochActor.create(self.node(), agreement, this), "epochs", DispatcherSelector.blocking());
-        actor = started;
-        mail.open(started);
+        actor = epochActor;
+        messenger.open(epochActor);
     }
 
     /// Returns the latest epoch that is stored on disk.
@@ -169,14 +169,14 @@ public final class EpochHost implements EpochActor.Host {
         // A recovery does not name nodes that were admitted after it. Such a node counts as vacant only while it is
         // unreachable.
         return new Viewpoint(
-                member::counts,
+                member::isServing,
                 node -> recovery.isVacant(node) && !member.isReachable(node),
                 settings.cluster().targets(),
                 System.currentTimeMillis());
     }
 
     @Override
-    public Steps.Facts facts() {
+    public Steps.NodeProgress progress() {
         return member.facts();
     }
 
@@ -229,31 +229,31 @@ public final class EpochHost implements EpochActor.Host {
 
     @Override
     public void send(String address, EpochMessage message) {
-        mail.send(address, message);
+        messenger.send(address, message);
     }
 
     @Override
     public EpochMessage.Known known() {
-        return new EpochMessage.Known(formed.epoch(), settings.place().address().target(), ownBytes());
+        return new EpochMessage.Known(formed.epoch(), settings.place().address().target(), cachedStoredBytes());
     }
 
     @Override
     public void guardFounder() {
-        if (System.nanoTime() - guardedNanos < GUARD_NANOS || !isMember()) {
+        if (System.nanoTime() - lastGuardNanos < FOUNDER_GUARD_INTERVAL_NANOS || !isMember()) {
             return;
         }
-        guardedNanos = System.nanoTime();
+        lastGuardNanos = System.nanoTime();
         // A founder that starts with an empty data directory could form a second cluster. So this node keeps
         // announcing its own cluster at the address of a lost founder.
-        String lost = Founders.addressOfLost(formed);
-        if (lost != null && !addresses.isRelocated()) {
-            mail.sendToFormerMember(lost, known());
+        String lostFounderAddress = Founders.addressOfLostFounder(formed);
+        if (lostFounderAddress != null && !addresses.isRelocated()) {
+            messenger.sendToFormerMember(lostFounderAddress, known());
         }
         // This node's configuration lists only itself. Report that to the others, so that they can warn the operator.
         if (wouldFormAlone()) {
             addresses.current().addresses().stream()
                     .filter(other -> !other.equals(settings.place().address()))
-                    .forEach(other -> mail.send(other.target(), new EpochMessage.NamesOnlyItself()));
+                    .forEach(other -> messenger.send(other.target(), new EpochMessage.NamesOnlyItself()));
         }
     }
 
@@ -268,14 +268,14 @@ public final class EpochHost implements EpochActor.Host {
         return known.members().stream()
                 .filter(candidate -> candidate.node().equals(data.identity().node())
                         ? wouldFormAlone()
-                        : mail.namesOnlyItself(candidate.node()))
-                .map(candidate -> Founders.advice(candidate.name(), known))
+                        : messenger.namesOnlyItself(candidate.node()))
+                .map(candidate -> Founders.configurationAdvice(candidate.name(), known))
                 .toList();
     }
 
     @Override
     public FormedCluster withAddressesInUse(FormedCluster epoch) {
-        return addresses.recordedIn(epoch);
+        return addresses.withAddressesInUse(epoch);
     }
 
     /// Returns the message that accompanies each heartbeat.
@@ -283,9 +283,9 @@ public final class EpochHost implements EpochActor.Host {
         return EpochMessenger.frameOf(known());
     }
 
-    private synchronized long ownBytes() {
-        if (System.nanoTime() - measuredNanos >= MEASURE_NANOS) {
-            measuredNanos = System.nanoTime();
+    private synchronized long cachedStoredBytes() {
+        if (System.nanoTime() - lastMeasuredNanos >= SIZE_REFRESH_NANOS) {
+            lastMeasuredNanos = System.nanoTime();
             measuredBytes = member.storedBytes();
         }
         return measuredBytes;
@@ -296,18 +296,18 @@ public final class EpochHost implements EpochActor.Host {
         long bytes = 0;
         long replicas = 0;
         for (NodeId node : formed.nodes()) {
-            long stored = node.equals(data.identity().node()) ? ownBytes() : mail.storedBytes(node);
+            long stored = node.equals(data.identity().node()) ? cachedStoredBytes() : messenger.storedBytes(node);
             // A node that has not reported its size is left out of the average.
-            int held =
+            int replicaCount =
                     stored == 0 ? 0 : formed.partitionMap().partitionsOf(node).size();
-            bytes += held == 0 ? 0 : stored;
-            replicas += held;
+            bytes += replicaCount == 0 ? 0 : stored;
+            replicas += replicaCount;
         }
         return bytes / Math.max(1, replicas);
     }
 
-    MoveRate rate() {
-        return rate;
+    MoveRate moveRate() {
+        return moveRate;
     }
 
     boolean isReachable(NodeId node) {
@@ -318,13 +318,13 @@ public final class EpochHost implements EpochActor.Host {
     /// that member's place.
     public boolean isRunning(FormedCluster.Member candidate) {
         return member.isReachable(candidate.node())
-                || (recovery().isVacant(candidate.node()) && mail.hasAskedToJoinRecently(candidate.name()));
+                || (recovery().isVacant(candidate.node()) && messenger.hasAskedToJoinRecently(candidate.name()));
     }
 
     @Override
     public void store(Promise promise) {
         try {
-            data.file(PROMISE).write(EpochFormat.encode(promise));
+            data.file(PROMISE_FILE).write(EpochFormat.encode(promise));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -332,20 +332,20 @@ public final class EpochHost implements EpochActor.Host {
 
     @Override
     public void adopt(FormedCluster next) {
-        FormedCluster before = formed;
+        FormedCluster previous = formed;
         try {
             // Persist the epoch before the node acts on it.
             new BootstrapFile(data.file(BootstrapFile.NAME))
                     .write(new BootstrapRecord(
                             settings.place().name(), data.identity().node(), new BootstrapPhase.Member(next)));
-            member.follow(next);
+            member.applyEpoch(next);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
-        } catch (BadSettings unknown) {
-            throw new IllegalStateException(String.join("; ", unknown.problems()), unknown);
+        } catch (BadSettings badSettings) {
+            throw new IllegalStateException(String.join("; ", badSettings.problems()), badSettings);
         }
         formed = next;
-        rate.update(next, replicaBytes(), System.nanoTime());
-        EpochLog.logChanges(before, next);
+        moveRate.update(next, replicaBytes(), System.nanoTime());
+        EpochLog.logChanges(previous, next);
     }
 }

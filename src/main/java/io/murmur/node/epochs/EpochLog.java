@@ -13,13 +13,13 @@ final class EpochLog {
 
     private EpochLog() {}
 
-    static void logChanges(FormedCluster before, FormedCluster next) {
+    static void logChanges(FormedCluster previous, FormedCluster next) {
         for (FormedCluster.Member member : next.members()) {
-            if (before.nameOf(member.node()) == null) {
+            if (previous.nameOf(member.node()) == null) {
                 LOG.info("Epoch {}: {} at {} is a member", next.epoch(), member.name(), member.address());
             }
         }
-        for (FormedCluster.Member member : before.members()) {
+        for (FormedCluster.Member member : previous.members()) {
             if (next.nameOf(member.node()) == null) {
                 LOG.info(
                         "Epoch {}: {} {}",
@@ -28,7 +28,7 @@ final class EpochLog {
                         next.lostNodes().contains(member.node()) ? "was declared lost" : "has left");
             }
         }
-        Planning.Plan previousPlan = before.planning().plan();
+        Planning.Plan previousPlan = previous.planning().plan();
         Planning.Plan plan = next.planning().plan();
         if (plan != null && (previousPlan == null || !previousPlan.changes().equals(plan.changes()))) {
             LOG.info("Epoch {}: executing a plan with {} moves: {}", next.epoch(), plan.moves(), plan.changes());

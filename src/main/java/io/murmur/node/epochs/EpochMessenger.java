@@ -37,7 +37,7 @@ public final class EpochMessenger {
 
     /// How long a join request counts as recent. An empty node stops sending these requests when it takes the place
     /// of a lost node, and then needs some time to restart.
-    private static final long ASKED_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long RECENT_JOIN_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final NodeSettings settings;
     private final LocalIdentity identity;
@@ -45,17 +45,17 @@ public final class EpochMessenger {
     private final AddressBook addresses;
     private final RecoveryState recoveries;
     private final Map<NodeId, Long> storedBytes = new ConcurrentHashMap<>();
-    private volatile Consumer<FormedCluster> admitted = _ -> {};
+    private volatile Consumer<FormedCluster> admissionListener = _ -> {};
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
     private volatile String rejection = "";
 
     /// The time of the last join request under the name of each member.
-    private final Map<String, Long> askedNanos = new ConcurrentHashMap<>();
+    private final Map<String, Long> joinRequestNanos = new ConcurrentHashMap<>();
 
-    private volatile BiConsumer<ClusterId, String> called = (_, _) -> {};
+    private volatile BiConsumer<ClusterId, String> foreignContactListener = (_, _) -> {};
 
     /// The address of the last member of another cluster that contacted this node, or null if none has.
-    private volatile @Nullable String caller;
+    private volatile @Nullable String foreignAddress;
 
     /// The members whose configuration lists no other member, each with the boot number of the process that reported
     /// this.
@@ -76,31 +76,31 @@ public final class EpochMessenger {
 
     /// Registers `listener` for the epochs that this node receives before it is a member.
     public void whenAdmitted(Consumer<FormedCluster> listener) {
-        admitted = listener;
+        admissionListener = listener;
     }
 
     /// Registers `listener` for senders that are not known to belong to this node's cluster. The listener receives
     /// the sender's cluster and address.
-    public void whenCalled(BiConsumer<ClusterId, String> listener) {
-        called = listener;
+    public void whenContactedByOtherCluster(BiConsumer<ClusterId, String> listener) {
+        foreignContactListener = listener;
     }
 
     /// Starts to pass messages to the epoch actor, once the node is a member.
-    void open(ActorRef<EpochActor.Command> epochs) {
-        actor = epochs;
+    void open(ActorRef<EpochActor.Command> epochActor) {
+        actor = epochActor;
     }
 
     /// Asks the configured nodes to admit this node. Must be called periodically until the node is a member.
     public void askToJoin() {
-        NodeAddress own = settings.place().address();
+        NodeAddress ownAddress = settings.place().address();
         ClusterSettings cluster = settings.cluster();
-        var join = new EpochMessage.Join(own.name(), own.target(), cluster.joinToken(), cluster.joinsAtOnce());
-        cluster.addresses().stream().filter(other -> !other.equals(own)).forEach(other -> send(other.target(), join));
-        String address = caller;
+        var join = new EpochMessage.Join(ownAddress.name(), ownAddress.target(), cluster.joinToken(), cluster.joinsAtOnce());
+        cluster.addresses().stream().filter(other -> !other.equals(ownAddress)).forEach(other -> send(other.target(), join));
+        String address = foreignAddress;
         if (address != null && !cluster.targets().containsValue(address)) {
             // Send no token. A cluster that the configuration does not list may admit this node only as the
             // replacement of a lost node.
-            send(address, new EpochMessage.Join(own.name(), own.target(), "", false));
+            send(address, new EpochMessage.Join(ownAddress.name(), ownAddress.target(), "", false));
         }
     }
 
@@ -122,8 +122,8 @@ public final class EpochMessenger {
     }
 
     boolean hasAskedToJoinRecently(String name) {
-        Long asked = askedNanos.get(name);
-        return asked != null && System.nanoTime() - asked < ASKED_NANOS;
+        Long requestNanos = joinRequestNanos.get(name);
+        return requestNanos != null && System.nanoTime() - requestNanos < RECENT_JOIN_NANOS;
     }
 
     /// Returns whether the latest process of a member has reported that its configuration lists no other member.
@@ -150,14 +150,14 @@ public final class EpochMessenger {
     }
 
     private void receive(FrameHeader header, EpochMessage message) {
-        if (message instanceof EpochMessage.Known known && isCallOfOtherCluster(header, known)) {
-            caller = known.address();
-            called.accept(header.cluster(), known.address());
+        if (message instanceof EpochMessage.Known known && isFromOtherCluster(header, known)) {
+            foreignAddress = known.address();
+            foreignContactListener.accept(header.cluster(), known.address());
         }
-        ActorRef<EpochActor.Command> epochs = actor;
-        if (epochs == null) {
+        ActorRef<EpochActor.Command> epochActor = actor;
+        if (epochActor == null) {
             if (message instanceof EpochMessage.Decided(var formed)) {
-                admitted.accept(formed);
+                admissionListener.accept(formed);
             } else if (message instanceof EpochMessage.Rejected(var reason)) {
                 rejection = reason;
             }
@@ -167,10 +167,10 @@ public final class EpochMessenger {
                 storedBytes.put(from.node(), known.bytes());
                 // Forget the report if it came from an earlier process of the sender.
                 namingOnlyThemselves.computeIfPresent(from.node(), (_, boot) -> boot == from.boot() ? boot : null);
-                addresses.heardFrom(from.node(), known.address(), System.nanoTime());
+                addresses.recordReportedAddress(from.node(), known.address(), System.nanoTime());
             } else if (message instanceof EpochMessage.Join join
                     && addresses.current().addressOf(join.name()).isPresent()) {
-                askedNanos.put(join.name(), System.nanoTime());
+                joinRequestNanos.put(join.name(), System.nanoTime());
             } else if (message instanceof EpochMessage.NamesOnlyItself) {
                 namingOnlyThemselves.put(from.node(), from.boot());
             }
@@ -179,12 +179,12 @@ public final class EpochMessenger {
             boolean isRelevant =
                     !(message instanceof EpochMessage.Known known) || known.epoch() != identity.settingsVersion();
             if (isRelevant) {
-                epochs.tell(new EpochActor.Command.Hear(header.sender().node(), message));
+                epochActor.tell(new EpochActor.Command.MessageReceived(header.sender().node(), message));
             }
         }
     }
 
-    private boolean isCallOfOtherCluster(FrameHeader header, EpochMessage.Known known) {
+    private boolean isFromOtherCluster(FrameHeader header, EpochMessage.Known known) {
         return !header.cluster().equals(identity.cluster())
                 && !header.cluster().isNone()
                 // The parser expects "name=address". The name is a placeholder, since only the address is validated.
@@ -194,13 +194,13 @@ public final class EpochMessenger {
     /// Returns whether a message is valid and comes from an acceptable sender. A node whose data directory a recovery
     /// has declared lost takes no part in decisions, but it may learn the decided epochs.
     private boolean isAccepted(FrameHeader header, EpochMessage message) {
-        boolean isOurs = header.cluster().equals(identity.cluster());
+        boolean isSameCluster = header.cluster().equals(identity.cluster());
         return switch (message) {
             case EpochMessage.Join join -> NodeAddress.parse(join.name() + "=" + join.address()) != null;
-            case EpochMessage.Known known -> isOurs && NodeAddress.parse("any=" + known.address()) != null;
-            case EpochMessage.NamesOnlyItself _ -> isOurs;
+            case EpochMessage.Known known -> isSameCluster && NodeAddress.parse("any=" + known.address()) != null;
+            case EpochMessage.NamesOnlyItself _ -> isSameCluster;
             case EpochMessage.Ask _, EpochMessage.Said _, EpochMessage.Decided _, EpochMessage.Rejected _ ->
-                isOurs
+                isSameCluster
                         && recoveries.admits(
                                 header.sender().node(), header.sender().incarnation());
         };

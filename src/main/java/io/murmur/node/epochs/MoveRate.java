@@ -11,28 +11,28 @@ final class MoveRate {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private boolean isRunning;
-    private int leftAtFirst;
-    private long firstNanos;
+    private int remainingAtStart;
+    private long startNanos;
     private double movesPerSecond;
     private double bytesPerSecond;
 
     /// Updates the rate with the progress in a new epoch.
     ///
     /// @param replicaBytes the approximate number of bytes that one move copies
-    synchronized void update(FormedCluster formed, long replicaBytes, long nanos) {
+    synchronized void update(FormedCluster formed, long replicaBytes, long nowNanos) {
         Planning.Plan plan = formed.planning().plan();
         if (plan == null || plan.isPaused()) {
             isRunning = false;
             return;
         }
-        int left = Moves.left(formed.partitionMap(), plan.target());
+        int remaining = Moves.remainingMoves(formed.partitionMap(), plan.target());
         // Start a new measurement when the plan starts or resumes, or when it has gained moves.
-        if (!isRunning || left > leftAtFirst) {
+        if (!isRunning || remaining > remainingAtStart) {
             isRunning = true;
-            leftAtFirst = left;
-            firstNanos = nanos;
-        } else if (left < leftAtFirst && left > 0) {
-            movesPerSecond = (leftAtFirst - left) * NANOS_PER_SECOND / Math.max(1, nanos - firstNanos);
+            remainingAtStart = remaining;
+            startNanos = nowNanos;
+        } else if (remaining < remainingAtStart && remaining > 0) {
+            movesPerSecond = (remainingAtStart - remaining) * NANOS_PER_SECOND / Math.max(1, nowNanos - startNanos);
             bytesPerSecond = movesPerSecond * replicaBytes;
         }
     }

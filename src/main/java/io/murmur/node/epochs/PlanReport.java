@@ -40,7 +40,7 @@ final class PlanReport {
         this.bytesPerSecondMax = bytesPerSecondMax;
     }
 
-    PlanDocument document() {
+    PlanDocument build() {
         List<Planning.Change> draft = formed.planning().draft();
         FormedCluster preview = formed;
         PlanDocument.Draft estimate = null;
@@ -53,7 +53,7 @@ final class PlanReport {
             estimate = new PlanDocument.Draft(
                     descriptionsOf(draft), refused.getMessage(), 0, 0, 0, 0, false, 0, 0, List.of());
         }
-        Planning.Plan running = formed.planning().plan();
+        Planning.Plan runningPlan = formed.planning().plan();
         return new PlanDocument(
                 FORMAT,
                 formed.cluster().toString(),
@@ -62,7 +62,7 @@ final class PlanReport {
                 formed.rules().replicas(),
                 nodesOf(preview),
                 estimate,
-                running == null ? null : progressOf(running),
+                runningPlan == null ? null : progressOf(runningPlan),
                 formed.planning().outcome(),
                 formed.planning().outcome().startsWith(Steps.DONE),
                 host.warnings());
@@ -83,8 +83,8 @@ final class PlanReport {
             nodes.add(nodeOf(planned, member.state().name().toLowerCase(Locale.ROOT), target));
         }
         formed.lost().stream()
-                .filter(lost -> formed.partitionMap().involves(lost.was().node()))
-                .forEach(lost -> nodes.add(nodeOf(lost.was(), "lost", target)));
+                .filter(lost -> formed.partitionMap().involves(lost.member().node()))
+                .forEach(lost -> nodes.add(nodeOf(lost.member(), "lost", target)));
         return nodes;
     }
 
@@ -109,29 +109,29 @@ final class PlanReport {
     /// @param preview the epoch that would result from committing the draft
     private PlanDocument.Draft estimateOf(FormedCluster preview) {
         Planning.Plan plan = Objects.requireNonNull(preview.planning().plan());
-        PartitionMap map = formed.partitionMap();
-        Map<NodeId, Integer> copies = new TreeMap<>();
-        for (int partition = 0; partition < map.partitions().count(); partition++) {
+        PartitionMap partitionMap = formed.partitionMap();
+        Map<NodeId, Integer> newReplicasByNode = new TreeMap<>();
+        for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
             for (NodeId node : plan.target().replicasOf(partition)) {
                 // A node must fetch each planned replica that it lacks. A node that will be replaced must fetch all
                 // of them.
-                copies.merge(node, map.isReplica(node, partition) && !isToBeReplaced(node) ? 0 : 1, Integer::sum);
+                newReplicasByNode.merge(node, partitionMap.isReplica(node, partition) && !isToBeReplaced(node) ? 0 : 1, Integer::sum);
             }
         }
-        int replaced = plan.target().nodes().stream()
+        int replacedReplicas = plan.target().nodes().stream()
                 .filter(this::isToBeReplaced)
                 .mapToInt(node -> plan.target().partitionsOf(node).size())
                 .sum();
         long bytes = replicaBytes
-                * copies.values().stream().mapToInt(Integer::intValue).sum();
-        double measured = host.rate().bytesPerSecond();
+                * newReplicasByNode.values().stream().mapToInt(Integer::intValue).sum();
+        double measuredRate = host.moveRate().bytesPerSecond();
         // Without a measured rate, assume that each node that fetches data does so at the maximum rate.
-        double rate = measured > 0
-                ? measured
+        double bytesPerSecond = measuredRate > 0
+                ? measuredRate
                 : bytesPerSecondMax
                         * (double) Math.max(
                                 1,
-                                copies.values().stream()
+                                newReplicasByNode.values().stream()
                                         .filter(count -> count > 0)
                                         .count());
         List<String> notes = new ArrayList<>();
@@ -139,11 +139,11 @@ final class PlanReport {
                 .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
                 .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
         if (!plan.rules().equals(formed.rules())) {
-            String reserved = preview.reservedNamespace();
-            if (reserved == null) {
+            String reservedNamespace = preview.reservedNamespace();
+            if (reservedNamespace == null) {
                 notes.add("until the plan ends, reads and writes need the larger of the old and the new quorum");
             } else {
-                notes.add("until the plan ends, commands on keys of the namespace " + reserved + " get TRYAGAIN");
+                notes.add("until the plan ends, commands on keys of the namespace " + reservedNamespace + " get TRYAGAIN");
             }
             if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
                 notes.add("with one replica, losing a disk loses its keys");
@@ -153,13 +153,13 @@ final class PlanReport {
         return new PlanDocument.Draft(
                 descriptionsOf(formed.planning().draft()),
                 null,
-                Moves.left(map, plan.target()) + replaced,
+                Moves.remainingMoves(partitionMap, plan.target()) + replacedReplicas,
                 bytes,
-                rate,
-                bytes / rate,
-                measured > 0,
-                fewestCopies(map, viewpoint.isReachable()),
-                fewestCopies(plan.target(), node -> viewpoint.isReachable().test(node) || isToBeReplaced(node)),
+                bytesPerSecond,
+                bytes / bytesPerSecond,
+                measuredRate > 0,
+                minAliveReplicas(partitionMap, viewpoint.isReachable()),
+                minAliveReplicas(plan.target(), node -> viewpoint.isReachable().test(node) || isToBeReplaced(node)),
                 notes);
     }
 
@@ -169,33 +169,33 @@ final class PlanReport {
                         change.kind() == Planning.Kind.REPLACE && change.name().equals(formed.nameOf(node)));
     }
 
-    private static int fewestCopies(PartitionMap map, Predicate<NodeId> isAlive) {
-        return map.replicaSets().stream()
-                .mapToInt(set -> (int) set.nodes().stream().filter(isAlive).count())
+    private static int minAliveReplicas(PartitionMap partitionMap, Predicate<NodeId> isAlive) {
+        return partitionMap.replicaSets().stream()
+                .mapToInt(replicaSet -> (int) replicaSet.nodes().stream().filter(isAlive).count())
                 .min()
                 .orElse(0);
     }
 
     private PlanDocument.Progress progressOf(Planning.Plan plan) {
-        PartitionMap map = formed.partitionMap();
-        int left = Moves.left(map, plan.target());
-        double movesPerSecond = host.rate().movesPerSecond();
+        PartitionMap partitionMap = formed.partitionMap();
+        int remainingMoves = Moves.remainingMoves(partitionMap, plan.target());
+        double movesPerSecond = host.moveRate().movesPerSecond();
         return new PlanDocument.Progress(
                 descriptionsOf(plan.changes()),
-                Math.max(left, plan.moves()),
-                left,
-                (int) map.replicaSets().stream()
-                        .filter(set -> set.move() != null)
+                Math.max(remainingMoves, plan.moves()),
+                remainingMoves,
+                (int) partitionMap.replicaSets().stream()
+                        .filter(replicaSet -> replicaSet.move() != null)
                         .count(),
                 plan.isPaused(),
                 Math.max(0, viewpoint.wallMillis() - plan.begunMillis()) / MILLIS_PER_SECOND,
-                host.rate().bytesPerSecond(),
-                movesPerSecond > 0 ? left / movesPerSecond : null,
-                fewestCopies(map, viewpoint.isReachable()),
-                waitsOf(plan, left));
+                host.moveRate().bytesPerSecond(),
+                movesPerSecond > 0 ? remainingMoves / movesPerSecond : null,
+                minAliveReplicas(partitionMap, viewpoint.isReachable()),
+                describeWaits(plan, remainingMoves));
     }
 
-    private List<String> waitsOf(Planning.Plan plan, int left) {
+    private List<String> describeWaits(Planning.Plan plan, int remainingMoves) {
         List<String> waits = new ArrayList<>();
         formed.lost().stream()
                 .filter(lost -> !lost.replacement().isEmpty() && formed.member(lost.replacement()) == null)
@@ -203,13 +203,13 @@ final class PlanReport {
         formed.members().stream()
                 .filter(member -> !host.isReachable(member.node()))
                 .forEach(member -> waits.add(member.name() + ", which cannot be reached"));
-        if (left == 0 && !plan.awaited().isEmpty()) {
+        if (remainingMoves == 0 && !plan.awaited().isEmpty()) {
             waits.add(plan.awaited().stream()
                             .map(formed::nameOf)
                             .filter(Objects::nonNull)
                             .collect(Collectors.joining(", "))
                     + " to catch up");
-        } else if (left == 0 && formed.reservedNamespace() != null) {
+        } else if (remainingMoves == 0 && formed.reservedNamespace() != null) {
             waits.add("a search for keys of the namespace " + formed.reservedNamespace());
         }
         return waits;

@@ -25,7 +25,7 @@ public final class Plans implements PlanService {
 
     /// How long drafting a namespace change may search for keys that the change would hide. This search only gives an
     /// early error. The authoritative search runs after the commit.
-    private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SEARCH_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final EpochHost host;
     private final PrefixSearch search;
@@ -39,13 +39,13 @@ public final class Plans implements PlanService {
     }
 
     @Override
-    public String cluster() {
+    public String clusterId() {
         return host.formed().cluster().toString();
     }
 
     @Override
-    public PlanDocument show() {
-        return new PlanReport(host, bytesPerSecondMax).document();
+    public PlanDocument currentPlan() {
+        return new PlanReport(host, bytesPerSecondMax).build();
     }
 
     @Override
@@ -57,44 +57,44 @@ public final class Plans implements PlanService {
     public CompletionStage<PlanDocument> execute(String action, List<String> arguments) {
         return CompletableFuture.supplyAsync(() -> proposalOf(action, arguments), Thread::startVirtualThread)
                 .thenCompose(host::propose)
-                .thenApplyAsync(_ -> show(), Thread::startVirtualThread);
+                .thenApplyAsync(_ -> currentPlan(), Thread::startVirtualThread);
     }
 
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {
-        Planning.Kind kind = Planning.Kind.of(action);
+        Planning.Kind kind = Planning.Kind.fromLowercaseName(action);
         // Check a namespace change here, because the search for keys blocks and must not run in the epoch actor.
         if (kind == Planning.Kind.NAMESPACE && !arguments.isEmpty()) {
             FormedCluster.Rules planned = Objects.requireNonNull(
-                    changesOf(kind, arguments, host.formed()).getFirst().rules());
+                    parseChanges(kind, arguments, host.formed()).getFirst().rules());
             ClusterRules.requireSupport(planned, host.features());
-            requireNoKeys(planned);
+            requireNoHiddenKeys(planned);
         }
         return switch (action) {
             case "commit" -> Orders::commit;
             case "abort" -> Orders::abort;
-            case "pause", "resume" -> (last, viewpoint) -> Orders.pause(last, viewpoint, action.equals("pause"));
+            case "pause", "resume" -> (current, viewpoint) -> Orders.pause(current, viewpoint, action.equals("pause"));
             default -> {
                 if (kind == null) {
                     throw new PlanRefused("there is no such action; murmur plan --help lists them");
                 }
-                yield (last, viewpoint) -> Orders.draft(last, viewpoint, changesOf(kind, arguments, last));
+                yield (current, viewpoint) -> Orders.draft(current, viewpoint, parseChanges(kind, arguments, current));
             }
         };
     }
 
-    private void requireNoKeys(FormedCluster.Rules planned) {
+    private void requireNoHiddenKeys(FormedCluster.Rules planned) {
         FormedCluster.Rules rules = host.formed().rules();
         String name = rules.storedDifferentlyBy(planned);
         if (name == null) {
             return;
-        } else if (rules.has(name) && !host.features().has(Feature.PROTOCOL_CHANGES)) {
+        } else if (rules.hasNamespace(name) && !host.features().has(Feature.PROTOCOL_CHANGES)) {
             throw new PlanRefused("not all members run a version that can change the protocol of a namespace to or from"
                     + " raft or paxos; upgrade all of them first");
         }
-        long untilNanos = System.nanoTime() + SEARCH_NANOS;
-        if (search.search(name, () -> System.nanoTime() - untilNanos < 0) == Steps.Prefix.USED) {
+        long deadlineNanos = System.nanoTime() + SEARCH_TIMEOUT_NANOS;
+        if (search.search(name, () -> System.nanoTime() - deadlineNanos < 0) == Steps.KeySearchResult.USED) {
             throw new PlanRefused(
-                    rules.has(name)
+                    rules.hasNamespace(name)
                             ? "the namespace " + name
                                     + " has keys, which this change would hide; delete them in all databases,"
                                     + " or add a namespace under another name"
@@ -105,20 +105,20 @@ public final class Plans implements PlanService {
 
     /// Returns the rules that result from a change. Refuses the change if a plan is running or if the rules stay the
     /// same.
-    private static FormedCluster.Rules changed(FormedCluster last, UnaryOperator<FormedCluster.Rules> change) {
-        Orders.requireNoPlan(last);
-        FormedCluster.Rules rules = change.apply(last.rules());
-        if (rules.equals(last.rules())) {
-            throw Orders.nothingToChange(last);
+    private static FormedCluster.Rules applyRuleChange(FormedCluster current, UnaryOperator<FormedCluster.Rules> change) {
+        Orders.requireNoPlan(current);
+        FormedCluster.Rules rules = change.apply(current.rules());
+        if (rules.equals(current.rules())) {
+            throw Orders.nothingToChange(current);
         }
         return rules;
     }
 
-    private static List<Planning.Change> changesOf(Planning.Kind kind, List<String> arguments, FormedCluster last) {
+    private static List<Planning.Change> parseChanges(Planning.Kind kind, List<String> arguments, FormedCluster current) {
         return switch (kind) {
             case JOIN ->
-                (arguments.isEmpty() ? waitingNodes(last) : arguments)
-                        .stream().map(Plans::joinOf).toList();
+                (arguments.isEmpty() ? waitingNodes(current) : arguments)
+                        .stream().map(Plans::parseJoin).toList();
             case LEAVE, LOSE ->
                 requireCount(arguments, 1, Integer.MAX_VALUE).stream()
                         .map(name -> new Planning.Change(kind, name, ""))
@@ -132,39 +132,39 @@ public final class Plans implements PlanService {
                         arguments.getFirst(),
                         arguments.size() == 1
                                 ? ""
-                                : addressOf(replacement + "=any:1").name()));
+                                : parseAddress(replacement + "=any:1").name()));
             }
             case WEIGHT, ZONE ->
                 List.of(new Planning.Change(kind, requireCount(arguments, 2, 2).getFirst(), arguments.getLast()));
             case ADDRESS -> {
-                NodeAddress address = addressOf(String.join("=", requireCount(arguments, 2, 2)));
+                NodeAddress address = parseAddress(String.join("=", requireCount(arguments, 2, 2)));
                 yield List.of(new Planning.Change(kind, address.name(), address.target()));
             }
             case REPLICAS -> {
                 String number = requireCount(arguments, 1, 1).getFirst();
                 yield List.of(new Planning.Change(
-                        kind, "", number, changed(last, old -> ClusterRules.withReplicas(old, number))));
+                        kind, "", number, applyRuleChange(current, oldRules -> ClusterRules.withReplicas(oldRules, number))));
             }
             case NAMESPACE -> {
                 List<String> settings =
                         requireCount(arguments, 1, Integer.MAX_VALUE).subList(1, arguments.size());
                 FormedCluster.Rules rules =
-                        changed(last, old -> ClusterRules.withNamespace(old, arguments.getFirst(), settings));
+                        applyRuleChange(current, oldRules -> ClusterRules.withNamespace(oldRules, arguments.getFirst(), settings));
                 yield List.of(new Planning.Change(kind, arguments.getFirst(), String.join(" ", settings), rules));
             }
             case BALANCE -> List.of(new Planning.Change(kind, "", ""));
         };
     }
 
-    private static List<String> requireCount(List<String> arguments, int least, int most) {
-        if (arguments.size() < least || arguments.size() > most) {
+    private static List<String> requireCount(List<String> arguments, int min, int max) {
+        if (arguments.size() < min || arguments.size() > max) {
             throw new PlanRefused("this action takes other arguments; murmur plan --help shows them");
         }
         return arguments;
     }
 
-    private static List<String> waitingNodes(FormedCluster last) {
-        List<String> names = last.members().stream()
+    private static List<String> waitingNodes(FormedCluster current) {
+        List<String> names = current.members().stream()
                 .filter(member -> member.state() == FormedCluster.State.WAITING)
                 .map(FormedCluster.Member::name)
                 .toList();
@@ -176,18 +176,18 @@ public final class Plans implements PlanService {
         return names;
     }
 
-    private static Planning.Change joinOf(String argument) {
+    private static Planning.Change parseJoin(String argument) {
         if (!argument.contains("=")) {
             return new Planning.Change(Planning.Kind.JOIN, argument, "");
         }
-        NodeAddress address = addressOf(argument);
+        NodeAddress address = parseAddress(argument);
         return new Planning.Change(Planning.Kind.JOIN, address.name(), address.target());
     }
 
-    private static NodeAddress addressOf(String text) {
+    private static NodeAddress parseAddress(String text) {
         NodeAddress address = NodeAddress.parse(text);
         if (address == null) {
-            throw new PlanRefused("a node must be given as " + NodeAddress.FORM);
+            throw new PlanRefused("a node must be given as " + NodeAddress.FORMAT_DESCRIPTION);
         }
         return address;
     }

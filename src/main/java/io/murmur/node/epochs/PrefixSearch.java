@@ -21,68 +21,68 @@ import org.jspecify.annotations.Nullable;
 public final class PrefixSearch {
 
     private static final int PAGE_KEYS = 1_000;
-    private static final long PAGE_MILLIS = 5_000;
+    private static final long PAGE_TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 1_000;
 
     private final ClientOperations operations;
     private final NamespaceSource namespaces;
-    private final int partitions;
-    private final IntSupplier databases;
-    private volatile @Nullable Search last;
+    private final int partitionCount;
+    private final IntSupplier databaseCount;
+    private volatile @Nullable Search lastSearch;
 
     /// A search and its result.
     ///
-    /// @param plan the start time of the plan for which the search runs
-    private record Search(long plan, CompletableFuture<Steps.Prefix> found) {}
+    /// @param planStartMillis the start time of the plan for which the search runs
+    private record Search(long planStartMillis, CompletableFuture<Steps.KeySearchResult> result) {}
 
-    /// @param databases the number of databases in use
+    /// @param databaseCount the number of databases in use
     public PrefixSearch(
-            ClientOperations operations, NamespaceSource namespaces, int partitions, IntSupplier databases) {
+            ClientOperations operations, NamespaceSource namespaces, int partitionCount, IntSupplier databaseCount) {
         this.namespaces = namespaces;
         this.operations = operations;
-        this.partitions = partitions;
-        this.databases = databases;
+        this.partitionCount = partitionCount;
+        this.databaseCount = databaseCount;
     }
 
     /// Returns the result of the search for the running plan, or `UNKNOWN` while there is no result. The first call
     /// starts the search. A call after a failed search starts it again.
     ///
     /// @param commandMillis how long writes that began before the keys were reserved may still be in flight
-    public Steps.Prefix of(FormedCluster formed, long commandMillis) {
-        long plan = Objects.requireNonNull(formed.planning().plan()).begunMillis();
+    public Steps.KeySearchResult resultFor(FormedCluster formed, long commandMillis) {
+        long planStartMillis = Objects.requireNonNull(formed.planning().plan()).begunMillis();
         String name = Objects.requireNonNull(formed.reservedNamespace());
-        Search search = last;
+        Search search = lastSearch;
         if (search == null
-                || search.plan() != plan
-                || (search.found().isDone() && search.found().join() == Steps.Prefix.UNKNOWN)) {
-            boolean isFirst = search == null || search.plan() != plan;
-            Executor later = CompletableFuture.delayedExecutor(
+                || search.planStartMillis() != planStartMillis
+                || (search.result().isDone() && search.result().join() == Steps.KeySearchResult.UNKNOWN)) {
+            boolean isFirst = search == null || search.planStartMillis() != planStartMillis;
+            Executor delayed = CompletableFuture.delayedExecutor(
                     isFirst ? commandMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-            search = new Search(plan, CompletableFuture.supplyAsync(() -> search(name, () -> true), later));
-            last = search;
+            search = new Search(planStartMillis, CompletableFuture.supplyAsync(() -> search(name, () -> true), delayed));
+            lastSearch = search;
         }
-        return search.found().getNow(Steps.Prefix.UNKNOWN);
+        return search.result().getNow(Steps.KeySearchResult.UNKNOWN);
     }
 
     /// Scans all keys for a key of the namespace, for as long as `shouldContinue` returns true. Blocks.
-    Steps.Prefix search(String name, BooleanSupplier shouldContinue) {
-        Namespaces reserving = namespaces.current().changing(name);
+    Steps.KeySearchResult search(String name, BooleanSupplier shouldContinue) {
+        Namespaces withReservation = namespaces.current().whileChanging(name);
         // One loop covers all pairs of database and partition: index = database * partitions + partition.
-        for (int at = 0; at < partitions * databases.getAsInt(); at++) {
+        for (int index = 0; index < partitionCount * databaseCount.getAsInt(); index++) {
             // An empty page with cursor 0 starts the scan of this partition.
             Outcome page = new Outcome.Listed(List.of(), 0, false);
-            while (page instanceof Outcome.Listed(_, var from, var isLast) && !isLast) {
+            while (page instanceof Outcome.Listed(_, var cursor, var isLast) && !isLast) {
                 CompletableFuture<Outcome> reply = new CompletableFuture<>();
-                var list = new ClientOperation.List(at % partitions, from, PAGE_KEYS, at / partitions);
-                operations.submit(list, PAGE_MILLIS, (outcome, _) -> reply.complete(outcome));
+                var request = new ClientOperation.List(index % partitionCount, cursor, PAGE_KEYS, index / partitionCount);
+                operations.submit(request, PAGE_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
                 page = reply.join();
                 if (!(page instanceof Outcome.Listed(var keys, _, _)) || !shouldContinue.getAsBoolean()) {
-                    return Steps.Prefix.UNKNOWN;
-                } else if (keys.stream().anyMatch(reserving::isReserved)) {
-                    return Steps.Prefix.USED;
+                    return Steps.KeySearchResult.UNKNOWN;
+                } else if (keys.stream().anyMatch(withReservation::isReserved)) {
+                    return Steps.KeySearchResult.USED;
                 }
             }
         }
-        return Steps.Prefix.FREE;
+        return Steps.KeySearchResult.FREE;
     }
 }

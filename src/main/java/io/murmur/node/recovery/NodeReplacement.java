@@ -30,7 +30,7 @@ public final class NodeReplacement {
     private final String name;
     private final Peer self;
     private final Runnable restart;
-    private final AtomicBoolean done = new AtomicBoolean();
+    private final AtomicBoolean hasReplaced = new AtomicBoolean();
 
     /// Creates the replacement for this node's data directory. Nothing happens until a recovery permits the
     /// replacement.
@@ -52,25 +52,25 @@ public final class NodeReplacement {
                     .phase();
             // `Barred` means that the cluster knows this node's name under another node id. That id is vacant if the
             // recovery has declared its data directory lost.
-            if (phase instanceof BootstrapPhase.Barred(var cluster, var missing)
+            if (phase instanceof BootstrapPhase.Barred(var cluster, var lostNode)
                     && cluster.equals(recovery.cluster())
-                    && recovery.isVacant(missing)
-                    && done.compareAndSet(false, true)) {
-                takePlaceOf(missing, recovery);
+                    && recovery.isVacant(lostNode)
+                    && hasReplaced.compareAndSet(false, true)) {
+                takePlaceOf(lostNode, recovery);
             }
         } catch (IOException failed) {
             LOG.error("This node cannot take the place of a lost data directory: {}", failed.getMessage());
         }
     }
 
-    private void takePlaceOf(NodeId missing, Recovery recovery) throws IOException {
+    private void takePlaceOf(NodeId lostNode, Recovery recovery) throws IOException {
         long incarnation =
-                dataDirectory.takePlaceOf(missing, fresh -> new RecoveryFile(fresh, recovery).storeIn(dataDirectory));
+                dataDirectory.takePlaceOf(lostNode, newIncarnation -> new RecoveryFile(newIncarnation, recovery).writeTo(dataDirectory));
         LOG.warn(
                 "The data directory of node {} was declared lost: this empty directory takes its place with the id {}"
                         + " (incarnation {})",
                 name,
-                missing,
+                lostNode,
                 Long.toHexString(incarnation));
         restart.run();
     }

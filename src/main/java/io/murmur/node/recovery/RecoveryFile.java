@@ -12,8 +12,8 @@ import java.io.IOException;
 /// The file `recovery` in a data directory, which holds the last recovery that the node knows. The file is always
 /// replaced as a whole (see `src/docs/formats.md`, "Data directory").
 ///
-/// @param filledAs the incarnation that the recovery is refilling, or 0 if the data directory lacks no data
-record RecoveryFile(long filledAs, Recovery recovery) {
+/// @param refilledIncarnation the incarnation that the recovery is refilling, or 0 if the data directory lacks no data
+record RecoveryFile(long refilledIncarnation, Recovery recovery) {
 
     private static final String NAME = "recovery";
     private static final int FORMAT = 1;
@@ -34,9 +34,9 @@ record RecoveryFile(long filledAs, Recovery recovery) {
                             + " Copy it from the data directory of another node",
                     corrupt);
         }
-        RecoveryFile none = new RecoveryFile(0, Recovery.none(cluster));
+        RecoveryFile empty = new RecoveryFile(0, Recovery.none(cluster));
         if (stored == null) {
-            return none;
+            return empty;
         }
         try {
             BytesReader in = new BytesReader(stored);
@@ -46,7 +46,7 @@ record RecoveryFile(long filledAs, Recovery recovery) {
             }
             RecoveryFile file = new RecoveryFile(in.i64(), Recovery.readFrom(in));
             in.expectEnd();
-            return file.recovery().cluster().equals(cluster) ? file : none;
+            return file.recovery().cluster().equals(cluster) ? file : empty;
         } catch (MalformedBytes malformed) {
             throw new IOException(
                     dataDirectory.file(NAME).path() + " is not known to this version: " + malformed.getMessage(),
@@ -55,8 +55,8 @@ record RecoveryFile(long filledAs, Recovery recovery) {
     }
 
     /// Stores the recovery. It is durable when this method returns.
-    void storeIn(DataDirectory dataDirectory) throws IOException {
-        BytesWriter out = new BytesWriter(256).u8(FORMAT).i64(filledAs);
+    void writeTo(DataDirectory dataDirectory) throws IOException {
+        BytesWriter out = new BytesWriter(256).u8(FORMAT).i64(refilledIncarnation);
         recovery.writeTo(out);
         dataDirectory.file(NAME).write(out.toByteArray());
     }

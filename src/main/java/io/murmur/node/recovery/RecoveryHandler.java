@@ -33,7 +33,7 @@ public final class RecoveryHandler implements RecoveryService {
         List<String> waitsFor();
 
         /// Returns whether a read succeeds in every partition, in all namespaces.
-        boolean readsEverywhere();
+        boolean canReadAllPartitions();
     }
 
     private static final int FORMAT = 1;
@@ -41,66 +41,66 @@ public final class RecoveryHandler implements RecoveryService {
     private final Supplier<FormedCluster> cluster;
     private final RecoveryState recovery;
     private final Supplier<@Nullable MembershipView> members;
-    private final LongSupplier newest;
+    private final LongSupplier newestWriteTime;
     private final IntSupplier sourcesNeeded;
-    private final Service check;
+    private final Service serviceCheck;
     private final SecureRandom random = new SecureRandom();
 
     /// Creates the service for a member of a cluster.
     ///
-    /// @param newest the hybrid time of the newest write on this node
+    /// @param newestWriteTime the hybrid time of the newest write on this node
     /// @param sourcesNeeded how many intact replicas of each partition are needed to refill the other replicas
     ///     without `murmur recover`
     public RecoveryHandler(
             Supplier<FormedCluster> cluster,
             RecoveryState recovery,
             Supplier<@Nullable MembershipView> members,
-            LongSupplier newest,
+            LongSupplier newestWriteTime,
             IntSupplier sourcesNeeded,
-            Service check) {
-        this.check = check;
+            Service serviceCheck) {
+        this.serviceCheck = serviceCheck;
         this.cluster = cluster;
         this.recovery = recovery;
         this.members = members;
-        this.newest = newest;
+        this.newestWriteTime = newestWriteTime;
         this.sourcesNeeded = sourcesNeeded;
     }
 
     @Override
     public RecoveryDocument remainingData() {
-        return document(null);
+        return buildDocument(null);
     }
 
     @Override
     public RecoveryDocument progress() {
-        return document(check.waitsFor());
+        return buildDocument(serviceCheck.waitsFor());
     }
 
-    private RecoveryDocument document(@Nullable List<String> waitsFor) {
+    private RecoveryDocument buildDocument(@Nullable List<String> waitsFor) {
         FormedCluster formed = cluster.get();
-        Recovery known = Objects.requireNonNull(recovery.known());
+        Recovery lastRecovery = Objects.requireNonNull(recovery.known());
         return new RecoveryDocument(
                 FORMAT,
                 String.valueOf(formed.nameOf(recovery.self().node())),
                 formed.cluster().toString(),
                 recovery.lacksData(),
-                HybridTime.millisOf(newest.getAsLong()),
-                known.number(),
-                known.named().size(),
+                HybridTime.millisOf(newestWriteTime.getAsLong()),
+                lastRecovery.number(),
+                lastRecovery.survivors().size(),
                 recovery.supersededBy(),
                 waitsFor);
     }
 
     @Override
-    public synchronized @Nullable String declare(List<String> survivors, boolean shouldApply) {
+    public synchronized @Nullable String declareOthersLost(List<String> survivors, boolean shouldApply) {
         FormedCluster formed = cluster.get();
         MembershipView view = members.get();
-        Recovery known = recovery.known();
-        if (view == null || known == null || formed.nodes().stream().anyMatch(node -> view.member(node) == null)) {
+        Recovery lastRecovery = recovery.known();
+        if (view == null || lastRecovery == null || formed.nodes().stream().anyMatch(node -> view.member(node) == null)) {
             return "this node has not contacted the other nodes yet; try again in a moment";
         }
         Peer self = recovery.self();
-        SortedMap<NodeId, Long> named = new TreeMap<>();
+        SortedMap<NodeId, Long> survivorIncarnations = new TreeMap<>();
         for (String name : survivors) {
             NodeId node = formed.idOf(name);
             if (node == null) {
@@ -112,41 +112,41 @@ public final class RecoveryHandler implements RecoveryService {
                                         .toList());
             }
             if (node.equals(self.node())) {
-                named.put(node, self.incarnation());
+                survivorIncarnations.put(node, self.incarnation());
                 continue;
             }
             MemberView member = Objects.requireNonNull(view.member(node));
-            Introduction process = member.peer();
-            if (process == null || !member.reachable()) {
+            Introduction peer = member.peer();
+            if (peer == null || !member.reachable()) {
                 return name
                         + " is not reachable from this node; start it (with --accept-loss if its data"
                         + " directory was restored from a copy), or do not name it";
-            } else if (!recovery.hasHeard(process)) {
+            } else if (!recovery.hasReportFrom(peer)) {
                 return name + " runs a version that does not know this command; upgrade all nodes first";
             }
-            named.put(node, process.incarnation());
+            survivorIncarnations.put(node, peer.incarnation());
         }
-        String obstacle = obstacle(view, named);
+        String obstacle = obstacle(view, survivorIncarnations);
         if (obstacle == null && shouldApply) {
             // The new recovery gets the next number, and a random mark that distinguishes it from a concurrent
             // recovery with the same number.
             recovery.adopt(
-                    new Recovery(formed.cluster(), known.number() + 1, random.nextLong(), named, new TreeMap<>()));
+                    new Recovery(formed.cluster(), lastRecovery.number() + 1, random.nextLong(), survivorIncarnations, new TreeMap<>()));
         }
         return obstacle;
     }
 
     /// Returns why the declaration must be refused, or null if it is allowed.
-    private @Nullable String obstacle(MembershipView view, SortedMap<NodeId, Long> named) {
+    private @Nullable String obstacle(MembershipView view, SortedMap<NodeId, Long> survivorIncarnations) {
         for (MemberView member : view.members()) {
-            if (!named.containsKey(member.node())
+            if (!survivorIncarnations.containsKey(member.node())
                     && (member.reachable()
                             || member.node().equals(recovery.self().node()))) {
                 return member.name()
                         + " is running: name it, too, or stop it if you want to discard its data directory";
             }
         }
-        if (named.size() == view.members().size() && refillsAutomatically(view) && check.readsEverywhere()) {
+        if (survivorIncarnations.size() == view.members().size() && refillsAutomatically(view) && serviceCheck.canReadAllPartitions()) {
             return "no recovery is needed: enough nodes hold all data, and they refill the others automatically";
         }
         return null;
@@ -157,7 +157,7 @@ public final class RecoveryHandler implements RecoveryService {
         return cluster.get().partitionMap().replicaSets().stream().allMatch(replicas -> {
             List<NodeId> intact = new ArrayList<>(replicas.nodes());
             intact.retainAll(view.members().stream()
-                    .filter(MemberView::answers)
+                    .filter(MemberView::isServing)
                     .map(MemberView::node)
                     .toList());
             return intact.size()

@@ -46,7 +46,7 @@ public final class RecoveryState {
 
     private final DataDirectory dataDirectory;
     private final Peer self;
-    private final Consumer<String> stop;
+    private final Consumer<String> onDeclaredLost;
     private final NodeReplacement replacement;
     private final RestoreHistory history;
 
@@ -57,40 +57,40 @@ public final class RecoveryState {
 
     /// The rules that decide which recovery is the latest. Null until this node is a member of a cluster.
     private @Nullable RecoveryLedger ledger;
-    private BooleanSupplier holdsNothing = () -> false;
+    private BooleanSupplier hasNoReplicas = () -> false;
     /// The incarnation of this data directory that a recovery is refilling, or 0 if no refill is in progress.
-    private volatile long filledAs;
+    private volatile long refilledIncarnation;
 
-    /// Creates the state of a node that is not yet a member of its cluster. See [#belongTo].
+    /// Creates the state of a node that is not yet a member of its cluster. See [#joinCluster].
     ///
-    /// @param stop called with a message if this node's data directory was declared lost
+    /// @param onDeclaredLost called with a message if this node's data directory was declared lost
     /// @param replacement replaces a lost data directory while this node is not a member of any cluster
-    public RecoveryState(DataDirectory dataDirectory, Peer self, Consumer<String> stop, NodeReplacement replacement) {
+    public RecoveryState(DataDirectory dataDirectory, Peer self, Consumer<String> onDeclaredLost, NodeReplacement replacement) {
         this.dataDirectory = dataDirectory;
         this.self = self;
-        this.stop = stop;
+        this.onDeclaredLost = onDeclaredLost;
         this.replacement = replacement;
         this.history = new RestoreHistory(dataDirectory);
     }
 
     /// Starts to track the recoveries of the cluster of which this node has become a member.
     ///
-    /// @param own the replicas of this node. They are notified of the last recovery immediately, and of each later
-    ///     one.
+    /// @param ownReplicas the replicas of this node. They are notified of the last recovery immediately, and of each
+    ///     later one.
     /// @param isEmpty whether this node has no replicas. Such a node joined after the recovery, or has no data to
     ///     discard.
     /// @throws IOException if the stored recovery cannot be read
-    public synchronized void belongTo(ClusterId cluster, Replicas own, BooleanSupplier isEmpty) throws IOException {
-        holdsNothing = isEmpty;
+    public synchronized void joinCluster(ClusterId cluster, Replicas ownReplicas, BooleanSupplier isEmpty) throws IOException {
+        hasNoReplicas = isEmpty;
         RecoveryFile stored = RecoveryFile.read(dataDirectory, cluster);
-        filledAs = stored.filledAs();
-        replicas = own;
+        refilledIncarnation = stored.refilledIncarnation();
+        replicas = ownReplicas;
         isRestored = dataDirectory.isRebuilding() && !isFilling();
         // Resume a refill that a restart has interrupted.
-        if (filledAs == self.incarnation()) {
-            own.recover(stored.recovery().named().keySet());
+        if (refilledIncarnation == self.incarnation()) {
+            ownReplicas.recover(stored.recovery().survivors().keySet());
         } else if (!stored.recovery().isNone()) {
-            own.recovered(stored.recovery().named().keySet());
+            ownReplicas.recovered(stored.recovery().survivors().keySet());
         }
         ledger = new RecoveryLedger(self.node(), self.incarnation(), stored.recovery(), Safeguards.ALL);
     }
@@ -98,30 +98,30 @@ public final class RecoveryState {
     /// Returns the recovery that this node reports with each heartbeat, or null while the node is not a member of any
     /// cluster.
     public synchronized @Nullable Recovery known() {
-        return ledger == null ? null : ledger.known();
+        return ledger == null ? null : ledger.current();
     }
 
     /// Returns whether the surviving nodes are refilling this data directory. In this state, the nodes exchange all
     /// data that they hold.
     public boolean isFilling() {
-        return dataDirectory.isRebuilding() && filledAs == self.incarnation();
+        return dataDirectory.isRebuilding() && refilledIncarnation == self.incarnation();
     }
 
     /// Ends this node's part in a recovery once all its replicas are refilled. Until then, each start resumes the
     /// recovery. Afterwards, a replica that loses data needs a majority again.
     public synchronized void finishIfFilled() {
         RecoveryLedger known = ledger;
-        Replicas own = replicas;
+        Replicas ownReplicas = replicas;
         if (known == null
-                || own == null
-                || filledAs != self.incarnation()
+                || ownReplicas == null
+                || refilledIncarnation != self.incarnation()
                 || dataDirectory.isRebuilding()
-                || !own.isRebuilt()) {
+                || !ownReplicas.isRebuilt()) {
             return;
         }
         // Storing 0 records that no refill is in progress.
-        if (store(0, known.known())) {
-            own.recovered(known.known().named().keySet());
+        if (tryStore(0, known.current())) {
+            ownReplicas.recovered(known.current().survivors().keySet());
         }
     }
 
@@ -132,7 +132,7 @@ public final class RecoveryState {
         if (isRestored && dataDirectory.isRebuilding()) {
             history.recordContact(
                     view.members().stream()
-                            .filter(member -> member.answers() && sharesData.test(member.node()))
+                            .filter(member -> member.isServing() && sharesData.test(member.node()))
                             .map(MemberView::name)
                             .toList(),
                     System.currentTimeMillis());
@@ -154,7 +154,7 @@ public final class RecoveryState {
     }
 
     /// Handles the recovery that another node has reported.
-    public synchronized void hear(Peer from, Recovery reported) {
+    public synchronized void receive(Peer from, Recovery reported) {
         if (ledger == null) {
             replacement.replaceIfPermitted(reported);
             return;
@@ -163,11 +163,11 @@ public final class RecoveryState {
                 from.node(),
                 from.incarnation(),
                 reported,
-                dataDirectory.isRebuilding() || holdsNothing.getAsBoolean())) {
+                dataDirectory.isRebuilding() || hasNoReplicas.getAsBoolean())) {
             case Finding.Nothing _ -> {}
-            case Finding.News(var recovery) -> adopt(recovery);
+            case Finding.Newer(var recovery) -> adopt(recovery);
             case Finding.Lost _ ->
-                stop.accept("an operator has declared this data directory lost (murmur recover), and the cluster has"
+                onDeclaredLost.accept("an operator has declared this data directory lost (murmur recover), and the cluster has"
                         + " continued without it");
         }
     }
@@ -180,8 +180,8 @@ public final class RecoveryState {
 
     /// Returns whether another process has reported its recovery state, which shows that its version supports `murmur
     /// recover`.
-    synchronized boolean hasHeard(Introduction other) {
-        return ledger != null && ledger.hasHeard(other.node(), other.incarnation());
+    synchronized boolean hasReportFrom(Introduction other) {
+        return ledger != null && ledger.hasReceivedFrom(other.node(), other.incarnation());
     }
 
     /// Persists `recovery`, and only then lets the heartbeats report it to other nodes.
@@ -192,34 +192,34 @@ public final class RecoveryState {
         }
         // With the same number and mark, this is an update of the known recovery, and the refill state stays as it
         // is.
-        boolean isNew = recovery.number() != known.known().number()
-                || recovery.mark() != known.known().mark();
+        boolean isNew = recovery.number() != known.current().number()
+                || recovery.mark() != known.current().mark();
         // Even a data directory that is not being rebuilt may have a replica that lacks data.
-        boolean fills = recovery.fills(self.node(), self.incarnation());
-        long filling = fills ? self.incarnation() : 0;
-        if (!store(isNew ? filling : filledAs, recovery)) {
+        boolean refillsThisNode = recovery.allowsRebuildOf(self.node(), self.incarnation());
+        long incarnationToRefill = refillsThisNode ? self.incarnation() : 0;
+        if (!tryStore(isNew ? incarnationToRefill : refilledIncarnation, recovery)) {
             return;
         }
         known.adopt(recovery);
-        if (isNew && !fills) {
-            Objects.requireNonNull(replicas).recovered(recovery.named().keySet());
+        if (isNew && !refillsThisNode) {
+            Objects.requireNonNull(replicas).recovered(recovery.survivors().keySet());
         } else if (isNew) {
             LOG.warn(
                     "An operator has declared all data directories lost except those of {} nodes: this node continues"
                             + " with their data",
-                    recovery.named().size());
-            if (recovery.has(self.node(), self.incarnation())) {
+                    recovery.survivors().size());
+            if (recovery.includes(self.node(), self.incarnation())) {
                 isRestored = false;
-                history.forget();
+                history.clear();
             }
-            Objects.requireNonNull(replicas).recover(recovery.named().keySet());
+            Objects.requireNonNull(replicas).recover(recovery.survivors().keySet());
         }
     }
 
-    private boolean store(long filling, Recovery recovery) {
+    private boolean tryStore(long incarnationToRefill, Recovery recovery) {
         try {
-            new RecoveryFile(filling, recovery).storeIn(dataDirectory);
-            filledAs = filling;
+            new RecoveryFile(incarnationToRefill, recovery).writeTo(dataDirectory);
+            refilledIncarnation = incarnationToRefill;
             return true;
         } catch (IOException failed) {
             LOG.error(

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// of the backup with their newer data, so a later `murmur recover` cannot return to that backup. Thread-safe.
 final class RestoreHistory {
 
-    private static final String NAME = "superseded";
+    private static final String FILE_NAME = "superseded";
     private static final int FORMAT = 1;
 
     /// How long a restore counts as part of the operator's current procedure.
@@ -46,7 +46,7 @@ final class RestoreHistory {
             long incarnation = in.i64();
             long wallMillis = in.i64();
             List<String> names = new ArrayList<>();
-            for (int left = in.count(in.remaining()); left > 0; left--) {
+            for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
                 names.add(Texts.read(in));
             }
             in.expectEnd();
@@ -60,8 +60,8 @@ final class RestoreHistory {
 
     RestoreHistory(DataDirectory dataDirectory) {
         this.file = new StateFile<>(
-                dataDirectory.file(NAME),
-                new StateFile.Form<>(
+                dataDirectory.file(FILE_NAME),
+                new StateFile.Codec<>(
                         Contacts.NONE,
                         Contacts::encode,
                         Contacts::decode,
@@ -74,19 +74,19 @@ final class RestoreHistory {
 
     /// Records that the given nodes hold current data and can send it to this node.
     synchronized void recordContact(List<String> names, long wallMillis) {
-        Set<String> all = new TreeSet<>(contacts.names());
+        Set<String> merged = new TreeSet<>(contacts.names());
         // Write the file only if a name is new.
-        if (all.addAll(names)) {
-            contacts = new Contacts(incarnation, wallMillis, List.copyOf(all));
-            file.keep(contacts);
+        if (merged.addAll(names)) {
+            contacts = new Contacts(incarnation, wallMillis, List.copyOf(merged));
+            file.storeAsync(contacts);
         }
     }
 
     /// Clears the history, because an operator has chosen to continue with the current content of the data directory.
-    synchronized void forget() {
+    synchronized void clear() {
         if (!contacts.names().isEmpty()) {
             contacts = Contacts.NONE;
-            file.keep(contacts);
+            file.storeAsync(contacts);
         }
     }
 

@@ -13,33 +13,33 @@ import org.slf4j.LoggerFactory;
 public final class SecondClusterMark {
 
     private static final Logger LOG = LoggerFactory.getLogger(SecondClusterMark.class);
-    private static final String NAME = "second-cluster";
+    private static final String FILE_NAME = "second-cluster";
 
     private SecondClusterMark() {}
 
     /// Writes the marker file.
     ///
-    /// @param finding a description of the evidence that another cluster exists
+    /// @param evidence a description of the evidence that another cluster exists
     /// @return the message with which the node stops
-    public static String set(DataDirectory dataDirectory, String finding) {
+    public static String write(DataDirectory dataDirectory, String evidence) {
         try {
-            dataDirectory.file(NAME).write(finding.getBytes(StandardCharsets.UTF_8));
+            dataDirectory.file(FILE_NAME).write(evidence.getBytes(StandardCharsets.UTF_8));
         } catch (IOException failed) {
             LOG.error("The data directory could not be marked as that of a second cluster: {}", failed.getMessage());
         }
-        return withAdvice(dataDirectory, finding);
+        return withAdvice(dataDirectory, evidence);
     }
 
     /// Returns why the node must not start, or null if the directory is not marked.
-    public static @Nullable String refusal(DataDirectory dataDirectory) throws IOException {
-        byte[] finding = dataDirectory.file(NAME).read();
-        return finding == null ? null : withAdvice(dataDirectory, new String(finding, StandardCharsets.UTF_8));
+    public static @Nullable String refusalReason(DataDirectory dataDirectory) throws IOException {
+        byte[] evidence = dataDirectory.file(FILE_NAME).read();
+        return evidence == null ? null : withAdvice(dataDirectory, new String(evidence, StandardCharsets.UTF_8));
     }
 
-    private static String withAdvice(DataDirectory dataDirectory, String finding) {
-        return finding + ". The data that clients wrote here is not in that cluster. Move " + dataDirectory.folder()
+    private static String withAdvice(DataDirectory dataDirectory, String evidence) {
+        return evidence + ". The data that clients wrote here is not in that cluster. Move " + dataDirectory.path()
                 + " away, start this node again, and run murmur plan replace on a member. If that cluster is obsolete"
                 + " instead, stop its nodes and delete "
-                + dataDirectory.file(NAME).path();
+                + dataDirectory.file(FILE_NAME).path();
     }
 }

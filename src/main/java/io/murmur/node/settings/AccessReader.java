@@ -27,10 +27,10 @@ public final class AccessReader {
     private static final String PASSWORD = "password";
     private static final String PASSWORDS = "passwords";
     private static final String RULES = "rules";
-    private static final String CONNECTIONS = "connections-max";
-    private static final String COMMANDS = "commands-max";
-    private static final String BYTES = "bytes-max";
-    private static final List<String> KEYS = List.of(PASSWORD, PASSWORDS, RULES, CONNECTIONS, COMMANDS, BYTES);
+    private static final String CONNECTIONS_MAX_KEY = "connections-max";
+    private static final String COMMANDS_MAX_KEY = "commands-max";
+    private static final String BYTES_MAX_KEY = "bytes-max";
+    private static final List<String> USER_KEYS = List.of(PASSWORD, PASSWORDS, RULES, CONNECTIONS_MAX_KEY, COMMANDS_MAX_KEY, BYTES_MAX_KEY);
     private static final long KIB = 1L << 10;
     private static final long TIB = 1L << 40;
 
@@ -50,23 +50,23 @@ public final class AccessReader {
     ///
     /// @param users the settings below `murmur.access.users`
     static List<ConfiguredUser> users(ConfigReader users) {
-        List<ConfiguredUser> found = new ArrayList<>();
-        for (String name : users.blocks()) {
+        List<ConfiguredUser> configuredUsers = new ArrayList<>();
+        for (String name : users.blockNames()) {
             ConfigReader userConfig = users.at(ConfigUtil.joinPath(name), User.DEFAULT);
             boolean isDefault = name.equals(User.DEFAULT);
-            if (users.missingAt(ConfigUtil.joinPath(name)) != null) {
-                users.refuse(ConfigUtil.joinPath(name), "a block with a password");
+            if (users.missingVariableAt(ConfigUtil.joinPath(name)) != null) {
+                users.reject(ConfigUtil.joinPath(name), "a block with a password");
             } else if (!isDefault && !userConfig.isSet(RULES)) {
-                userConfig.refuse(RULES, "what the user may do, such as \"~app:* +@read\"");
+                userConfig.reject(RULES, "what the user may do, such as \"~app:* +@read\"");
             } else if (!isDefault
-                    || KEYS.stream().anyMatch(key -> userConfig.isSet(key) || userConfig.missingAt(key) != null)) {
-                found.add(readOne(userConfig, name));
+                    || USER_KEYS.stream().anyMatch(key -> userConfig.isSet(key) || userConfig.missingVariableAt(key) != null)) {
+                configuredUsers.add(readUser(userConfig, name));
             }
         }
-        if (!found.isEmpty()) {
-            check(found, users);
+        if (!configuredUsers.isEmpty()) {
+            validateRules(configuredUsers, users);
         }
-        return found;
+        return configuredUsers;
     }
 
     /// Reads one user. The passwords are added after the rules, because the rules `nopass` and `reset` would remove
@@ -75,7 +75,7 @@ public final class AccessReader {
     /// A user is rejected if its only password is an unset variable, because the node would otherwise serve
     /// everybody. The user `default` is also rejected if its rules are an unset variable, because without rules it
     /// has all permissions.
-    private static ConfiguredUser readOne(ConfigReader userConfig, String name) {
+    private static ConfiguredUser readUser(ConfigReader userConfig, String name) {
         // The user is described by the arguments of ACL SETUSER, for example: on ~app:* +@read >secret
         List<String> words = new ArrayList<>();
         words.add("on");
@@ -84,8 +84,8 @@ public final class AccessReader {
                     .text(RULES, "rules as ACL SETUSER takes them")
                     .trim()
                     .split("\\s+")));
-        } else if (userConfig.missingAt(RULES) != null) {
-            userConfig.refuse(RULES, "rules as ACL SETUSER takes them, or left out");
+        } else if (userConfig.missingVariableAt(RULES) != null) {
+            userConfig.reject(RULES, "rules as ACL SETUSER takes them, or left out");
         } else if (name.equals(User.DEFAULT)) {
             words.addAll(List.of("nopass", "~*", "&*", "+@all"));
         }
@@ -94,36 +94,36 @@ public final class AccessReader {
             passwords.add(userConfig.text(PASSWORD, "a password that is not empty"));
         }
         if (userConfig.isSet(PASSWORDS)) {
-            List<String> several = userConfig.texts(PASSWORDS, "a list of passwords");
-            if (several.contains("")) {
-                userConfig.refuse(PASSWORDS, "a list of passwords, none of them empty");
+            List<String> listedPasswords = userConfig.texts(PASSWORDS, "a list of passwords");
+            if (listedPasswords.contains("")) {
+                userConfig.reject(PASSWORDS, "a list of passwords, none of them empty");
             }
-            passwords.addAll(several);
+            passwords.addAll(listedPasswords);
         }
         MissingVariable variable = missingPassword(userConfig);
         // `TEXT` means that the variable is only a part of a password, which would be weaker without it.
         if (variable != null && (passwords.isEmpty() || variable.effect() == MissingVariable.Effect.TEXT)) {
-            userConfig.refuse(
-                    variable.isAt(userConfig.pathOf(PASSWORD)) ? PASSWORD : PASSWORDS, "a password, or left out");
+            userConfig.reject(
+                    variable.affects(userConfig.pathOf(PASSWORD)) ? PASSWORD : PASSWORDS, "a password, or left out");
         } else if (passwords.isEmpty() && words.stream().noneMatch(AccessReader::makesPasswordOptional)) {
-            userConfig.refuse(PASSWORD, "a password, or rules must say nopass or off");
+            userConfig.reject(PASSWORD, "a password, or rules must say nopass or off");
         }
         passwords.forEach(password -> words.add(ConfiguredUser.isHash(password) ? password : ">" + password));
-        return new ConfiguredUser(name, words, limits(userConfig));
+        return new ConfiguredUser(name, words, readLimits(userConfig));
     }
 
     private static @Nullable MissingVariable missingPassword(ConfigReader userConfig) {
-        MissingVariable variable = userConfig.missingAt(PASSWORD);
-        return variable == null ? userConfig.missingAt(PASSWORDS) : variable;
+        MissingVariable variable = userConfig.missingVariableAt(PASSWORD);
+        return variable == null ? userConfig.missingVariableAt(PASSWORDS) : variable;
     }
 
-    private static UserLimits limits(ConfigReader userConfig) {
+    private static UserLimits readLimits(ConfigReader userConfig) {
         return new UserLimits(
-                userConfig.isSet(CONNECTIONS)
-                        ? userConfig.integer(CONNECTIONS, 1, 1_000_000)
+                userConfig.isSet(CONNECTIONS_MAX_KEY)
+                        ? userConfig.integer(CONNECTIONS_MAX_KEY, 1, 1_000_000)
                         : UserLimits.NONE.connectionsMax(),
-                userConfig.isSet(COMMANDS) ? userConfig.integer(COMMANDS, 1, 1_000_000) : UserLimits.NONE.commandsMax(),
-                userConfig.isSet(BYTES) ? userConfig.size(BYTES, KIB, TIB) : UserLimits.NONE.bytesMax());
+                userConfig.isSet(COMMANDS_MAX_KEY) ? userConfig.integer(COMMANDS_MAX_KEY, 1, 1_000_000) : UserLimits.NONE.commandsMax(),
+                userConfig.isSet(BYTES_MAX_KEY) ? userConfig.size(BYTES_MAX_KEY, KIB, TIB) : UserLimits.NONE.bytesMax());
     }
 
     /// Returns whether a rule makes a separate password setting unnecessary.
@@ -131,16 +131,16 @@ public final class AccessReader {
         return rule.equals("nopass") || rule.equals("off") || rule.startsWith("#") || rule.startsWith(">");
     }
 
-    private static void check(List<ConfiguredUser> found, ConfigReader users) {
+    private static void validateRules(List<ConfiguredUser> configuredUsers, ConfigReader users) {
         CommandTable commands;
         try {
             commands = Users.readCommands();
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
-        for (ConfiguredUser user : found) {
+        for (ConfiguredUser user : configuredUsers) {
             try {
-                user.check(commands);
+                user.validate(commands);
             } catch (MalformedBytes invalid) {
                 users.problems().add(users.pathOf(ConfigUtil.joinPath(user.name())) + ": " + invalid.getMessage());
             }

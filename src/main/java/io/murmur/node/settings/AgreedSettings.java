@@ -24,28 +24,28 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
     /// Reads the settings that are stored in the epoch `formed`.
     ///
     /// @param configured the configuration of this node
-    /// @param self the name of this node
+    /// @param ownName the name of this node
     /// @throws BadSettings if a later version has stored settings that this version does not know
-    public static AgreedSettings of(ClusterTerms configured, String self, FormedCluster formed) throws BadSettings {
+    public static AgreedSettings of(ClusterTerms configured, String ownName, FormedCluster formed) throws BadSettings {
         List<String> overruled = new ArrayList<>();
         // In the first epoch, the members are still those that formed the cluster, so the file should list exactly
         // them.
         if (formed.epoch() == 1) {
             compareNodes(configured, formed, overruled);
-        } else if (Founders.wouldFormAlone(configured, self, formed)) {
-            overruled.add(Founders.advice(self, formed));
+        } else if (Founders.wouldFormAlone(configured, ownName, formed)) {
+            overruled.add(Founders.configurationAdvice(ownName, formed));
         }
         // Two differences need no warning: a file that is unchanged since the cluster was formed, and the file of a
         // node that joined later.
-        List<String> edited = TermsDifference.inSettings(configured, formed.terms()).stream()
+        List<String> editedKeys = TermsDifference.inSettings(configured, formed.terms()).stream()
                 .map(TermsDifference::key)
                 .toList();
         for (TermsDifference difference : TermsDifference.inSettings(configured, formed)) {
-            if (edited.contains(difference.key()) && configured.nodes().contains(self)) {
+            if (editedKeys.contains(difference.key()) && configured.nodes().contains(ownName)) {
                 overruled.add(messageFor(difference));
             }
         }
-        return new AgreedSettings(ClusterRules.inForce(formed), overruled);
+        return new AgreedSettings(ClusterRules.effectiveNamespaces(formed), overruled);
     }
 
     private static void compareNodes(ClusterTerms configured, FormedCluster formed, List<String> overruled) {

@@ -20,7 +20,7 @@ final class ClusterReader {
     private static final int REPLICAS_MAX = 64;
     private static final int PARTITIONS_MAX = 16_384;
     private static final int PORT_MAX = 65_535;
-    private static final String SINGLE = "single";
+    private static final String SINGLE_PORT_KEY = "single";
     private static final String JOIN_TOKEN = "join-token";
     private static final String TOKEN_FORM = "a word of at most 255 ASCII characters, as murmur plan token prints it";
     /// The plain port for configurations that do not set `murmur.ports.single`, such as those of earlier versions.
@@ -29,20 +29,20 @@ final class ClusterReader {
     private final ConfigReader cluster;
     private final ConfigReader node;
     private final ConfigReader ports;
-    private final Path base;
+    private final Path baseDirectory;
     private final List<NodeAddress> addresses;
     private final String joinToken;
 
     /// The address of this node if it joins a running cluster and is therefore not among the configured nodes.
     /// Otherwise null.
-    private @Nullable NodeAddress joining;
+    private @Nullable NodeAddress joiningAddress;
 
     /// Reads the configured nodes.
     ///
     /// @param all the settings below `murmur`
-    /// @param base the directory against which relative paths are resolved
-    ClusterReader(ConfigReader all, Path base) {
-        this.base = base;
+    /// @param baseDirectory the directory against which relative paths are resolved
+    ClusterReader(ConfigReader all, Path baseDirectory) {
+        this.baseDirectory = baseDirectory;
         cluster = all.at("cluster");
         node = all.at("node");
         ports = all.at("ports");
@@ -54,35 +54,35 @@ final class ClusterReader {
     }
 
     private List<NodeAddress> readAddresses() {
-        List<NodeAddress> found = new ArrayList<>();
-        String allowed = "the list of all nodes, each as " + NodeAddress.FORM;
-        int before = cluster.problems().count();
+        List<NodeAddress> parsed = new ArrayList<>();
+        String allowed = "the list of all nodes, each as " + NodeAddress.FORMAT_DESCRIPTION;
+        int problemsBefore = cluster.problems().count();
         List<String> texts = cluster.texts(NODES, allowed);
         for (String text : texts) {
             NodeAddress address = NodeAddress.parse(text);
             if (address == null) {
-                addNodesProblem("has \"" + text + "\"; each node must be " + NodeAddress.FORM);
-            } else if (found.stream().anyMatch(other -> other.name().equals(address.name()))) {
+                addNodesProblem("has \"" + text + "\"; each node must be " + NodeAddress.FORMAT_DESCRIPTION);
+            } else if (parsed.stream().anyMatch(other -> other.name().equals(address.name()))) {
                 addNodesProblem("has " + address.name() + " twice; each name must be unique");
-            } else if (found.stream().anyMatch(address::isAt)) {
+            } else if (parsed.stream().anyMatch(address::hasSameAddress)) {
                 addNodesProblem("has two nodes at " + address.target() + "; each needs an address of its own");
             } else {
-                found.add(address);
+                parsed.add(address);
                 requireReachable(address, texts.size() == 1);
             }
         }
         // Report an empty list, unless reading the list has already reported a problem.
-        if (texts.isEmpty() && cluster.problems().count() == before) {
-            cluster.refuse(NODES, allowed);
+        if (texts.isEmpty() && cluster.problems().count() == problemsBefore) {
+            cluster.reject(NODES, allowed);
         }
-        found.sort(Comparator.comparing(NodeAddress::name));
-        return List.copyOf(found);
+        parsed.sort(Comparator.comparing(NodeAddress::name));
+        return List.copyOf(parsed);
     }
 
-    private void requireReachable(NodeAddress address, boolean alone) {
-        String flaw = HostName.flaw(address.host(), alone);
-        if (flaw != null) {
-            addNodesProblem("has " + address + ", but " + address.host() + " " + flaw);
+    private void requireReachable(NodeAddress address, boolean isOnlyNode) {
+        String hostProblem = HostName.findProblem(address.host(), isOnlyNode);
+        if (hostProblem != null) {
+            addNodesProblem("has " + address + ", but " + address.host() + " " + hostProblem);
         }
     }
 
@@ -99,20 +99,20 @@ final class ClusterReader {
     /// @param settings the settings of the namespaces as a canonical text
     @Nullable
     ClusterSettings cluster(int replicas, String settings) {
-        int before = cluster.problems().count();
+        int problemsBefore = cluster.problems().count();
         int partitions = cluster.integer("partitions", 1, PARTITIONS_MAX);
-        List<String> leftOut = cluster.texts("dangerously-form-without", "a list of names of murmur.cluster.nodes");
+        List<String> excludedNames = cluster.texts("dangerously-form-without", "a list of names of murmur.cluster.nodes");
         boolean joinsAtOnce = cluster.choice("join-at-once", NamespaceReader.SWITCHES);
-        if (addresses.isEmpty() || cluster.problems().count() > before) {
+        if (addresses.isEmpty() || cluster.problems().count() > problemsBefore) {
             return null;
         }
         try {
             List<String> names = addresses.stream().map(NodeAddress::name).toList();
             // A joining node does not form a cluster, so its file may have more replicas than nodes.
-            int possible = joining == null ? replicas : Math.min(replicas, names.size());
+            int effectiveReplicas = joiningAddress == null ? replicas : Math.min(replicas, names.size());
             ClusterTerms terms =
-                    new ClusterTerms(names, leftOut, possible, partitions, settings + SettingsText.WITH_DATABASES);
-            List<NodeAddress> all = Stream.concat(addresses.stream(), Stream.ofNullable(joining))
+                    new ClusterTerms(names, excludedNames, effectiveReplicas, partitions, settings + SettingsText.WITH_DATABASES);
+            List<NodeAddress> all = Stream.concat(addresses.stream(), Stream.ofNullable(joiningAddress))
                     .sorted(Comparator.comparing(NodeAddress::name))
                     .toList();
             return new ClusterSettings(terms, all, joinToken, joinsAtOnce);
@@ -124,53 +124,53 @@ final class ClusterReader {
 
     /// Reads the address, the ports and the data directory of this node. The result must not be used if problems were
     /// recorded.
-    NodePlace place() {
+    NodePlace readPlace() {
         String bind = node.text("bind", "an address of this machine, such as 127.0.0.1, or 0.0.0.0 for all");
         int redis = ports.integer("redis", 0, PORT_MAX);
         int http = ports.integer("http", 0, PORT_MAX);
         int internal = ports.integer("internal", 1, PORT_MAX);
         int links = ports.integer("links", 0, PORT_MAX);
-        SinglePort single = ports.valueOf(SINGLE) == null
+        SinglePort single = ports.valueOf(SINGLE_PORT_KEY) == null
                 ? DEFAULT_SINGLE_PORT
-                : new SinglePort(ports.integer(SINGLE, 0, PORT_MAX), true);
+                : new SinglePort(ports.integer(SINGLE_PORT_KEY, 0, PORT_MAX), true);
         checkDistinct(redis, single, http, internal, links);
-        NodePlace.BehindProxy proxied = behindProxy(links);
-        DataLocation data = DataLocation.read(node, base);
-        boolean isBindChosen = node.isSet("bind");
-        NodeAddress own = ownAddress(internal);
+        NodePlace.BehindProxy proxyPorts = readProxyPorts(links);
+        DataLocation data = DataLocation.read(node, baseDirectory);
+        boolean isBindSet = node.isSet("bind");
+        NodeAddress ownAddress = ownAddress(internal);
         // This node has no address, and that problem is already recorded. Return a placeholder, so that reading
         // continues.
-        if (own == null) {
+        if (ownAddress == null) {
             return new NodePlace(
-                    new NodeAddress("", "", internal), bind, isBindChosen, redis, single, http, links, proxied, data);
+                    new NodeAddress("", "", internal), bind, isBindSet, redis, single, http, links, proxyPorts, data);
         }
-        if (own.port() != internal) {
-            ports.refuse("internal", own.port() + ", the port that murmur.cluster.nodes has for " + own.name());
+        if (ownAddress.port() != internal) {
+            ports.reject("internal", ownAddress.port() + ", the port that murmur.cluster.nodes has for " + ownAddress.name());
         }
-        String host = own.host();
+        String host = ownAddress.host();
         if (node.valueOf("host") != null
                 && !HostName.canonical(host).equals(HostName.canonical(node.text("host", host)))) {
-            node.refuse("host", host + ", the host that murmur.cluster.nodes has for " + own.name() + ", or left out");
+            node.reject("host", host + ", the host that murmur.cluster.nodes has for " + ownAddress.name() + ", or left out");
         }
-        return new NodePlace(own, bind, isBindChosen, redis, single, http, links, proxied, data);
+        return new NodePlace(ownAddress, bind, isBindSet, redis, single, http, links, proxyPorts, data);
     }
 
-    private NodePlace.BehindProxy behindProxy(int links) {
-        ConfigReader inner = ports.at("behind-proxy");
-        var proxied =
-                new NodePlace.BehindProxy(inner.integer("internal", 0, PORT_MAX), inner.integer("links", 0, PORT_MAX));
-        if (proxied.links() != 0 && links == 0) {
-            ports.refuse("links", "the port of the proxy, since murmur.ports.behind-proxy.links is set");
+    private NodePlace.BehindProxy readProxyPorts(int links) {
+        ConfigReader proxyConfig = ports.at("behind-proxy");
+        var proxyPorts =
+                new NodePlace.BehindProxy(proxyConfig.integer("internal", 0, PORT_MAX), proxyConfig.integer("links", 0, PORT_MAX));
+        if (proxyPorts.links() != 0 && links == 0) {
+            ports.reject("links", "the port of the proxy, since murmur.ports.behind-proxy.links is set");
         }
-        return proxied;
+        return proxyPorts;
     }
 
     /// Checks that no port is used twice. Port 0 is exempt, because it selects any free port.
     private void checkDistinct(int redis, SinglePort single, int http, int internal, int links) {
-        int[] chosen = IntStream.of(redis, single.isRequired() ? single.number() : 0, http, internal, links)
+        int[] fixedPorts = IntStream.of(redis, single.isRequired() ? single.number() : 0, http, internal, links)
                 .filter(port -> port != 0)
                 .toArray();
-        if (IntStream.of(chosen).distinct().count() < chosen.length) {
+        if (IntStream.of(fixedPorts).distinct().count() < fixedPorts.length) {
             ports.problems()
                     .add("murmur.ports has redis = " + redis + ", http = " + http + ", internal = " + internal
                             + ", links = " + links + (single.isRequired() ? ", single = " + single.number() : "")
@@ -189,25 +189,25 @@ final class ClusterReader {
             }
         }
         if (!name.isEmpty() && !joinToken.isEmpty()) {
-            joining = joiningAddress(name, port);
+            joiningAddress = joiningAddress(name, port);
         } else if (!name.isEmpty() && !addresses.isEmpty()) {
-            node.refuse("name", allowed + "; or set murmur.cluster.join-token to join their cluster");
+            node.reject("name", allowed + "; or set murmur.cluster.join-token to join their cluster");
         }
-        return joining;
+        return joiningAddress;
     }
 
     private @Nullable NodeAddress joiningAddress(String name, int port) {
         String host = node.text("host", "the name or address under which the members reach this node, since it joins");
-        NodeAddress own = NodeAddress.parse(name + "=" + host + ":" + port);
-        String flaw = own == null ? null : HostName.flaw(host, false);
-        if (own == null && !host.isEmpty()) {
+        NodeAddress ownAddress = NodeAddress.parse(name + "=" + host + ":" + port);
+        String hostProblem = ownAddress == null ? null : HostName.findProblem(host, false);
+        if (ownAddress == null && !host.isEmpty()) {
             node.problems()
-                    .add("murmur.node.name, murmur.node.host and murmur.ports.internal must fit " + NodeAddress.FORM);
-        } else if (flaw != null) {
-            node.problems().add("murmur.node.host is " + host + ", which " + flaw);
-        } else if (own != null && addresses.stream().anyMatch(own::isAt)) {
-            addNodesProblem("has another node at " + own.target() + "; each needs an address of its own");
+                    .add("murmur.node.name, murmur.node.host and murmur.ports.internal must fit " + NodeAddress.FORMAT_DESCRIPTION);
+        } else if (hostProblem != null) {
+            node.problems().add("murmur.node.host is " + host + ", which " + hostProblem);
+        } else if (ownAddress != null && addresses.stream().anyMatch(ownAddress::hasSameAddress)) {
+            addNodesProblem("has another node at " + ownAddress.target() + "; each needs an address of its own");
         }
-        return own;
+        return ownAddress;
     }
 }

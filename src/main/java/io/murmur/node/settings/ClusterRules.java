@@ -34,7 +34,7 @@ public final class ClusterRules {
 
     private static final String NAMESPACES = "namespaces";
     private static final String PROTOCOL = "protocol";
-    private static final String PASSIVE = ReplicationProtocol.PASSIVE.word();
+    private static final String PASSIVE = ReplicationProtocol.PASSIVE.settingName();
     private static final List<String> QUORUMS = List.of("write-quorum", "read-quorum");
     private static final int REPLICAS_MAX = 64;
     private static final String TOGETHER = "together";
@@ -49,32 +49,32 @@ public final class ClusterRules {
     /// old and its new value.
     ///
     /// @throws BadSettings if a later version has stored settings that this version does not know
-    static Namespaces inForce(FormedCluster formed) throws BadSettings {
-        Namespaces old = read(formed.rules());
+    static Namespaces effectiveNamespaces(FormedCluster formed) throws BadSettings {
+        Namespaces current = read(formed.rules());
         FormedCluster.Rules next = formed.nextRules();
         if (next == null) {
-            return old;
+            return current;
         }
         List<Namespace> planned = read(next).all();
-        List<Namespace> both = new ArrayList<>();
-        for (Namespace one : old.all()) {
+        List<Namespace> merged = new ArrayList<>();
+        for (Namespace namespace : current.all()) {
             // Both lists have the same order, and the size of the result so far is the index of this namespace.
-            Namespace other = planned.size() > both.size() ? planned.get(both.size()) : one;
-            both.add(new Namespace(
-                    one.name(),
-                    Math.max(one.writeQuorum(), other.writeQuorum()),
-                    Math.max(one.readQuorum(), other.readQuorum()),
-                    one.conflict(),
-                    one.synced(),
-                    one.protocol(),
-                    one.repair(),
-                    one.sloppy(),
-                    one.together(),
-                    one.commit()));
+            Namespace plannedNamespace = planned.size() > merged.size() ? planned.get(merged.size()) : namespace;
+            merged.add(new Namespace(
+                    namespace.name(),
+                    Math.max(namespace.writeQuorum(), plannedNamespace.writeQuorum()),
+                    Math.max(namespace.readQuorum(), plannedNamespace.readQuorum()),
+                    namespace.conflict(),
+                    namespace.synced(),
+                    namespace.protocol(),
+                    namespace.repair(),
+                    namespace.sloppy(),
+                    namespace.together(),
+                    namespace.commit()));
         }
-        return new Namespaces(both.getFirst(), both.subList(1, both.size()))
+        return new Namespaces(merged.getFirst(), merged.subList(1, merged.size()))
                 .withGroupRanges(groupRangesOf(formed.rules()))
-                .changing(formed.reservedNamespace());
+                .whileChanging(formed.reservedNamespace());
     }
 
     private static Namespaces read(FormedCluster.Rules rules) throws BadSettings {
@@ -115,7 +115,7 @@ public final class ClusterRules {
         for (String name : SettingsText.namesIn(rules.settings())) {
             values.put(name, new TreeMap<>(parsed.getOrDefault(name, Collections.emptySortedMap())));
         }
-        values.values().forEach(one -> one.remove(SettingsText.GROUP_RANGE));
+        values.values().forEach(namespace -> namespace.remove(SettingsText.GROUP_RANGE));
         return values;
     }
 
@@ -136,10 +136,10 @@ public final class ClusterRules {
         }));
         ConfigReader all = ConfigReader.of(ConfigFactory.parseMap(values, "the plan"), reference, problems)
                 .at(ConfigurationFile.ROOT);
-        List<String> named = texts.keySet().stream()
+        List<String> namespaceNames = texts.keySet().stream()
                 .filter(name -> !name.equals(NamespaceReader.DEFAULT))
                 .toList();
-        var read = NamespaceReader.read(all.at(NAMESPACES), named, replicas);
+        var read = NamespaceReader.read(all.at(NAMESPACES), namespaceNames, replicas);
         problems.throwIfAny();
         return read;
     }
@@ -147,17 +147,17 @@ public final class ClusterRules {
     private static FormedCluster.Rules rulesOf(
             Map<String, Map<String, String>> values, int replicas, FormedCluster.Rules before) {
         try {
-            String end = before.settings().endsWith(SettingsText.WITH_DATABASES) ? SettingsText.WITH_DATABASES : "";
+            String suffix = before.settings().endsWith(SettingsText.WITH_DATABASES) ? SettingsText.WITH_DATABASES : "";
             String canonical = read(values, replicas).canonical();
             var rules = new FormedCluster.Rules(
-                    replicas, withGroupRanges(canonical, groupRangesAfter(before, canonical)) + end);
-            if (rules.settings().length() > ClusterTerms.SETTINGS_MAX) {
+                    replicas, withGroupRanges(canonical, groupRangesAfter(before, canonical)) + suffix);
+            if (rules.settings().length() > ClusterTerms.SETTINGS_LENGTH_MAX) {
                 throw new PlanRefused(
-                        "the settings of all namespaces must not exceed " + ClusterTerms.SETTINGS_MAX + " characters");
+                        "the settings of all namespaces must not exceed " + ClusterTerms.SETTINGS_LENGTH_MAX + " characters");
             }
             return rules;
-        } catch (BadSettings wrong) {
-            throw new PlanRefused(String.join("; ", wrong.problems()));
+        } catch (BadSettings invalid) {
+            throw new PlanRefused(String.join("; ", invalid.problems()));
         }
     }
 
@@ -165,15 +165,15 @@ public final class ClusterRules {
     /// the change, gets a range that has never been used.
     private static List<Integer> groupRangesAfter(FormedCluster.Rules before, String canonical) {
         List<Integer> ranges = groupRangesOf(before);
-        String changed = before.storedDifferentlyBy(new FormedCluster.Rules(before.replicas(), canonical));
-        if (changed != null) {
-            int unused = Collections.max(ranges) + 1;
-            if (unused > GROUP_RANGE_MAX) {
+        String changedNamespace = before.storedDifferentlyBy(new FormedCluster.Rules(before.replicas(), canonical));
+        if (changedNamespace != null) {
+            int unusedRange = Collections.max(ranges) + 1;
+            if (unusedRange > GROUP_RANGE_MAX) {
                 throw new PlanRefused("a cluster can add or change namespaces " + GROUP_RANGE_MAX + " times at most");
-            } else if (before.has(changed)) {
-                ranges.set(SettingsText.namesIn(canonical).indexOf(changed), unused);
+            } else if (before.hasNamespace(changedNamespace)) {
+                ranges.set(SettingsText.namesIn(canonical).indexOf(changedNamespace), unusedRange);
             } else {
-                ranges.add(unused);
+                ranges.add(unusedRange);
             }
         }
         return ranges;
@@ -183,8 +183,8 @@ public final class ClusterRules {
     public static List<String> warningsOf(FormedCluster.Rules rules) {
         try {
             return read(valuesOf(rules), rules.replicas()).warnings();
-        } catch (BadSettings unknown) {
-            return unknown.problems();
+        } catch (BadSettings invalid) {
+            return invalid.problems();
         }
     }
 
@@ -204,12 +204,12 @@ public final class ClusterRules {
                     key,
                     (_, quorum) -> isPassive && quorum.equals("1")
                             ? quorum
-                            : "" + scaled(Integer.parseInt(quorum), rules.replicas(), replicas)));
+                            : "" + scaleQuorum(Integer.parseInt(quorum), rules.replicas(), replicas)));
         }
         return rulesOf(values, replicas, rules);
     }
 
-    private static int scaled(int quorum, int before, int replicas) {
+    private static int scaleQuorum(int quorum, int before, int replicas) {
         if (quorum == Quorums.majorityOf(before)) {
             return Quorums.majorityOf(replicas);
         }
@@ -226,23 +226,23 @@ public final class ClusterRules {
         Map<String, String> before = values.get(name);
         Map<String, String> after =
                 new TreeMap<>(before == null ? Objects.requireNonNull(values.get(NamespaceReader.DEFAULT)) : before);
-        Map<String, String> given = pairsIn(settings, after.keySet());
-        String protocol = given.getOrDefault(PROTOCOL, after.getOrDefault(PROTOCOL, ""));
+        Map<String, String> givenSettings = parsePairs(settings, after.keySet());
+        String protocol = givenSettings.getOrDefault(PROTOCOL, after.getOrDefault(PROTOCOL, ""));
         // A switch to or from `passive` resets the quorums to the defaults of the new protocol.
         if (protocol.equals(PASSIVE) != PASSIVE.equals(after.get(PROTOCOL))) {
             QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
         }
-        after.putAll(given);
-        if (!given.containsKey(NamespaceReader.COMMIT) && !NamespaceReader.mayCommit(protocol, after.get(TOGETHER))) {
-            after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.word());
+        after.putAll(givenSettings);
+        if (!givenSettings.containsKey(NamespaceReader.COMMIT) && !NamespaceReader.mayCommit(protocol, after.get(TOGETHER))) {
+            after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.settingName());
         }
-        ReplicationProtocol known = ReplicationProtocol.named(protocol);
+        ReplicationProtocol knownProtocol = ReplicationProtocol.fromSettingName(protocol);
         // Released versions accept any setting for a new namespace with a protocol that they know. So this check
         // covers only existing namespaces and `paxos`.
-        if (known != null && (before != null || known == ReplicationProtocol.PAXOS)) {
-            given.forEach((key, value) -> {
+        if (knownProtocol != null && (before != null || knownProtocol == ReplicationProtocol.PAXOS)) {
+            givenSettings.forEach((key, value) -> {
                 if (!key.equals(PROTOCOL) && (before == null || !value.equals(before.get(key)))) {
-                    requireMeaning(key, known);
+                    requireApplicable(key, knownProtocol);
                 }
             });
         }
@@ -251,16 +251,16 @@ public final class ClusterRules {
     }
 
     /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit`.
-    private static void requireMeaning(String key, ReplicationProtocol protocol) {
+    private static void requireApplicable(String key, ReplicationProtocol protocol) {
         // The argument is `together`, which makes no difference here.
-        String ignored = switch (protocol.kind(true)) {
+        String reason = switch (protocol.kind(true)) {
             case NamespaceKind.Leaderless _ -> null;
             case NamespaceKind.Raft _ ->
                 key.equals(TOGETHER) ? null : "which has only the settings together and commit";
             case NamespaceKind.Paxos _ -> "which has no settings";
         };
-        if (ignored != null && !key.equals(NamespaceReader.COMMIT)) {
-            throw new PlanRefused(key + " has no meaning with protocol = " + protocol.word() + ", " + ignored);
+        if (reason != null && !key.equals(NamespaceReader.COMMIT)) {
+            throw new PlanRefused(key + " has no meaning with protocol = " + protocol.settingName() + ", " + reason);
         }
     }
 
@@ -270,9 +270,9 @@ public final class ClusterRules {
     public static void requireSupport(FormedCluster.Rules rules, CommonFeatures features) {
         for (Map<String, String> namespace : valuesOf(rules).values()) {
             String commit = namespace.get(NamespaceReader.COMMIT);
-            if (ReplicationProtocol.PAXOS.word().equals(namespace.get(PROTOCOL)) && !features.has(Feature.PAXOS)) {
+            if (ReplicationProtocol.PAXOS.settingName().equals(namespace.get(PROTOCOL)) && !features.has(Feature.PAXOS)) {
                 throw unsupported("protocol = paxos");
-            } else if (!CommitProtocol.OFF.word().equals(commit) && !features.has(Feature.TRANSACTIONS)) {
+            } else if (!CommitProtocol.OFF.settingName().equals(commit) && !features.has(Feature.TRANSACTIONS)) {
                 throw unsupported("commit = " + commit);
             }
         }
@@ -283,7 +283,7 @@ public final class ClusterRules {
                 "not all members run a version that supports " + setting + "; upgrade all of them first");
     }
 
-    private static Map<String, String> pairsIn(List<String> settings, Set<String> keys) {
+    private static Map<String, String> parsePairs(List<String> settings, Set<String> keys) {
         Map<String, String> pairs = new TreeMap<>();
         for (String setting : settings) {
             String[] pair = setting.split("=", 2);

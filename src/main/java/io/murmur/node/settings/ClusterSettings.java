@@ -38,16 +38,16 @@ public record ClusterSettings(ClusterTerms terms, List<NodeAddress> addresses, S
     /// Returns these settings with the addresses of the members of a running cluster added. An address in the
     /// configuration file takes precedence unless the cluster has fixed another one. Operators can therefore change
     /// an address by editing the files.
-    public ClusterSettings with(FormedCluster formed) {
-        Map<String, NodeAddress> all = new TreeMap<>();
-        addresses.forEach(address -> all.put(address.name(), address));
+    public ClusterSettings withMembersOf(FormedCluster formed) {
+        Map<String, NodeAddress> addressesByName = new TreeMap<>();
+        addresses.forEach(address -> addressesByName.put(address.name(), address));
         for (FormedCluster.Member member : formed.members()) {
-            NodeAddress agreed = NodeAddress.parse(member.name() + "=" + member.address());
-            if (agreed != null && (member.isAddressFixed() || !all.containsKey(member.name()))) {
-                all.put(member.name(), agreed);
+            NodeAddress agreedAddress = NodeAddress.parse(member.name() + "=" + member.address());
+            if (agreedAddress != null && (member.isAddressFixed() || !addressesByName.containsKey(member.name()))) {
+                addressesByName.put(member.name(), agreedAddress);
             }
         }
-        return new ClusterSettings(terms, List.copyOf(all.values()), joinToken, joinsAtOnce);
+        return new ClusterSettings(terms, List.copyOf(addressesByName.values()), joinToken, joinsAtOnce);
     }
 
     /// Returns the hosts of the configured nodes, spelled as in the configuration.

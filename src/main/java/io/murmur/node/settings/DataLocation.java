@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param path the absolute path. A relative path in the configuration is resolved against the directory of the
 ///     configuration file.
-/// @param former the path that earlier versions used, because they resolved relative paths against the working
+/// @param legacyPath the path that earlier versions used, because they resolved relative paths against the working
 ///     directory. Null if the configured path is absolute.
-public record DataLocation(Path path, @Nullable Path former) {
+public record DataLocation(Path path, @Nullable Path legacyPath) {
 
     private static final DataLocation NONE = new DataLocation(Path.of(""), null);
     private static final String KEY = "data";
-    private static final String ALLOWED = "the path of this node's data directory";
+    private static final String ALLOWED_VALUES = "the path of this node's data directory";
     private static final Pattern VARIABLE = Pattern.compile("\\$[{(A-Za-z_]");
 
     /// Reads the location. The result must not be used if problems were recorded.
@@ -26,37 +26,37 @@ public record DataLocation(Path path, @Nullable Path former) {
     /// @param node the settings below `murmur.node`
     /// @param base the directory of the configuration file
     static DataLocation read(ConfigReader node, Path base) {
-        String text = node.text(KEY, ALLOWED);
+        String text = node.text(KEY, ALLOWED_VALUES);
         if (text.isEmpty()) {
             return NONE;
         }
-        MissingVariable variable = node.missingAt(KEY);
+        MissingVariable variable = node.missingVariableAt(KEY);
         if (variable != null && variable.effect() == MissingVariable.Effect.TEXT) {
             // Without the variable, the path names another directory, in which the node would start without its data.
-            node.refuse(KEY, ALLOWED + ", in full");
+            node.reject(KEY, ALLOWED_VALUES + ", in full");
             return NONE;
         }
         try {
-            Path written = Path.of(text);
-            String flaw = flaw(text);
-            if (flaw != null) {
-                node.refuse(KEY, ALLOWED + ", " + flaw + literalDirectoryHint(written));
+            Path configuredPath = Path.of(text);
+            String expansionProblem = expansionProblem(text);
+            if (expansionProblem != null) {
+                node.reject(KEY, ALLOWED_VALUES + ", " + expansionProblem + literalDirectoryHint(configuredPath));
                 return NONE;
             }
-            Path path = base.resolve(written).toAbsolutePath().normalize();
+            Path path = base.resolve(configuredPath).toAbsolutePath().normalize();
             return new DataLocation(
-                    path, written.isAbsolute() ? null : written.toAbsolutePath().normalize());
+                    path, configuredPath.isAbsolute() ? null : configuredPath.toAbsolutePath().normalize());
         } catch (InvalidPathException e) {
-            node.refuse(
+            node.reject(
                     KEY,
-                    ALLOWED + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
+                    ALLOWED_VALUES + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
             return NONE;
         }
     }
 
     /// Checks a configured path for `~` and for quoted variables, which are not expanded. Returns a text to append to
     /// the description of the allowed values, or null if the path has neither.
-    static @Nullable String flaw(String text) {
+    static @Nullable String expansionProblem(String text) {
         if (text.startsWith("~")) {
             return "written in full: only shells replace ~. Write ${HOME}\"/...\", with the variable outside of the"
                     + " quotes";
@@ -68,9 +68,9 @@ public record DataLocation(Path path, @Nullable Path former) {
 
     /// Returns a hint about the directory that an earlier version may have created by taking the path literally.
     /// Returns an empty string if that directory does not exist.
-    private static String literalDirectoryHint(Path written) {
-        return Files.isDirectory(written)
-                ? ". An earlier start used the directory " + written.toAbsolutePath() + ": move that directory first"
+    private static String literalDirectoryHint(Path configuredPath) {
+        return Files.isDirectory(configuredPath)
+                ? ". An earlier start used the directory " + configuredPath.toAbsolutePath() + ": move that directory first"
                 : "";
     }
 }

@@ -11,7 +11,7 @@ public final class HostName {
 
     /// Matches a name with an underscore in its last label. Pekko remoting rejects such a name even as the node's own
     /// address.
-    private static final Pattern UNDERSCORE_LAST = Pattern.compile("_[^.]*$");
+    private static final Pattern UNDERSCORE_IN_LAST_LABEL = Pattern.compile("_[^.]*$");
 
     private HostName() {}
 
@@ -19,8 +19,8 @@ public final class HostName {
     /// and lacks the trailing dot of a fully qualified name.
     public static String canonical(String host) {
         String lower = host.toLowerCase(Locale.ROOT);
-        int port = lower.lastIndexOf(':');
-        String name = port < 0 ? lower : lower.substring(0, port);
+        int colonIndex = lower.lastIndexOf(':');
+        String name = colonIndex < 0 ? lower : lower.substring(0, colonIndex);
         // For example, "DB.Example.org.:7380" becomes "db.example.org:7380".
         return name.endsWith(".") ? name.substring(0, name.length() - 1) + lower.substring(name.length()) : lower;
     }
@@ -28,17 +28,17 @@ public final class HostName {
     /// Returns why other nodes can never reach `host`, or null if there is no such reason. The text continues a
     /// sentence whose subject is the host.
     ///
-    /// @param alone whether the cluster has no other nodes
-    public static @Nullable String flaw(String host, boolean alone) {
+    /// @param isOnlyNode whether the cluster has no other nodes
+    public static @Nullable String findProblem(String host, boolean isOnlyNode) {
         // No other node connects to a single node, so it needs only a name that Pekko accepts as its own.
-        if (alone ? UNDERSCORE_LAST.matcher(host).find() : host.contains("_")) {
+        if (isOnlyNode ? UNDERSCORE_IN_LAST_LABEL.matcher(host).find() : host.contains("_")) {
             return "has an underscore, which host names must not have; give the machine another name, or write its IPv4"
                     + " address";
         }
-        return alone || isHost(host) ? null : "is not a host name or IPv4 address";
+        return isOnlyNode || isValidHost(host) ? null : "is not a host name or IPv4 address";
     }
 
-    private static boolean isHost(String host) {
+    private static boolean isValidHost(String host) {
         try {
             return new URI("murmur://" + host + ":1").getHost() != null;
         } catch (URISyntaxException _) {

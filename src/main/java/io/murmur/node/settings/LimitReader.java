@@ -36,23 +36,23 @@ final class LimitReader {
     private static final Map<String, LogSettings.Format> FORMATS = formats();
     private static final Map<String, LogSettings.Level> LEVELS = levels();
 
-    private final ConfigReader all;
+    private final ConfigReader murmurConfig;
 
-    /// @param all the settings below `murmur`
-    LimitReader(ConfigReader all) {
-        this.all = all;
+    /// @param murmurConfig the settings below `murmur`
+    LimitReader(ConfigReader murmurConfig) {
+        this.murmurConfig = murmurConfig;
     }
 
     StorageSettings storage() {
-        ConfigReader storage = all.at("storage");
-        long cache = storage.size("cache", 8 * MIB, TIB);
-        long memtables = storage.size("memtables", 4 * MIB, TIB);
-        if (memtables > cache) {
-            storage.refuse("memtables", "at most murmur.storage.cache, of which it is a part");
+        ConfigReader storage = murmurConfig.at("storage");
+        long cacheBytes = storage.size("cache", 8 * MIB, TIB);
+        long memtableBytes = storage.size("memtables", 4 * MIB, TIB);
+        if (memtableBytes > cacheBytes) {
+            storage.reject("memtables", "at most murmur.storage.cache, of which it is a part");
         }
         return new StorageSettings(
-                cache,
-                memtables,
+                cacheBytes,
+                memtableBytes,
                 storage.size("log-max", 16 * MIB, TIB),
                 storage.size("reserve", MIB, TIB),
                 storage.integer("queue-max", 16, 1 << 20));
@@ -61,27 +61,27 @@ final class LimitReader {
     /// Reads the settings of the HTTP server. Returns null if there is no address to bind.
     @Nullable
     HttpServerSettings http(NodePlace place) {
-        ConfigReader http = all.at("http");
+        ConfigReader http = murmurConfig.at("http");
         int connectionsMax = http.integer("connections-max", 1, 65_535);
-        long idle = http.millis("idle-timeout", SECOND, HOUR);
+        long idleMillis = http.millis("idle-timeout", SECOND, HOUR);
         String allowed = "a list of host names without scheme, port or wildcard, such as [\"db.example.org\"]";
         List<String> hosts = new ArrayList<>(http.texts("browser-hosts", allowed));
         if (!hosts.stream().allMatch(host -> host.matches("[A-Za-z0-9._-]+"))) {
-            http.refuse("browser-hosts", allowed);
+            http.reject("browser-hosts", allowed);
         }
         // Allow this node's own host name, because the dashboards of the other nodes link to it.
         hosts.add(place.address().host());
         return place.bindHost().isEmpty()
                 ? null
-                : new HttpServerSettings(place.bindHost(), place.httpPort(), connectionsMax, idle, hosts);
+                : new HttpServerSettings(place.bindHost(), place.httpPort(), connectionsMax, idleMillis, hosts);
     }
 
     int lanes() {
-        return all.at("storage").integer("lanes", 1, LANES_MAX);
+        return murmurConfig.at("storage").integer("lanes", 1, LANES_MAX);
     }
 
     ReplicaActorSettings replicaActors() {
-        ConfigReader replica = all.at("replica");
+        ConfigReader replica = murmurConfig.at("replica");
         return new ReplicaActorSettings(
                 replica.integer("readers", 1, LANES_MAX),
                 replica.integer("waiting-max", 16, 1 << 20),
@@ -89,25 +89,25 @@ final class LimitReader {
     }
 
     MembershipSettings membership() {
-        ConfigReader membership = all.at("membership");
-        long heartbeat = membership.millis("heartbeat-interval", 10, MINUTE);
-        long unreachable = membership.millis("unreachable-after", 100, 10 * MINUTE);
-        if (unreachable < MembershipLimits.HEARTBEATS_PER_SILENCE_MIN * heartbeat) {
-            membership.refuse(
+        ConfigReader membership = murmurConfig.at("membership");
+        long heartbeatMillis = membership.millis("heartbeat-interval", 10, MINUTE);
+        long unreachableMillis = membership.millis("unreachable-after", 100, 10 * MINUTE);
+        if (unreachableMillis < MembershipLimits.HEARTBEATS_PER_SILENCE_MIN * heartbeatMillis) {
+            membership.reject(
                     "unreachable-after",
                     "at least " + MembershipLimits.HEARTBEATS_PER_SILENCE_MIN
                             + " times murmur.membership.heartbeat-interval");
         }
         return new MembershipSettings(
-                heartbeat,
-                unreachable,
+                heartbeatMillis,
+                unreachableMillis,
                 membership.millis("clock-guard", 1, HOUR),
                 membership.choice("start-alone", NamespaceReader.SWITCHES),
-                all.at("gossip").millis("interval", 10, HOUR));
+                murmurConfig.at("gossip").millis("interval", 10, HOUR));
     }
 
     ReplicaLimits replica(MembershipSettings membership) {
-        ConfigReader replica = all.at("replica");
+        ConfigReader replica = murmurConfig.at("replica");
         return new ReplicaLimits(
                 replica.integer("lease-size", 16, MILLION),
                 replica.integer("operation-window", 1, 1 << 16),
@@ -117,7 +117,7 @@ final class LimitReader {
     }
 
     CoordinatorSettings coordinator() {
-        ConfigReader coordinator = all.at("coordinator");
+        ConfigReader coordinator = murmurConfig.at("coordinator");
         ReplicationLimits limits = new ReplicationLimits(
                 coordinator.integer("in-flight-max", 1, ReplicationLimits.IN_FLIGHT_MAX),
                 coordinator.millis("tick", 1, SECOND),
@@ -131,11 +131,11 @@ final class LimitReader {
     }
 
     int coordinators() {
-        return all.at("coordinator").integer("count", 1, Coordinators.COUNT_MAX);
+        return murmurConfig.at("coordinator").integer("count", 1, Coordinators.COUNT_MAX);
     }
 
     ExchangeSettings exchange() {
-        ConfigReader exchange = all.at("exchange");
+        ConfigReader exchange = murmurConfig.at("exchange");
         ExchangeSettings defaults = ExchangeSettings.DEFAULT;
         return new ExchangeSettings(
                 exchange.millis("interval", 10, HOUR),
@@ -151,7 +151,7 @@ final class LimitReader {
     }
 
     ScrubSettings scrub() {
-        ConfigReader scrub = all.at("scrub");
+        ConfigReader scrub = murmurConfig.at("scrub");
         ScrubSettings defaults = ScrubSettings.DEFAULT;
         return new ScrubSettings(
                 scrub.millis("every", MINUTE, 365L * 24 * HOUR),
@@ -160,30 +160,30 @@ final class LimitReader {
     }
 
     FrameLimits frames() {
-        ConfigReader frames = all.at("frames");
+        ConfigReader frames = murmurConfig.at("frames");
         return new FrameLimits(
                 (int) frames.size("bytes-max", KIB, 4 * MIB), frames.integer("messages-max", 1, 1 << 16));
     }
 
     BootstrapLimits bootstrap() {
-        ConfigReader bootstrap = all.at("formation");
+        ConfigReader bootstrap = murmurConfig.at("formation");
         long min = bootstrap.millis("round-min", 10, 10 * MINUTE);
         long max = bootstrap.millis("round-max", 10, 10 * MINUTE);
         if (max < min) {
-            bootstrap.refuse("round-max", "at least murmur.formation.round-min");
+            bootstrap.reject("round-max", "at least murmur.formation.round-min");
         }
         // The problem has been recorded. Taking the minimum only keeps the constructor from throwing.
         return new BootstrapLimits(Math.min(min, max), max, bootstrap.millis("founder-wait", 0, 10 * MINUTE));
     }
 
     LogSettings log() {
-        ConfigReader log = all.at("log");
+        ConfigReader log = murmurConfig.at("log");
         return new LogSettings(
                 log.choice("format", FORMATS), log.choice("level", LEVELS), log.choice("level-of-libraries", LEVELS));
     }
 
     WorkLimits commands() {
-        ConfigReader commands = all.at("commands");
+        ConfigReader commands = murmurConfig.at("commands");
         return new WorkLimits(
                 (int) commands.millis("time-max", SECOND, 10 * MINUTE),
                 commands.integer("script-steps-max", 1_000_000, Integer.MAX_VALUE),
@@ -191,31 +191,31 @@ final class LimitReader {
     }
 
     ShutdownSettings shutdown() {
-        ConfigReader shutdown = all.at("shutdown");
-        long leave = shutdown.millis("leave", 0, 10 * MINUTE);
-        long drain = shutdown.millis("drain", 0, 10 * MINUTE);
-        long limit = shutdown.millis("limit", SECOND, HOUR);
-        if (limit <= leave + drain) {
-            shutdown.refuse(
+        ConfigReader shutdown = murmurConfig.at("shutdown");
+        long leaveMillis = shutdown.millis("leave", 0, 10 * MINUTE);
+        long drainMillis = shutdown.millis("drain", 0, 10 * MINUTE);
+        long limitMillis = shutdown.millis("limit", SECOND, HOUR);
+        if (limitMillis <= leaveMillis + drainMillis) {
+            shutdown.reject(
                     "limit", "more than murmur.shutdown.leave and murmur.shutdown.drain, which are parts of it");
         }
-        return new ShutdownSettings(leave, drain, limit);
+        return new ShutdownSettings(leaveMillis, drainMillis, limitMillis);
     }
 
     private static Map<String, LogSettings.Format> formats() {
-        Map<String, LogSettings.Format> words = new LinkedHashMap<>();
-        words.put("text", LogSettings.Format.TEXT);
-        words.put("json", LogSettings.Format.JSON);
-        return words;
+        Map<String, LogSettings.Format> byName = new LinkedHashMap<>();
+        byName.put("text", LogSettings.Format.TEXT);
+        byName.put("json", LogSettings.Format.JSON);
+        return byName;
     }
 
     private static Map<String, LogSettings.Level> levels() {
-        Map<String, LogSettings.Level> words = new LinkedHashMap<>();
-        words.put("error", LogSettings.Level.ERROR);
-        words.put("warn", LogSettings.Level.WARN);
-        words.put("info", LogSettings.Level.INFO);
-        words.put("debug", LogSettings.Level.DEBUG);
-        words.put("trace", LogSettings.Level.TRACE);
-        return words;
+        Map<String, LogSettings.Level> byName = new LinkedHashMap<>();
+        byName.put("error", LogSettings.Level.ERROR);
+        byName.put("warn", LogSettings.Level.WARN);
+        byName.put("info", LogSettings.Level.INFO);
+        byName.put("debug", LogSettings.Level.DEBUG);
+        byName.put("trace", LogSettings.Level.TRACE);
+        return byName;
     }
 }

@@ -27,7 +27,7 @@ final class NamespaceReader {
     static final String COMMIT = "commit";
 
     private static final String MAJORITY = "majority";
-    private static final int NAMED_MAX = 256;
+    private static final int NAMESPACES_MAX = 256;
     private static final Pattern NAME = Pattern.compile("[^:{}\\s\\p{Cntrl}]{1,64}");
     private static final Map<String, ConflictRule> CONFLICT_RULES = conflictRules();
     private static final Map<String, Boolean> DURABILITIES = durabilities();
@@ -42,58 +42,58 @@ final class NamespaceReader {
     /// @param warnings one message for each setting that is allowed but gives up a guarantee
     record NamespaceSettings(Namespaces namespaces, String canonical, List<String> warnings) {}
 
-    private final ConfigReader all;
+    private final ConfigReader namespacesConfig;
     private final int replicas;
     private final List<String> warnings = new ArrayList<>();
 
-    private NamespaceReader(ConfigReader all, int replicas) {
-        this.all = all;
+    private NamespaceReader(ConfigReader namespacesConfig, int replicas) {
+        this.namespacesConfig = namespacesConfig;
         this.replicas = replicas;
     }
 
     /// Reads all namespaces.
     ///
-    /// @param all the settings below `murmur.namespaces`
+    /// @param namespacesConfig the settings below `murmur.namespaces`
     /// @param names all namespaces except the default one, in ascending order
-    static NamespaceSettings read(ConfigReader all, List<String> names, int replicas) {
-        return new NamespaceReader(all, replicas).readAll(names);
+    static NamespaceSettings read(ConfigReader namespacesConfig, List<String> names, int replicas) {
+        return new NamespaceReader(namespacesConfig, replicas).readAll(names);
     }
 
     private NamespaceSettings readAll(List<String> names) {
-        if (names.size() > NAMED_MAX) {
-            all.problems().add(all.path() + " has " + names.size() + " names; at most " + NAMED_MAX + " are allowed");
+        if (names.size() > NAMESPACES_MAX) {
+            namespacesConfig.problems().add(namespacesConfig.path() + " has " + names.size() + " names; at most " + NAMESPACES_MAX + " are allowed");
         }
-        Namespace defaultNamespace = readOne(DEFAULT);
-        List<Namespace> named = names.stream().map(this::readOne).toList();
-        StringBuilder canonical = new StringBuilder(describe(defaultNamespace));
-        named.forEach(namespace -> canonical.append(' ').append(describe(namespace)));
+        Namespace defaultNamespace = readNamespace(DEFAULT);
+        List<Namespace> named = names.stream().map(this::readNamespace).toList();
+        StringBuilder canonical = new StringBuilder(toSettingsText(defaultNamespace));
+        named.forEach(namespace -> canonical.append(' ').append(toSettingsText(namespace)));
         return new NamespaceSettings(
                 new Namespaces(defaultNamespace, named), canonical.toString(), List.copyOf(warnings));
     }
 
-    private Namespace readOne(String name) {
-        ConfigReader namespaceConfig = all.at(ConfigUtil.joinPath(name), DEFAULT);
+    private Namespace readNamespace(String name) {
+        ConfigReader namespaceConfig = namespacesConfig.at(ConfigUtil.joinPath(name), DEFAULT);
         if (!NAME.matcher(name).matches()) {
-            all.problems()
+            namespacesConfig.problems()
                     .add(namespaceConfig.path() + " is not a valid name; a namespace name has 1 to 64 characters,"
                             + " none of them a space, a colon or a brace");
         }
         int majority = Quorums.majorityOf(replicas);
-        int writeQuorum = namespaceConfig.integerOr(MAJORITY, majority, "write-quorum", 1, replicas);
-        int readQuorum = namespaceConfig.integerOr(MAJORITY, majority, "read-quorum", 1, replicas);
+        int writeQuorum = namespaceConfig.integerOrKeyword(MAJORITY, majority, "write-quorum", 1, replicas);
+        int readQuorum = namespaceConfig.integerOrKeyword(MAJORITY, majority, "read-quorum", 1, replicas);
         ConflictRule conflict = namespaceConfig.choice("conflict", CONFLICT_RULES);
         boolean synced = namespaceConfig.choice("durability", DURABILITIES);
         ReplicationProtocol protocol = namespaceConfig.choice("protocol", PROTOCOLS);
         boolean together = namespaceConfig.choice("together", SWITCHES);
         CommitProtocol commit = namespaceConfig.choice(COMMIT, COMMITS);
-        if (commit != CommitProtocol.OFF && !mayCommit(protocol.word(), wordFor(SWITCHES, together))) {
-            all.problems()
-                    .add(namespaceConfig.pathOf(COMMIT) + " is " + commit.word()
+        if (commit != CommitProtocol.OFF && !mayCommit(protocol.settingName(), nameOf(SWITCHES, together))) {
+            namespacesConfig.problems()
+                    .add(namespaceConfig.pathOf(COMMIT) + " is " + commit.settingName()
                             + ", which needs protocol = raft and together ="
                             + " off"
                             + (protocol == ReplicationProtocol.RAFT
                                     ? "; with together = on, any keys can be in one transaction already"
-                                    : ", but the protocol is " + protocol.word()));
+                                    : ", but the protocol is " + protocol.settingName()));
         }
         return switch (protocol.kind(together)) {
             // A Raft or Paxos namespace ignores the leaderless settings that it inherits from the default namespace.
@@ -101,17 +101,17 @@ final class NamespaceReader {
                 together ? Namespace.raft(name, majority, true) : Namespace.spread(name, majority, commit);
             case NamespaceKind.Paxos _ -> Namespace.paxos(name, majority);
             case NamespaceKind.Leaderless _ ->
-                leaderless(name, namespaceConfig, protocol, writeQuorum, readQuorum, conflict, synced);
+                readLeaderless(name, namespaceConfig, protocol, writeQuorum, readQuorum, conflict, synced);
         };
     }
 
     /// Returns whether a namespace with these values can have a commit protocol. Other namespaces do not inherit
     /// `commit` from the default namespace.
     static boolean mayCommit(@Nullable Object protocol, @Nullable Object together) {
-        return ReplicationProtocol.RAFT.word().equals(protocol) && "off".equals(together);
+        return ReplicationProtocol.RAFT.settingName().equals(protocol) && "off".equals(together);
     }
 
-    private Namespace leaderless(
+    private Namespace readLeaderless(
             String name,
             ConfigReader namespaceConfig,
             ReplicationProtocol protocol,
@@ -120,112 +120,112 @@ final class NamespaceReader {
             ConflictRule conflict,
             boolean synced) {
         if (protocol == ReplicationProtocol.PASSIVE && writeQuorum != 1) {
-            all.problems()
+            namespacesConfig.problems()
                     .add(namespaceConfig.path() + ".write-quorum is " + writeQuorum
                             + ", but its protocol is passive: a passive write is durable on one replica when it is"
                             + " acknowledged, so write-quorum must be 1");
         }
-        warnAbout(namespaceConfig.path(), writeQuorum, readQuorum);
+        warnAboutQuorums(namespaceConfig.path(), writeQuorum, readQuorum);
         ReadRepair repair = namespaceConfig.choice("read-repair", REPAIRS);
         boolean sloppy = namespaceConfig.choice("sloppy", SWITCHES);
         if (repair != ReadRepair.BLOCKING && 2 * readQuorum > replicas) {
             warnings.add(namespaceConfig.path()
                     + ": a later read may show an older value than an earlier one, although a read asks"
-                    + " a majority, since read-repair is " + wordFor(REPAIRS, repair));
+                    + " a majority, since read-repair is " + nameOf(REPAIRS, repair));
         }
         return new Namespace(name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy);
     }
 
-    private void warnAbout(String path, int writeQuorum, int readQuorum) {
-        String numbers =
+    private void warnAboutQuorums(String path, int writeQuorum, int readQuorum) {
+        String quorumDetails =
                 " (replicas " + replicas + ", write-quorum " + writeQuorum + ", read-quorum " + readQuorum + ")";
         if (readQuorum + writeQuorum <= replicas) {
             warnings.add(path + ": a read may miss a write that was acknowledged before it, since read-quorum and"
-                    + " write-quorum together do not exceed replicas" + numbers);
+                    + " write-quorum together do not exceed replicas" + quorumDetails);
         }
         if (2 * writeQuorum <= replicas) {
             warnings.add(path + ": a plain SET or DEL may fail to supersede a write that was acknowledged before it,"
-                    + " since twice write-quorum does not exceed replicas" + numbers);
+                    + " since twice write-quorum does not exceed replicas" + quorumDetails);
         }
         if (2 * readQuorum <= replicas) {
             warnings.add(path + ": a later read may show an older value than an earlier one, since twice read-quorum"
-                    + " does not exceed replicas" + numbers);
+                    + " does not exceed replicas" + quorumDetails);
         }
     }
 
     /// Returns the text with which the cluster stores a namespace, for example
     /// `orders{write-owners=2,read-owners=2,conflict=siblings,durability=fsync}`. The stored text uses the former
     /// names of the quorum keys. [SettingsText] parses it.
-    private static String describe(Namespace namespace) {
+    private static String toSettingsText(Namespace namespace) {
         return namespace.name() + "{write-owners=" + namespace.writeQuorum() + ",read-owners="
-                + namespace.readQuorum() + ",conflict=" + wordFor(CONFLICT_RULES, namespace.conflict())
-                + ",durability=" + wordFor(DURABILITIES, namespace.synced())
+                + namespace.readQuorum() + ",conflict=" + nameOf(CONFLICT_RULES, namespace.conflict())
+                + ",durability=" + nameOf(DURABILITIES, namespace.synced())
                 // Omit default values, because clusters that were formed before a setting existed do not have that
                 // setting.
                 + (namespace.protocol() == ReplicationProtocol.ACTIVE
                         ? ""
-                        : ",protocol=" + wordFor(PROTOCOLS, namespace.protocol()))
+                        : ",protocol=" + nameOf(PROTOCOLS, namespace.protocol()))
                 + (namespace.repair() == ReadRepair.BLOCKING
                         ? ""
-                        : ",read-repair=" + wordFor(REPAIRS, namespace.repair()))
+                        : ",read-repair=" + nameOf(REPAIRS, namespace.repair()))
                 + (namespace.sloppy() ? ",sloppy=on" : "")
                 + (namespace.kind().equals(new NamespaceKind.Raft(false)) ? ",together=off" : "")
                 + (namespace.commit() == CommitProtocol.OFF
                         ? ""
-                        : ",commit=" + namespace.commit().word())
+                        : ",commit=" + namespace.commit().settingName())
                 + "}";
     }
 
-    private static <T> String wordFor(Map<String, T> words, T meaning) {
-        return words.entrySet().stream()
-                .filter(entry -> entry.getValue().equals(meaning))
+    private static <T> String nameOf(Map<String, T> byName, T value) {
+        return byName.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(value))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElseThrow();
     }
 
     private static Map<String, ConflictRule> conflictRules() {
-        Map<String, ConflictRule> words = new LinkedHashMap<>();
-        words.put("siblings", ConflictRule.SIBLINGS);
-        words.put("last-writer", ConflictRule.LAST_WRITER);
-        return words;
+        Map<String, ConflictRule> byName = new LinkedHashMap<>();
+        byName.put("siblings", ConflictRule.SIBLINGS);
+        byName.put("last-writer", ConflictRule.LAST_WRITER);
+        return byName;
     }
 
     private static Map<String, ReplicationProtocol> protocols() {
-        Map<String, ReplicationProtocol> words = new LinkedHashMap<>();
+        Map<String, ReplicationProtocol> byName = new LinkedHashMap<>();
         for (ReplicationProtocol protocol : ReplicationProtocol.values()) {
-            words.put(protocol.word(), protocol);
+            byName.put(protocol.settingName(), protocol);
         }
-        return words;
+        return byName;
     }
 
     private static Map<String, CommitProtocol> commits() {
-        Map<String, CommitProtocol> words = new LinkedHashMap<>();
+        Map<String, CommitProtocol> byName = new LinkedHashMap<>();
         for (CommitProtocol commit : CommitProtocol.values()) {
-            words.put(commit.word(), commit);
+            byName.put(commit.settingName(), commit);
         }
-        return words;
+        return byName;
     }
 
     private static Map<String, ReadRepair> repairs() {
-        Map<String, ReadRepair> words = new LinkedHashMap<>();
-        words.put("blocking", ReadRepair.BLOCKING);
-        words.put("async", ReadRepair.ASYNC);
-        words.put("off", ReadRepair.OFF);
-        return words;
+        Map<String, ReadRepair> byName = new LinkedHashMap<>();
+        byName.put("blocking", ReadRepair.BLOCKING);
+        byName.put("async", ReadRepair.ASYNC);
+        byName.put("off", ReadRepair.OFF);
+        return byName;
     }
 
     private static Map<String, Boolean> switches() {
-        Map<String, Boolean> words = new LinkedHashMap<>();
-        words.put("on", true);
-        words.put("off", false);
-        return words;
+        Map<String, Boolean> byName = new LinkedHashMap<>();
+        byName.put("on", true);
+        byName.put("off", false);
+        return byName;
     }
 
     private static Map<String, Boolean> durabilities() {
-        Map<String, Boolean> words = new LinkedHashMap<>();
-        words.put("fsync", true);
-        words.put("os", false);
-        return words;
+        Map<String, Boolean> byName = new LinkedHashMap<>();
+        byName.put("fsync", true);
+        byName.put("os", false);
+        return byName;
     }
 }

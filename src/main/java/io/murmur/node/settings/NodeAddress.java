@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeAddress(String name, String host, int port) {
 
     /// The description of an entry in `murmur.cluster.nodes`, for use in error messages.
-    public static final String FORM =
+    public static final String FORMAT_DESCRIPTION =
             "\"name=host:port\": a name of letters, digits, dots, dashes and underscores, a host"
                     + " name or IPv4 address, a port from 1 to 65535";
 
@@ -31,7 +31,7 @@ public record NodeAddress(String name, String host, int port) {
     }
 
     /// Returns whether both nodes have the same address, ignoring case and a trailing dot in the host name.
-    boolean isAt(NodeAddress other) {
+    boolean hasSameAddress(NodeAddress other) {
         return HostName.canonical(target()).equals(HostName.canonical(other.target()));
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 ///
 /// @param address this node's entry among the configured nodes
 /// @param bindHost the address on which the node's servers listen
-/// @param bindIsChosen whether `bindHost` is set explicitly
+/// @param isBindHostSet whether `bindHost` is set explicitly
 /// @param redisPort the port for Redis Cluster clients, or 0 for any free port
 /// @param singlePort the plain port, for clients that do not support Redis Cluster
 /// @param httpPort the port of the HTTP server, or 0 for any free port
@@ -17,7 +17,7 @@ import java.nio.file.Path;
 public record NodePlace(
         NodeAddress address,
         String bindHost,
-        boolean bindIsChosen,
+        boolean isBindHostSet,
         int redisPort,
         RedisServerSettings.SinglePort singlePort,
         int httpPort,

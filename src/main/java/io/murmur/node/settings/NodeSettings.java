@@ -80,7 +80,7 @@ public record NodeSettings(
         List<String> warnings) {
 
     /// The environment variables that must all be set if the configuration file is empty.
-    private static final List<String> REQUIRED =
+    private static final List<String> REQUIRED_VARIABLES =
             List.of("MURMUR_NODE_NAME", "MURMUR_NODE_DATA", "MURMUR_CLUSTER_NODES");
 
     public NodeSettings {
@@ -94,7 +94,7 @@ public record NodeSettings(
         List<String> warnings = new ArrayList<>();
         if (content.isEmpty()) {
             String emptyFileMessage = ConfigurationFile.emptyFileMessage(file);
-            if (!environment.keySet().containsAll(REQUIRED)) {
+            if (!environment.keySet().containsAll(REQUIRED_VARIABLES)) {
                 throw new BadSettings(
                         List.of(emptyFileMessage + ". A node needs at least murmur.node.name, murmur.node.data,"
                                 + " murmur.cluster.nodes and its security settings"));
@@ -111,29 +111,29 @@ public record NodeSettings(
 
     /// Returns these settings with their limits reduced to fit the number of files that the process may open. Adds a
     /// warning if a connection limit is lowered.
-    public NodeSettings within(OpenFiles.Allowance files) {
-        int nodes = cluster.addresses().size();
-        OpenFiles shares = OpenFiles.of(files.free(), nodes, redis.connectionsMax(), http.connectionsMax());
+    public NodeSettings fittedTo(OpenFiles.Allowance allowance) {
+        int nodeCount = cluster.addresses().size();
+        OpenFiles budget = OpenFiles.of(allowance.free(), nodeCount, redis.connectionsMax(), http.connectionsMax());
         List<String> allWarnings = new ArrayList<>(warnings);
-        if (shares.redisConnections() < redis.connectionsMax() || shares.httpConnections() < http.connectionsMax()) {
-            allWarnings.add("this process may have " + files.limit() + " files open: it accepts "
-                    + shares.redisConnections()
+        if (budget.redisConnections() < redis.connectionsMax() || budget.httpConnections() < http.connectionsMax()) {
+            allWarnings.add("this process may have " + allowance.limit() + " files open: it accepts "
+                    + budget.redisConnections()
                     + " client connections instead of " + redis.connectionsMax()
-                    + " (murmur.redis.connections-max), and " + shares.httpConnections()
+                    + " (murmur.redis.connections-max), and " + budget.httpConnections()
                     + " HTTP connections instead of "
                     + http.connectionsMax() + " (murmur.http.connections-max). To allow all of them, raise the limit"
                     + " (ulimit -n, LimitNOFILE of systemd) to "
-                    + (files.open() + OpenFiles.needed(nodes, redis.connectionsMax(), http.connectionsMax())));
+                    + (allowance.open() + OpenFiles.descriptorsNeeded(nodeCount, redis.connectionsMax(), http.connectionsMax())));
         }
         return new NodeSettings(
                 place,
                 cluster,
                 namespaces,
                 access,
-                redis.withConnectionsMax(shares.redisConnections()),
+                redis.withConnectionsMax(budget.redisConnections()),
                 commands,
                 new HttpServerSettings(
-                        http.bindHost(), http.port(), shares.httpConnections(), http.idleMillis(), http.browserHosts()),
+                        http.bindHost(), http.port(), budget.httpConnections(), http.idleMillis(), http.browserHosts()),
                 tls,
                 protection,
                 new StorageSettings(
@@ -142,7 +142,7 @@ public record NodeSettings(
                         storage.logBytesMax(),
                         storage.reserveBytes(),
                         storage.queueMax(),
-                        shares.tables()),
+                        budget.tables()),
                 lanes,
                 replica,
                 replicaActors,
@@ -156,14 +156,14 @@ public record NodeSettings(
                 bootstrap,
                 log,
                 shutdown,
-                PekkoSettings.withChannels(pekko, shares.channels()),
+                PekkoSettings.withChannelLimit(pekko, budget.channels()),
                 allWarnings);
     }
 
     private static NodeSettings read(
-            Config overrides, Path base, Map<String, String> environment, Problems problems, List<String> warnings)
+            Config overrides, Path baseDirectory, Map<String, String> environment, Problems problems, List<String> warnings)
             throws BadSettings {
         Config complete = ConfigurationFile.complete(overrides, environment, problems);
-        return new SettingsReader(complete, base, problems).finish(warnings);
+        return new SettingsReader(complete, baseDirectory, problems).readAll(warnings);
     }
 }

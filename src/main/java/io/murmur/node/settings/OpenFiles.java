@@ -20,9 +20,9 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
 
     private static final long UNLIMITED = Long.MAX_VALUE;
 
-    private static final Path LIMITS = Path.of("/proc/self/limits");
-    private static final Path OPEN = Path.of("/proc/self/fd");
-    private static final String LINE = "Max open files";
+    private static final Path LIMITS_FILE = Path.of("/proc/self/limits");
+    private static final Path DESCRIPTORS_DIRECTORY = Path.of("/proc/self/fd");
+    private static final String LIMIT_LINE_PREFIX = "Max open files";
 
     /// The descriptors reserved for the database's log, manifest and lock, for selectors, and for files that the JVM
     /// opens later.
@@ -46,10 +46,10 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     public record Allowance(long limit, int open) {
 
         /// Returns the allowance of this process.
-        public static Allowance own() {
+        public static Allowance ofThisProcess() {
             try {
-                return Files.isReadable(LIMITS)
-                        ? new Allowance(parse(Files.readAllLines(LIMITS)), countOpen())
+                return Files.isReadable(LIMITS_FILE)
+                        ? new Allowance(parseLimit(Files.readAllLines(LIMITS_FILE)), countOpen())
                         : new Allowance(UNLIMITED, 0);
             } catch (IOException unreadable) {
                 return new Allowance(UNLIMITED, 0);
@@ -57,7 +57,7 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
         }
 
         private static int countOpen() throws IOException {
-            try (Stream<Path> open = Files.list(OPEN)) {
+            try (Stream<Path> open = Files.list(DESCRIPTORS_DIRECTORY)) {
                 return (int) open.count();
             }
         }
@@ -74,17 +74,17 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     /// @param redisMax the configured limit for Redis clients
     /// @param httpMax the configured limit for HTTP clients
     public static OpenFiles of(long free, int nodes, int redisMax, int httpMax) {
-        int betweenNodes = nodes * PER_NODE;
-        long rest = Math.max(0, free - RESERVED_PERMANENT - RESERVED_TEMPORARY - betweenNodes);
+        int nodeConnections = nodes * PER_NODE;
+        long available = Math.max(0, free - RESERVED_PERMANENT - RESERVED_TEMPORARY - nodeConnections);
         // The database gets a quarter, HTTP an eighth, and Redis clients the rest, each within its bounds.
-        int tables = Math.clamp(rest / 4, TABLES_MIN, TABLES_MAX);
-        int http = Math.clamp(rest / 8, 1, httpMax);
-        int redis = Math.clamp(rest - tables - http, 1, redisMax);
-        return new OpenFiles(redis, http, tables, http + betweenNodes + RESERVED_TEMPORARY);
+        int tables = Math.clamp(available / 4, TABLES_MIN, TABLES_MAX);
+        int http = Math.clamp(available / 8, 1, httpMax);
+        int redis = Math.clamp(available - tables - http, 1, redisMax);
+        return new OpenFiles(redis, http, tables, http + nodeConnections + RESERVED_TEMPORARY);
     }
 
     /// Returns how many free descriptors all configured limits need together.
-    public static long needed(int nodes, int redisMax, int httpMax) {
+    public static long descriptorsNeeded(int nodes, int redisMax, int httpMax) {
         // HTTP gets an eighth of the descriptors, so its full limit needs eight times as many.
         return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax)
                 + RESERVED_PERMANENT
@@ -92,12 +92,12 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
                 + (long) nodes * PER_NODE;
     }
 
-    static long parse(List<String> lines) {
+    static long parseLimit(List<String> lines) {
         for (String line : lines) {
-            if (line.startsWith(LINE)) {
+            if (line.startsWith(LIMIT_LINE_PREFIX)) {
                 // The line has the form "Max open files  1024  4096  files". The first number is the soft limit.
-                String soft = line.substring(LINE.length()).strip().split("\\s+", 2)[0];
-                return soft.equals("unlimited") ? UNLIMITED : Long.parseLong(soft);
+                String softLimit = line.substring(LIMIT_LINE_PREFIX.length()).strip().split("\\s+", 2)[0];
+                return softLimit.equals("unlimited") ? UNLIMITED : Long.parseLong(softLimit);
             }
         }
         return UNLIMITED;

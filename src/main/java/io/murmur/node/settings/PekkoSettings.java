@@ -46,20 +46,20 @@ public final class PekkoSettings {
             derived.put(artery + "transport", "tls-tcp");
         }
         derived.put(READER_DISPATCHER + ".thread-pool-executor.fixed-pool-size", readers);
-        Config result = ConfigFactory.parseMap(derived, "from other keys of murmur");
-        return result.withFallback(config)
-                .withFallback(needed())
+        Config derivedConfig = ConfigFactory.parseMap(derived, "from other keys of murmur");
+        return derivedConfig.withFallback(config)
+                .withFallback(requiredConfig())
                 .withFallback(ConfigFactory.defaultReference(PekkoSettings.class.getClassLoader()));
     }
 
     /// Returns `complete` with a limit for the number of connections. Pekko closes connections beyond the limit.
-    static Config withChannels(Config complete, int channels) {
+    static Config withChannelLimit(Config complete, int channels) {
         return complete.withValue("pekko.io.tcp.max-channels", ConfigValueFactory.fromAnyRef(channels));
     }
 
     /// Returns the configuration that every actor system of Murmur needs, regardless of the settings. Tests also use
     /// it.
-    public static Config needed() {
+    public static Config requiredConfig() {
         return ConfigFactory.parseResources(PekkoSettings.class, "pekko.conf");
     }
 }

@@ -21,12 +21,12 @@ final class RedisReader {
     private static final long MINUTE = 60 * SECOND;
     private static final long DAY = 24 * 60 * MINUTE;
 
-    private static final String VALUE = "value-bytes-max";
-    private static final String REQUEST = "request-bytes-max";
-    private static final String ARGUMENTS = "arguments-max";
-    private static final String TOTAL = "total-bytes-max";
+    private static final String VALUE_BYTES_KEY = "value-bytes-max";
+    private static final String REQUEST_BYTES_KEY = "request-bytes-max";
+    private static final String ARGUMENTS_KEY = "arguments-max";
+    private static final String TOTAL_BYTES_KEY = "total-bytes-max";
     /// The number of values of the maximum size that the server must be able to hold at the same time.
-    private static final int VALUES_AT_ONCE = 8;
+    private static final int CONCURRENT_VALUES_MIN = 8;
     private static final long DEFAULT_REQUEST_BYTES = 20 * MIB;
 
     private RedisReader() {}
@@ -37,50 +37,50 @@ final class RedisReader {
     /// @param messageBytesMax the maximum size of a message between nodes. A message must have space for a value
     ///     and one sibling.
     static @Nullable RedisServerSettings read(ConfigReader redis, NodePlace place, long messageBytesMax) {
-        int before = redis.problems().count();
+        int problemsBefore = redis.problems().count();
         long heapBytes = Runtime.getRuntime().maxMemory();
-        long totalBytesMax = redis.valueOf(TOTAL) == null
-                ? RedisServerSettings.totalBytesInHeapOf(heapBytes)
-                : redis.size(TOTAL, 64 * KIB, 4 * TIB);
-        long commandTimeout = redis.millis("command-timeout", 1, 10 * MINUTE);
-        long slowThreshold = redis.millis("slow-threshold", 0, 10 * MINUTE);
-        long stallTimeout = redis.millis("stall-timeout", 100, DAY);
+        long totalBytesMax = redis.valueOf(TOTAL_BYTES_KEY) == null
+                ? RedisServerSettings.defaultTotalBytesForHeap(heapBytes)
+                : redis.size(TOTAL_BYTES_KEY, 64 * KIB, 4 * TIB);
+        long commandTimeoutMillis = redis.millis("command-timeout", 1, 10 * MINUTE);
+        long slowThresholdMillis = redis.millis("slow-threshold", 0, 10 * MINUTE);
+        long stallTimeoutMillis = redis.millis("stall-timeout", 100, DAY);
         try {
             int keyBytesMax = (int) redis.size("key-bytes-max", 64, 64 * KIB);
             RedisServerSettings.Pipeline pipeline = pipeline(redis.at("pipeline"));
-            long requestBytesMax = redis.valueOf(REQUEST) == null
+            long requestBytesMax = redis.valueOf(REQUEST_BYTES_KEY) == null
                     ? Math.min(DEFAULT_REQUEST_BYTES, pipeline.bytesHard())
-                    : redis.size(REQUEST, 128, GIB);
+                    : redis.size(REQUEST_BYTES_KEY, 128, GIB);
             // The largest value that the other limits allow: it must fit into a request with its key, twice into a
             // message between nodes, and several times into the server's total.
             long capacityBytes = Math.min(
-                    Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2), totalBytesMax / VALUES_AT_ONCE);
+                    Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2), totalBytesMax / CONCURRENT_VALUES_MIN);
             RedisServerSettings settings = new RedisServerSettings(
                     place.bindHost(),
                     place.redisPort(),
                     place.singlePort(),
-                    sentinelNames(redis),
+                    readSentinelNames(redis),
                     redis.integer("threads", 1, 256),
                     redis.integer("connections-max", 1, 1_000_000),
                     redis.integer("backlog", 1, 65_535),
                     keyBytesMax,
-                    value(redis, capacityBytes),
+                    readValueLimit(redis, capacityBytes),
                     requestBytesMax,
-                    redis.valueOf(ARGUMENTS) == null
-                            ? ArgumentLimit.inHeapOf(heapBytes)
-                            : ArgumentLimit.of(redis.integer(ARGUMENTS, 16, 1 << 20)),
+                    redis.valueOf(ARGUMENTS_KEY) == null
+                            ? ArgumentLimit.defaultForHeap(heapBytes)
+                            : ArgumentLimit.of(redis.integer(ARGUMENTS_KEY, 16, 1 << 20)),
                     pipeline,
                     totalBytesMax,
-                    commandTimeout,
-                    stallTimeout,
-                    slowThreshold,
+                    commandTimeoutMillis,
+                    stallTimeoutMillis,
+                    slowThresholdMillis,
                     pubsub(redis.at("pubsub")),
                     redis.size("tracking-bytes-max", 64 * KIB, TIB));
-            return redis.problems().count() == before ? settings : null;
+            return redis.problems().count() == problemsBefore ? settings : null;
         } catch (IllegalArgumentException e) {
             // The values contradict each other. If a value was already rejected, the default that replaced it may be
             // the cause, so report nothing more.
-            if (redis.problems().count() == before) {
+            if (redis.problems().count() == problemsBefore) {
                 redis.problems().add(String.valueOf(e.getMessage()));
             }
             return null;
@@ -89,20 +89,20 @@ final class RedisReader {
 
     /// Reads the master names for Sentinel clients. A name must not contain spaces, because clients split Sentinel's
     /// announcements at spaces.
-    private static List<String> sentinelNames(ConfigReader redis) {
+    private static List<String> readSentinelNames(ConfigReader redis) {
         String key = "sentinel-names";
         String allowed = "a list of names, each of 1 to 256 printable ASCII characters without spaces";
         List<String> names = redis.texts(key, allowed);
         if (!names.stream().allMatch(name -> name.matches("[!-~]{1,256}"))) {
-            redis.refuse(key, allowed);
+            redis.reject(key, allowed);
         }
         return names.stream().distinct().toList();
     }
 
-    private static ValueLimit value(ConfigReader redis, long capacityBytes) {
-        return redis.valueOf(VALUE) == null
-                ? ValueLimit.inHeapOf(Runtime.getRuntime().maxMemory(), capacityBytes)
-                : new ValueLimit((int) redis.size(VALUE, 64, 512 * MIB), true);
+    private static ValueLimit readValueLimit(ConfigReader redis, long capacityBytes) {
+        return redis.valueOf(VALUE_BYTES_KEY) == null
+                ? ValueLimit.defaultForHeap(Runtime.getRuntime().maxMemory(), capacityBytes)
+                : new ValueLimit((int) redis.size(VALUE_BYTES_KEY, 64, 512 * MIB), true);
     }
 
     private static RedisServerSettings.Pipeline pipeline(ConfigReader pipeline) {
@@ -122,7 +122,7 @@ final class RedisReader {
         try {
             events = EventClasses.parse(pubsub.textOrEmpty(key, allowed));
         } catch (MalformedBytes _) {
-            pubsub.refuse(key, allowed);
+            pubsub.reject(key, allowed);
         }
         return new BrokerSettings(
                 events,

@@ -41,36 +41,36 @@ final class SettingsReader {
 
     private final Config config;
     private final Problems problems;
-    private final ConfigReader all;
-    private final Path base;
+    private final ConfigReader murmurConfig;
+    private final Path baseDirectory;
 
     /// @param complete a configuration in which every key of `reference.conf` is set
-    /// @param base the directory against which relative paths are resolved
-    SettingsReader(Config complete, Path base, Problems problems) {
-        this.base = base;
-        this.config = filled(complete);
+    /// @param baseDirectory the directory against which relative paths are resolved
+    SettingsReader(Config complete, Path baseDirectory, Problems problems) {
+        this.baseDirectory = baseDirectory;
+        this.config = withInheritedValues(complete);
         this.problems = problems;
-        this.all =
+        this.murmurConfig =
                 ConfigReader.of(config, ConfigurationFile.reference(), problems).at(ConfigurationFile.ROOT);
     }
 
     /// Fills in the values that a named namespace omits from the default namespace.
-    private static Config filled(Config complete) {
+    private static Config withInheritedValues(Config complete) {
         Config namespaces = complete.getConfig(NAMESPACES);
-        Config fallback = namespaces.getConfig(NamespaceReader.DEFAULT);
+        Config defaults = namespaces.getConfig(NamespaceReader.DEFAULT);
         Config result = complete;
         for (String name : namespaces.root().keySet()) {
             String key = ConfigUtil.joinPath(name);
-            Config own = namespaces.getConfig(key);
-            Config whole = own.withFallback(fallback);
-            Map<String, Object> values = whole.root().unwrapped();
+            Config configured = namespaces.getConfig(key);
+            Config merged = configured.withFallback(defaults);
+            Map<String, Object> values = merged.root().unwrapped();
             // A namespace that cannot have a commit protocol must not inherit one.
-            if (!own.hasPathOrNull(NamespaceReader.COMMIT)
+            if (!configured.hasPathOrNull(NamespaceReader.COMMIT)
                     && !NamespaceReader.mayCommit(values.get("protocol"), values.get("together"))) {
-                whole = whole.withValue(
-                        NamespaceReader.COMMIT, ConfigValueFactory.fromAnyRef(CommitProtocol.OFF.word()));
+                merged = merged.withValue(
+                        NamespaceReader.COMMIT, ConfigValueFactory.fromAnyRef(CommitProtocol.OFF.settingName()));
             }
-            result = result.withValue(NAMESPACES + "." + key, whole.root());
+            result = result.withValue(NAMESPACES + "." + key, merged.root());
         }
         return result;
     }
@@ -85,20 +85,20 @@ final class SettingsReader {
     /// Returns the settings, or throws an exception with all problems.
     ///
     /// @param earlierWarnings warnings about the configuration as a whole
-    NodeSettings finish(List<String> earlierWarnings) throws BadSettings {
-        ClusterReader nodes = new ClusterReader(all, base);
-        NodePlace place = nodes.place();
-        int replicas = nodes.replicas();
-        var namespaces = NamespaceReader.read(all.at("namespaces"), namedNamespaces(), replicas);
-        ClusterSettings cluster = nodes.cluster(replicas, namespaces.canonical());
-        TransferLimits transfer = TransferReader.read(all.at("transfer"));
+    NodeSettings readAll(List<String> earlierWarnings) throws BadSettings {
+        ClusterReader clusterReader = new ClusterReader(murmurConfig, baseDirectory);
+        NodePlace place = clusterReader.readPlace();
+        int replicas = clusterReader.replicas();
+        var namespaces = NamespaceReader.read(murmurConfig.at("namespaces"), namedNamespaces(), replicas);
+        ClusterSettings cluster = clusterReader.cluster(replicas, namespaces.canonical());
+        TransferLimits transfer = TransferReader.read(murmurConfig.at("transfer"));
         long messageBytesMax = transfer == null ? TransferLimits.DEFAULT.messageBytesMax() : transfer.messageBytesMax();
-        RedisServerSettings redis = RedisReader.read(all.at("redis"), place, messageBytesMax);
-        AccessSettings access = AccessReader.read(all.at("access"));
-        LimitReader limits = new LimitReader(all);
+        RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, messageBytesMax);
+        AccessSettings access = AccessReader.read(murmurConfig.at("access"));
+        LimitReader limits = new LimitReader(murmurConfig);
         HttpServerSettings http = limits.http(place);
         WorkLimits commands = limits.commands();
-        TlsSettings tls = TlsReader.read(all.at("tls"), base);
+        TlsSettings tls = TlsReader.read(murmurConfig.at("tls"), baseDirectory);
         StorageSettings storage = limits.storage();
         int lanes = limits.lanes();
         ReplicaActorSettings replicaActors = limits.replicaActors();
@@ -129,7 +129,7 @@ final class SettingsReader {
                 commands,
                 Objects.requireNonNull(http),
                 tls,
-                ProtectionSettings.read(all, access, tls),
+                ProtectionSettings.read(murmurConfig, access, tls),
                 storage,
                 lanes,
                 replica,

@@ -24,27 +24,27 @@ final class TlsReader {
     private static final String CLIENT_CERTIFICATES = "client-certificates";
     private static final String NODES = "nodes";
     private static final String EXPIRY_WARNING = "expiry-warning";
-    private static final long EXPIRY_WARNING_MAX = Duration.ofDays(3650).toMillis();
+    private static final long EXPIRY_WARNING_MILLIS_MAX = Duration.ofDays(3650).toMillis();
     private static final Map<String, TlsMode> MODES = modes();
 
     private final ConfigReader tls;
-    private final Path base;
+    private final Path baseDirectory;
 
-    private TlsReader(ConfigReader tls, Path base) {
+    private TlsReader(ConfigReader tls, Path baseDirectory) {
         this.tls = tls;
-        this.base = base;
+        this.baseDirectory = baseDirectory;
     }
 
     /// Reads the settings. The result must not be used if problems were recorded.
     ///
     /// @param tls the settings below `murmur.tls`
-    /// @param base the directory against which relative paths are resolved
-    static TlsSettings read(ConfigReader tls, Path base) {
-        return new TlsReader(tls, base).settings();
+    /// @param baseDirectory the directory against which relative paths are resolved
+    static TlsSettings read(ConfigReader tls, Path baseDirectory) {
+        return new TlsReader(tls, baseDirectory).readAll();
     }
 
-    private TlsSettings settings() {
-        int before = tls.problems().count();
+    private TlsSettings readAll() {
+        int problemsBefore = tls.problems().count();
         Path certificate = path(CERTIFICATE);
         Path key = path(KEY);
         KeyPassword password = password();
@@ -52,19 +52,19 @@ final class TlsReader {
         TlsMode clients = tls.choice(CLIENTS, MODES);
         TlsMode clientCertificates = tls.choice(CLIENT_CERTIFICATES, MODES);
         TlsMode nodes = tls.choice(NODES, MODES);
-        Duration expiryWarning = Duration.ofMillis(tls.millis(EXPIRY_WARNING, 0, EXPIRY_WARNING_MAX));
-        if (tls.problems().count() > before) {
+        Duration expiryWarning = Duration.ofMillis(tls.millis(EXPIRY_WARNING, 0, EXPIRY_WARNING_MILLIS_MAX));
+        if (tls.problems().count() > problemsBefore) {
             return TlsSettings.OFF;
         }
-        boolean isOn = clients != TlsMode.OFF || nodes != TlsMode.OFF;
+        boolean usesTls = clients != TlsMode.OFF || nodes != TlsMode.OFF;
         // A certificate and its key are useful only together, so each requires the other.
-        require(CERTIFICATE, certificate, isOn || key != null);
-        require(KEY, key, isOn || certificate != null);
-        require(AUTHORITIES, authorities, clientCertificates != TlsMode.OFF || nodes != TlsMode.OFF);
+        requirePathIf(CERTIFICATE, certificate, usesTls || key != null);
+        requirePathIf(KEY, key, usesTls || certificate != null);
+        requirePathIf(AUTHORITIES, authorities, clientCertificates != TlsMode.OFF || nodes != TlsMode.OFF);
         if (clientCertificates != TlsMode.OFF && clients == TlsMode.OFF) {
-            tls.refuse(CLIENT_CERTIFICATES, "off, or murmur.tls.clients on: only TLS carries certificates");
+            tls.reject(CLIENT_CERTIFICATES, "off, or murmur.tls.clients on: only TLS carries certificates");
         }
-        return tls.problems().count() > before
+        return tls.problems().count() > problemsBefore
                 ? TlsSettings.OFF
                 : new TlsSettings(
                         new TlsFiles(certificate, key, authorities, password),
@@ -80,18 +80,18 @@ final class TlsReader {
             return new KeyPassword(null, file);
         }
         if (file != null) {
-            tls.refuse(KEY_PASSWORD_FILE, "left out, as murmur.tls." + KEY_PASSWORD + " is set, too");
+            tls.reject(KEY_PASSWORD_FILE, "left out, as murmur.tls." + KEY_PASSWORD + " is set, too");
         }
         return new KeyPassword(tls.text(KEY_PASSWORD, "the password of the key"), null);
     }
 
-    private void require(String key, @Nullable Path path, boolean isNeeded) {
+    private void requirePathIf(String key, @Nullable Path path, boolean isNeeded) {
         if (isNeeded && path == null) {
-            tls.refuse(key, allowed(key) + ", as the rest of murmur.tls needs it");
+            tls.reject(key, describeAllowed(key) + ", as the rest of murmur.tls needs it");
         }
     }
 
-    private static String allowed(String key) {
+    private static String describeAllowed(String key) {
         return key.equals(KEY_PASSWORD_FILE)
                 ? "a file that holds only the password of the key"
                 : "the PEM file of the " + key;
@@ -101,27 +101,27 @@ final class TlsReader {
         if (tls.valueOf(key) == null) {
             return null;
         }
-        String text = tls.text(key, allowed(key));
-        String flaw = DataLocation.flaw(text);
-        if (flaw != null) {
-            tls.refuse(key, allowed(key) + ", " + flaw);
+        String text = tls.text(key, describeAllowed(key));
+        String problem = DataLocation.expansionProblem(text);
+        if (problem != null) {
+            tls.reject(key, describeAllowed(key) + ", " + problem);
         }
         try {
-            return base.resolve(text).toAbsolutePath().normalize();
+            return baseDirectory.resolve(text).toAbsolutePath().normalize();
         } catch (InvalidPathException e) {
-            tls.refuse(
+            tls.reject(
                     key,
-                    allowed(key)
+                    describeAllowed(key)
                             + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
             return null;
         }
     }
 
     private static Map<String, TlsMode> modes() {
-        Map<String, TlsMode> words = new LinkedHashMap<>();
-        words.put("off", TlsMode.OFF);
-        words.put("optional", TlsMode.OPTIONAL);
-        words.put("required", TlsMode.REQUIRED);
-        return words;
+        Map<String, TlsMode> byName = new LinkedHashMap<>();
+        byName.put("off", TlsMode.OFF);
+        byName.put("optional", TlsMode.OPTIONAL);
+        byName.put("required", TlsMode.REQUIRED);
+        return byName;
     }
 }

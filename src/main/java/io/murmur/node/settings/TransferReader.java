@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class TransferReader {
 
     private static final long MIB = 1L << 20;
-    private static final String MESSAGE = "message-bytes-max";
-    private static final String PER_PEER = "bytes-per-peer-max";
+    private static final String MESSAGE_BYTES_KEY = "message-bytes-max";
+    private static final String BYTES_PER_PEER_KEY = "bytes-per-peer-max";
     /// The lower bound for the default of `bytes-per-peer-max`. Earlier versions used this value on every node that
     /// did not configure the limit.
     private static final long DEFAULT_MESSAGE_BYTES_MIN = 16 * MIB;
@@ -36,7 +36,7 @@ final class TransferReader {
     }
 
     private @Nullable TransferLimits readAll() {
-        int before = transfer.problems().count();
+        int problemsBefore = transfer.problems().count();
         int pieceBytes = (int) transfer.size("piece-bytes", KIB, MIB);
         int waitingPerPeerMax = transfer.integer("waiting-per-peer-max", 1, 1 << 20);
         int endedMax = transfer.integer("ended-max", 1, 1 << 24);
@@ -47,14 +47,14 @@ final class TransferReader {
         if (outgoing == null
                 || incoming == null
                 || timeouts == null
-                || transfer.problems().count() > before) {
+                || transfer.problems().count() > problemsBefore) {
             return null;
         }
         // By default, a message is no larger than what one peer may have in transfer in either direction.
-        int messageBytesMax = transfer.valueOf(MESSAGE) == null
+        int messageBytesMax = transfer.valueOf(MESSAGE_BYTES_KEY) == null
                 ? (int) Math.min(
                         DEFAULT_MESSAGE_BYTES, Math.min(outgoing.bytesPerPeerMax(), incoming.bytesPerPeerMax()))
-                : (int) transfer.size(MESSAGE, KIB, GIB);
+                : (int) transfer.size(MESSAGE_BYTES_KEY, KIB, GIB);
         try {
             return new TransferLimits(
                     pieceBytes, messageBytesMax, credit, outgoing, incoming, waitingPerPeerMax, endedMax, timeouts);
@@ -71,39 +71,39 @@ final class TransferReader {
     }
 
     private static TransferLimits.@Nullable MemoryLimits capacity(ConfigReader capacity) {
-        int before = capacity.problems().count();
+        int problemsBefore = capacity.problems().count();
         long bytesMax = capacity.size("bytes-max", 1, TIB);
-        long bytesPerPeerMax = capacity.valueOf(PER_PEER) == null
+        long bytesPerPeerMax = capacity.valueOf(BYTES_PER_PEER_KEY) == null
                 ? Math.max(DEFAULT_MESSAGE_BYTES_MIN, Math.min(DEFAULT_MESSAGE_BYTES, bytesMax))
-                : capacity.size(PER_PEER, 1, TIB);
+                : capacity.size(BYTES_PER_PEER_KEY, 1, TIB);
         int transfersMax = capacity.integer("transfers-max", 1, 1 << 20);
         int transfersPerPeerMax = capacity.integer("transfers-per-peer-max", 1, 1 << 20);
         if (bytesMax < bytesPerPeerMax) {
-            capacity.refuse("bytes-max", "at least " + capacity.pathOf(PER_PEER));
+            capacity.reject("bytes-max", "at least " + capacity.pathOf(BYTES_PER_PEER_KEY));
         }
         if (transfersMax < transfersPerPeerMax) {
-            capacity.refuse("transfers-max", "at least " + capacity.pathOf("transfers-per-peer-max"));
+            capacity.reject("transfers-max", "at least " + capacity.pathOf("transfers-per-peer-max"));
         }
-        return capacity.problems().count() > before
+        return capacity.problems().count() > problemsBefore
                 ? null
                 : new TransferLimits.MemoryLimits(bytesMax, bytesPerPeerMax, transfersMax, transfersPerPeerMax);
     }
 
     private static TransferLimits.@Nullable Timeouts timeouts(ConfigReader timeoutConfig) {
-        int before = timeoutConfig.problems().count();
-        long resend = timeoutConfig.millis("resend-interval", 1, MINUTE);
+        int problemsBefore = timeoutConfig.problems().count();
+        long resendMillis = timeoutConfig.millis("resend-interval", 1, MINUTE);
         int attemptsMax = timeoutConfig.integer("attempts-max", 1, 1_000);
-        long lifetimeMax = timeoutConfig.millis("lifetime-max", 1, HOUR);
-        long silence = timeoutConfig.millis("silence-timeout", 1, HOUR);
-        if (lifetimeMax < resend) {
-            timeoutConfig.refuse("lifetime-max", "at least " + timeoutConfig.pathOf("resend-interval"));
+        long lifetimeMaxMillis = timeoutConfig.millis("lifetime-max", 1, HOUR);
+        long silenceMillis = timeoutConfig.millis("silence-timeout", 1, HOUR);
+        if (lifetimeMaxMillis < resendMillis) {
+            timeoutConfig.reject("lifetime-max", "at least " + timeoutConfig.pathOf("resend-interval"));
         }
         // Resends back off up to `BACKOFF_MAX` intervals. The timeout must cover two of the longest pauses.
-        if (silence < 2 * TransferLimits.Timeouts.BACKOFF_MAX * resend) {
-            timeoutConfig.refuse("silence-timeout", "at least 16 times " + timeoutConfig.pathOf("resend-interval"));
+        if (silenceMillis < 2 * TransferLimits.Timeouts.BACKOFF_MAX * resendMillis) {
+            timeoutConfig.reject("silence-timeout", "at least 16 times " + timeoutConfig.pathOf("resend-interval"));
         }
-        return timeoutConfig.problems().count() > before
+        return timeoutConfig.problems().count() > problemsBefore
                 ? null
-                : new TransferLimits.Timeouts(resend, attemptsMax, lifetimeMax, silence);
+                : new TransferLimits.Timeouts(resendMillis, attemptsMax, lifetimeMaxMillis, silenceMillis);
     }
 }

@@ -34,27 +34,27 @@ public final class AddressBook {
     private static final long PRECEDENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// The address from which a member sent its last heartbeat, and the time of that heartbeat.
-    private record Heard(NodeAddress address, long nanos) {}
+    private record ReportedAddress(NodeAddress address, long nanos) {}
 
     private final ClusterSettings configured;
-    private final NodeAddress own;
+    private final NodeAddress ownAddress;
     private final Addresses byName;
     private final PeerAddresses peerAddresses;
     private final @Nullable NodeTls tls;
-    private final Map<NodeId, Heard> heard = new TreeMap<>();
+    private final Map<NodeId, ReportedAddress> reportedAddresses = new TreeMap<>();
 
     private @Nullable FormedCluster epoch;
     private volatile boolean isRelocated;
     private volatile ClusterSettings current;
 
-    /// @param own the address of this node
+    /// @param ownAddress the address of this node
     /// @param peerAddresses the addresses for Pekko remoting, which this class keeps up to date
     /// @param tls the TLS setup, whose trusted hosts this class keeps up to date. Null if connections between nodes
     ///     are not encrypted.
     public AddressBook(
-            ClusterSettings configured, NodeAddress own, PeerAddresses peerAddresses, @Nullable NodeTls tls) {
+            ClusterSettings configured, NodeAddress ownAddress, PeerAddresses peerAddresses, @Nullable NodeTls tls) {
         this.configured = configured;
-        this.own = own;
+        this.ownAddress = ownAddress;
         this.current = configured;
         this.byName = new Addresses(configured.targets());
         this.peerAddresses = peerAddresses;
@@ -62,67 +62,67 @@ public final class AddressBook {
     }
 
     /// Updates the addresses for a new epoch.
-    public synchronized void follow(FormedCluster formed) {
-        FormedCluster before = epoch;
+    public synchronized void applyEpoch(FormedCluster formed) {
+        FormedCluster previous = epoch;
         epoch = formed;
-        FormedCluster.Member self = formed.member(own.name());
+        FormedCluster.Member self = formed.member(ownAddress.name());
         // A node can become relocated only with its first epoch. It stays relocated until an epoch records its
         // address.
-        isRelocated = (before == null || isRelocated)
+        isRelocated = (previous == null || isRelocated)
                 && formed.epoch() > 1
                 && self != null
-                && !isSame(self.address(), own.target());
-        if (before != null) {
+                && !isSameAddress(self.address(), ownAddress.target());
+        if (previous != null) {
             // An address that the new epoch changes overrides what the member has reported.
-            heard.keySet().removeIf(node -> !addressIn(before, node).equals(addressIn(formed, node)));
+            reportedAddresses.keySet().removeIf(node -> !addressIn(previous, node).equals(addressIn(formed, node)));
         } else if (isRelocated) {
             LOG.warn(
                     "This node runs at {}, but its data directory was used at another address. It contacts only the"
                             + " nodes in murmur.cluster.nodes, and members that contact it",
-                    own.target());
+                    ownAddress.target());
         }
         update(formed);
     }
 
     /// Records the address that a member has reported with a heartbeat.
-    public synchronized void heardFrom(NodeId node, String address, long nanos) {
+    public synchronized void recordReportedAddress(NodeId node, String address, long nanos) {
         FormedCluster formed = epoch;
         String name = formed == null ? null : formed.nameOf(node);
-        NodeAddress now = name == null || name.equals(own.name()) ? null : NodeAddress.parse(name + "=" + address);
-        if (formed == null || now == null) {
+        NodeAddress reported = name == null || name.equals(ownAddress.name()) ? null : NodeAddress.parse(name + "=" + address);
+        if (formed == null || reported == null) {
             return;
         }
-        Heard last = heard.get(node);
-        if (last != null && last.address().equals(now)) {
-            heard.put(node, new Heard(now, nanos));
-        } else if (last == null || nanos - last.nanos() > PRECEDENCE_NANOS) {
-            heard.put(node, new Heard(now, nanos));
+        ReportedAddress lastReport = reportedAddresses.get(node);
+        if (lastReport != null && lastReport.address().equals(reported)) {
+            reportedAddresses.put(node, new ReportedAddress(reported, nanos));
+        } else if (lastReport == null || nanos - lastReport.nanos() > PRECEDENCE_NANOS) {
+            reportedAddresses.put(node, new ReportedAddress(reported, nanos));
             update(formed);
         }
     }
 
     private void update(FormedCluster formed) {
-        ClusterSettings agreed = configured.with(formed);
-        Map<String, NodeAddress> all = new TreeMap<>();
-        (isRelocated ? configured : agreed).addresses().forEach(address -> all.put(address.name(), address));
-        for (Heard one : heard.values()) {
-            NodeAddress address = one.address();
+        ClusterSettings agreed = configured.withMembersOf(formed);
+        Map<String, NodeAddress> addressesByName = new TreeMap<>();
+        (isRelocated ? configured : agreed).addresses().forEach(address -> addressesByName.put(address.name(), address));
+        for (ReportedAddress candidate : reportedAddresses.values()) {
+            NodeAddress address = candidate.address();
             // A reported address replaces a known one only if the configuration or the epoch also has it.
-            if (!all.containsKey(address.name()) || isIn(configured, address) || isIn(agreed, address)) {
-                all.put(address.name(), spelledAsKnown(address, agreed));
+            if (!addressesByName.containsKey(address.name()) || isIn(configured, address) || isIn(agreed, address)) {
+                addressesByName.put(address.name(), withKnownSpelling(address, agreed));
             }
         }
         ClusterSettings next = new ClusterSettings(
-                configured.terms(), List.copyOf(all.values()), configured.joinToken(), configured.joinsAtOnce());
+                configured.terms(), List.copyOf(addressesByName.values()), configured.joinToken(), configured.joinsAtOnce());
         byName.replace(next.targets());
-        peerAddresses.follow(next.addresses());
+        peerAddresses.updateNodes(next.addresses());
         if (tls != null) {
             // Also trust the configured host of each member. A member can report that it runs there only if its
             // certificate is accepted.
-            Stream<String> named = formed.members().stream()
+            Stream<String> configuredHosts = formed.members().stream()
                     .flatMap(member -> configured.addressOf(member.name()).stream())
                     .map(NodeAddress::host);
-            tls.trust(Stream.of(agreed.hosts().stream(), named, expected(formed))
+            tls.setTrustedHosts(Stream.of(agreed.hosts().stream(), configuredHosts, expectedHosts(formed))
                     .flatMap(hosts -> hosts)
                     .toList());
         }
@@ -131,7 +131,7 @@ public final class AddressBook {
 
     /// Returns the address in the spelling that is already in use. Connections are looked up by the text of their
     /// address, so the case of its letters must not change.
-    private NodeAddress spelledAsKnown(NodeAddress address, ClusterSettings agreed) {
+    private NodeAddress withKnownSpelling(NodeAddress address, ClusterSettings agreed) {
         return Stream.of(agreed, configured)
                 .filter(known -> isIn(known, address))
                 .flatMap(known -> known.addressOf(address.name()).stream())
@@ -141,12 +141,12 @@ public final class AddressBook {
 
     private static boolean isIn(ClusterSettings known, NodeAddress address) {
         return known.addressOf(address.name())
-                .filter(one -> isSame(one.target(), address.target()))
+                .filter(candidate -> isSameAddress(candidate.target(), address.target()))
                 .isPresent();
     }
 
-    private static boolean isSame(String one, String other) {
-        return HostName.canonical(one).equals(HostName.canonical(other));
+    private static boolean isSameAddress(String candidate, String other) {
+        return HostName.canonical(candidate).equals(HostName.canonical(other));
     }
 
     private static String addressIn(FormedCluster formed, NodeId node) {
@@ -161,7 +161,7 @@ public final class AddressBook {
 
     /// Returns the epoch with the addresses that this node uses. A relocated node erases all other addresses, so that
     /// neither a later start nor a joining node finds the original cluster.
-    public FormedCluster recordedIn(FormedCluster formed) {
+    public FormedCluster withAddressesInUse(FormedCluster formed) {
         ClusterSettings known = current;
         return new FormedCluster(
                 formed.cluster(),
@@ -176,7 +176,7 @@ public final class AddressBook {
                 formed.stewards(),
                 formed.lost().stream()
                         .map(lost -> isRelocated
-                                ? new FormedCluster.Lost(lost.was().at("", false), lost.replacement())
+                                ? new FormedCluster.Lost(lost.member().at("", false), lost.replacement())
                                 : lost)
                         .toList(),
                 formed.planning());
@@ -184,14 +184,14 @@ public final class AddressBook {
 
     /// Returns the hosts of the nodes that are expected to join: nodes that a draft announces, and replacements of
     /// lost nodes.
-    private static Stream<String> expected(FormedCluster formed) {
+    private static Stream<String> expectedHosts(FormedCluster formed) {
         return Stream.concat(
                         formed.planning().draft().stream()
                                 .filter(Orders::isAnnounced)
                                 .map(Planning.Change::value),
                         formed.lost().stream()
                                 .filter(lost -> !lost.replacement().isEmpty())
-                                .map(lost -> lost.was().address()))
+                                .map(lost -> lost.member().address()))
                 .map(address -> address.substring(0, Math.max(0, address.lastIndexOf(':'))));
     }
 

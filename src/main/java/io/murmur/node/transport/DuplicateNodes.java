@@ -3,7 +3,7 @@ package io.murmur.node.transport;
 import io.murmur.actor.membership.AddressSender;
 import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
 import io.murmur.cluster.bootstrap.heartbeat.DuplicateNodeDetector;
-import io.murmur.cluster.bootstrap.heartbeat.DuplicateNodeDetector.Step;
+import io.murmur.cluster.bootstrap.heartbeat.DuplicateNodeDetector.Action;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
@@ -22,28 +22,28 @@ public final class DuplicateNodes {
 
     private final DuplicateNodeDetector detector;
     private final Supplier<DataDirectoryStarts> starts;
-    private final Function<NodeId, @Nullable String> expected;
+    private final Function<NodeId, @Nullable String> expectedAddressOf;
     private final AddressSender greeter;
-    private final Consumer<String> stop;
+    private final Consumer<String> onDuplicate;
     private volatile boolean found;
     private volatile boolean misplaced;
 
     /// @param detector the detector whose decisions this class executes
     /// @param starts the recorded starts of this node's data directory
-    /// @param expected returns the address that this node's configuration has for another node, or null if it has
-    ///     none
-    /// @param stop called with a message if this process is the later of two processes that run as the same node
+    /// @param expectedAddressOf returns the address that this node's configuration has for another node, or null if it
+    ///     has none
+    /// @param onDuplicate called with a message if this process is the later of two processes that run as the same node
     public DuplicateNodes(
             DuplicateNodeDetector detector,
             Supplier<DataDirectoryStarts> starts,
-            Function<NodeId, @Nullable String> expected,
+            Function<NodeId, @Nullable String> expectedAddressOf,
             AddressSender greeter,
-            Consumer<String> stop) {
+            Consumer<String> onDuplicate) {
         this.detector = detector;
         this.starts = starts;
-        this.expected = expected;
+        this.expectedAddressOf = expectedAddressOf;
         this.greeter = greeter;
-        this.stop = stop;
+        this.onDuplicate = onDuplicate;
     }
 
     ObservedAddress self() {
@@ -63,30 +63,30 @@ public final class DuplicateNodes {
 
     /// Handles a report of the address at which a process of some node runs. The report is either about this node
     /// or about another one.
-    void hear(Peer from, ObservedAddress observed) {
+    void receive(Peer from, ObservedAddress observed) {
         if (observed.node().equals(detector.node())) {
-            execute(detector.own(observed, starts.get()));
+            execute(detector.onOwnIdAnnounced(observed, starts.get()));
             return;
         }
-        String address = expected.apply(observed.node());
+        String address = expectedAddressOf.apply(observed.node());
         // Use only reports that come from the node itself, so that a forwarded report is not forwarded again.
         if (address != null && from.node().equals(observed.node()) && from.boot() == observed.boot()) {
-            execute(detector.seen(observed, address));
+            execute(detector.onOtherNodeAnnounced(observed, address));
         }
     }
 
-    private void execute(Step step) {
+    private void execute(Action step) {
         switch (step) {
-            case Step.Nothing _ -> {}
-            case Step.Found _ -> found = true;
-            case Step.Reply(var address, var observed) -> greeter.greet(address, observed);
-            case Step.Forward(var address, var observed) -> {
+            case Action.Nothing _ -> {}
+            case Action.Found _ -> found = true;
+            case Action.Reply(var address, var observed) -> greeter.sendTo(address, observed);
+            case Action.Forward(var address, var observed) -> {
                 // The process runs at another address than expected. Notify both addresses, so that two processes of
                 // the same node learn of each other.
-                greeter.greet(address, observed);
-                greeter.greet(observed.address(), observed.at(address));
+                greeter.sendTo(address, observed);
+                greeter.sendTo(observed.address(), observed.withAddress(address));
             }
-            case Step.Misplaced(var address) -> {
+            case Action.Misplaced(var address) -> {
                 if (!misplaced && !found) {
                     LOG.warn(
                             "Other nodes expect this node at {}, not at {}: until they send heartbeats to it, it"
@@ -97,8 +97,8 @@ public final class DuplicateNodes {
                 }
                 misplaced = true;
             }
-            case Step.Stop(var earlier) ->
-                stop.accept("another process runs as this node, at " + earlier.address()
+            case Action.Stop(var earlier) ->
+                onDuplicate.accept("another process runs as this node, at " + earlier.address()
                         + ", and started first: this data directory is a copy of its data directory. Delete the"
                         + " copy; to move a node, stop it before you copy its data directory");
         }

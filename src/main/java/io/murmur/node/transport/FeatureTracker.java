@@ -35,10 +35,10 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// The persisted state: the feature level that all members support, and whether numbered databases are switched
     /// on.
-    public record StoredState(int common, boolean databases) {}
+    public record StoredState(int commonLevel, boolean databases) {}
 
     /// The file format of the persisted state.
-    public static final StateFile.Form<StoredState> FORM = new StateFile.Form<>(
+    public static final StateFile.Codec<StoredState> FORM = new StateFile.Codec<>(
             new StoredState(0, false),
             FeatureTracker::encode,
             FeatureTracker::decode,
@@ -47,7 +47,7 @@ public final class FeatureTracker implements CommonFeatures {
     private final ClusterId cluster;
     private final StateFile<StoredState> file;
     private final DirectoryLevel directory;
-    private final ProblemLogLimiter writeFailure = new ProblemLogLimiter();
+    private final ProblemLogLimiter failureLogLimiter = new ProblemLogLimiter();
     private final FeatureAgreement agreement;
     private final boolean formedWithDatabases;
     private volatile StoredState stored;
@@ -64,7 +64,7 @@ public final class FeatureTracker implements CommonFeatures {
                         .filter(node -> !node.equals(self))
                         .toList(),
                 // A cluster that is past its first epoch supports epochs, even if the file is lost.
-                Math.max(stored.common(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
+                Math.max(stored.commonLevel(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
                 stored.databases(),
                 directory.level());
         persistIfChanged();
@@ -72,7 +72,7 @@ public final class FeatureTracker implements CommonFeatures {
 
     @Override
     public boolean has(Feature feature) {
-        return feature == Feature.DATABASES ? hasDatabases() : feature.isIn(stored.common());
+        return feature == Feature.DATABASES ? hasDatabases() : feature.isAvailableAt(stored.commonLevel());
     }
 
     /// Returns whether a member ran release `b0c0f80f` or earlier when this node last heard from it. Returns false in
@@ -82,14 +82,14 @@ public final class FeatureTracker implements CommonFeatures {
     }
 
     /// Replaces the list of the other members.
-    public synchronized void follow(List<NodeId> others) {
-        agreement.follow(others);
+    public synchronized void updateMembers(List<NodeId> otherMembers) {
+        agreement.updateMembers(otherMembers);
         persistIfChanged();
     }
 
     /// Returns the level that this node reports with each heartbeat.
     synchronized LevelAnnouncement own() {
-        return agreement.own();
+        return agreement.announcement();
     }
 
     /// Records the process that sent a heartbeat. Called for each heartbeat.
@@ -113,9 +113,9 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// Records that the sender's release supports a higher level than its data directory has. The same frame ends
     /// with a [LevelAnnouncement].
-    synchronized void supports(FrameHeader header, LevelSupported level) {
+    synchronized void supportedLevelReported(FrameHeader header, LevelSupported level) {
         if (header.cluster().equals(cluster)) {
-            agreement.supports(header.sender().node(), header.sender().boot(), level);
+            agreement.onLevelSupported(header.sender().node(), header.sender().boot(), level);
         }
     }
 
@@ -123,10 +123,10 @@ public final class FeatureTracker implements CommonFeatures {
     synchronized void levelReported(FrameHeader header, LevelAnnouncement level) {
         // A node that asks to join reports the common level 0.
         if (level.common() == 0) {
-            agreement.applied(header.sender().node(), level);
+            agreement.onJoinRequest(header.sender().node(), level);
         }
         if (header.cluster().equals(cluster)) {
-            agreement.told(header.sender().node(), header.sender().boot(), level);
+            agreement.reported(header.sender().node(), header.sender().boot(), level);
             persistIfChanged();
         }
     }
@@ -140,7 +140,7 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// Returns whether numbered databases are on or could be switched on.
     public boolean supportsDatabases() {
-        return hasDatabases() || Feature.DATABASES.isIn(stored.common());
+        return hasDatabases() || Feature.DATABASES.isAvailableAt(stored.commonLevel());
     }
 
     /// Switches numbered databases on. The change applies to this node immediately, and to the other nodes with the
@@ -155,17 +155,17 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// Raises the feature level of the data directory to the level that all members support. If that fails, the
     /// cluster stays at its level, and the next heartbeat causes a retry.
-    private void raiseDirectory() {
+    private void raiseDirectoryLevel() {
         int level = agreement.supportedByAll();
         // Nothing to do unless the level is above the one that this node already announces for its directory.
-        if (level <= agreement.own().own()) {
+        if (level <= agreement.announcement().own()) {
             return;
         }
         try {
             directory.raiseLevel(level);
-            agreement.directoryRaised(level);
+            agreement.onDirectoryRaised(level);
         } catch (IOException failed) {
-            switch (writeFailure.note(true, System.nanoTime())) {
+            switch (failureLogLimiter.update(true, System.nanoTime())) {
                 case NONE, ENDED -> {}
                 case BEGAN, LASTS ->
                     LOG.warn(
@@ -177,25 +177,25 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// Persists and logs the agreed state if it has changed.
     private void persistIfChanged() {
-        raiseDirectory();
-        StoredState before = stored;
-        StoredState reached = new StoredState(agreement.common(), agreement.hasDatabases());
-        if (reached.equals(before)) {
+        raiseDirectoryLevel();
+        StoredState previous = stored;
+        StoredState agreed = new StoredState(agreement.commonLevel(), agreement.hasDatabases());
+        if (agreed.equals(previous)) {
             return;
         }
-        stored = reached;
-        file.keep(reached);
-        if (reached.common() > before.common()) {
-            LOG.info("All members of the cluster have reached feature level {}", reached.common());
+        stored = agreed;
+        file.storeAsync(agreed);
+        if (agreed.commonLevel() > previous.commonLevel()) {
+            LOG.info("All members of the cluster have reached feature level {}", agreed.commonLevel());
         }
-        if (reached.databases() && !before.databases()) {
+        if (agreed.databases() && !previous.databases()) {
             LOG.info("Numbered databases are enabled: each database that clients select has its own keys");
         }
     }
 
     private static byte[] encode(StoredState stored) {
         BytesWriter out = new BytesWriter(4);
-        out.u8(stored.databases() ? FORMAT_WITH_DATABASES : FORMAT).u16(stored.common());
+        out.u8(stored.databases() ? FORMAT_WITH_DATABASES : FORMAT).u16(stored.commonLevel());
         return out.toByteArray();
     }
 

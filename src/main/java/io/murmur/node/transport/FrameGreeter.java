@@ -32,19 +32,19 @@ import org.jspecify.annotations.Nullable;
 /// remoting otherwise. Thread-safe.
 public final class FrameGreeter implements AddressSender {
 
-    private static final int SMALL_BYTES = 4 * 1024;
+    private static final int DROPPABLE_BYTES_MIN = 4 * 1024;
 
     private final LocalIdentity localIdentity;
     private final FrameLimits limits;
     private final FrameStatistics statistics;
     private final ActorRefResolver resolver;
     private final String system;
-    private final org.apache.pekko.actor.ActorSystem classic;
+    private final org.apache.pekko.actor.ActorSystem classicSystem;
     private final PeerAddresses peers;
     private volatile @Nullable FrameLinks links;
     private volatile @Nullable String address;
     private volatile int linkPort;
-    private volatile int commonPort;
+    private volatile int sharedLinkPort;
     private volatile boolean isConfirmed;
     private volatile @Nullable FeatureTracker features;
     private volatile Supplier<List<Message>> heartbeatPrefix = List::of;
@@ -61,7 +61,7 @@ public final class FrameGreeter implements AddressSender {
         this.statistics = statistics;
         this.resolver = ActorRefResolver.get(system);
         this.system = system.name();
-        this.classic = system.classicSystem();
+        this.classicSystem = system.classicSystem();
     }
 
     /// Starts to send frames over links where they are open. Each later heartbeat also announces the port on which
@@ -70,11 +70,11 @@ public final class FrameGreeter implements AddressSender {
     /// @param ownAddress the address at which other nodes reach this machine, or null if it is unknown
     /// @param ownPort the port to which other nodes open their links
     /// @param configuredPort the port on which all nodes probably accept links, or 0 if no port is configured
-    public void useLinks(FrameLinks opened, @Nullable String ownAddress, int ownPort, int configuredPort) {
+    public void useLinks(FrameLinks frameLinks, @Nullable String ownAddress, int ownPort, int configuredPort) {
         linkPort = ownPort;
         address = ownAddress;
-        commonPort = configuredPort;
-        links = opened;
+        sharedLinkPort = configuredPort;
+        links = frameLinks;
     }
 
     /// Sets whether another member has confirmed that this process is not the copy of a running node.
@@ -88,7 +88,7 @@ public final class FrameGreeter implements AddressSender {
     /// process has ended.
     private boolean mayAnnouncePort() {
         FeatureTracker tracker = features;
-        return isConfirmed || commonPort != 0 || tracker == null || !tracker.hasEarlierRelease();
+        return isConfirmed || sharedLinkPort != 0 || tracker == null || !tracker.hasEarlierRelease();
     }
 
     /// Adds this node's feature level to each later heartbeat.
@@ -102,7 +102,7 @@ public final class FrameGreeter implements AddressSender {
     }
 
     @Override
-    public void greet(String hostAndPort, Message message) {
+    public void sendTo(String hostAndPort, Message message) {
         FeatureTracker tracker = features;
         greet(hostAndPort, message, message instanceof Heartbeat && tracker != null ? tracker.own() : null);
     }
@@ -114,8 +114,8 @@ public final class FrameGreeter implements AddressSender {
             heartbeatPrefix.get().forEach(prefixMessage -> messages.add(new FramedMessage(prefixMessage, Timing.NONE)));
         }
         messages.add(new FramedMessage(message, Timing.NONE));
-        FrameLinks opened = links;
-        if (message instanceof Heartbeat && opened != null && mayAnnouncePort()) {
+        FrameLinks frameLinks = links;
+        if (message instanceof Heartbeat && frameLinks != null && mayAnnouncePort()) {
             if (address != null) {
                 messages.add(new FramedMessage(new LinkAt(address, linkPort), Timing.NONE));
             }
@@ -133,33 +133,33 @@ public final class FrameGreeter implements AddressSender {
                 .encode(localIdentity.header(null), messages)
                 .frames()) {
             if (!sendOrDropOnLink(hostAndPort, frame)) {
-                peers.forGreeting(hostAndPort)
+                peers.addressesForGreeting(hostAndPort)
                         .forEach(address -> remoteAt(address).actor.tell(frame));
-                if (message instanceof Heartbeat && opened != null && commonPort != 0) {
-                    sendToLinkPort(opened, hostAndPort, frame);
+                if (message instanceof Heartbeat && frameLinks != null && sharedLinkPort != 0) {
+                    sendToLinkPort(frameLinks, hostAndPort, frame);
                 }
             }
-            statistics.sent(frame.length());
+            statistics.recordSent(frame.length());
         }
-        statistics.sentMessages(messages.size());
+        statistics.recordSentMessages(messages.size());
     }
 
     /// Sends a message to the address of a former member. Pekko remoting has quarantined that address, and only an
     /// actor selection can reach a new process there.
     public void sendToFormerMember(String hostAndPort, Message message) {
-        ActorSelection receiver = classic.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
+        ActorSelection receiver = classicSystem.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
         new FrameEncoder(limits)
                 .encode(localIdentity.header(null), List.of(new FramedMessage(message, Timing.NONE)))
                 .frames()
-                .forEach(frame -> receiver.tell(frame, classic.deadLetters()));
+                .forEach(frame -> receiver.tell(frame, classicSystem.deadLetters()));
     }
 
     /// Also tries to send a heartbeat directly to the link port of the other node. Pekko remoting delivers nothing
     /// until both nodes can reach each other by name. The name of a restarted pod resolves to its old address for a
     /// while, so the pod must report its new address itself.
-    private void sendToLinkPort(FrameLinks opened, String hostAndPort, Frame frame) {
+    private void sendToLinkPort(FrameLinks frameLinks, String hostAndPort, Frame frame) {
         String host = hostAndPort.substring(0, hostAndPort.lastIndexOf(':'));
-        opened.tryToSend(hostAndPort, new FrameLinks.Place(host, commonPort, null), frame);
+        frameLinks.tryToSend(hostAndPort, new FrameLinks.Place(host, sharedLinkPort, null), frame);
     }
 
     /// Returns a mailbox that sends frames to whichever process is at the address when they arrive.
@@ -174,50 +174,50 @@ public final class FrameGreeter implements AddressSender {
     /// Tries to send a frame over a link. Returns true if the link accepted the frame or the frame was dropped, and
     /// false if the frame needs Pekko remoting.
     private boolean sendOrDropOnLink(String hostAndPort, Frame frame) {
-        FrameLinks opened = links;
-        if (opened == null) {
+        FrameLinks frameLinks = links;
+        if (frameLinks == null) {
             return false;
         }
-        if (opened.send(hostAndPort, frame)) {
+        if (frameLinks.send(hostAndPort, frame)) {
             statistics.linked();
             return true;
         }
-        if (frame.length() > SMALL_BYTES && opened.isFull(hostAndPort)) {
+        if (frame.length() > DROPPABLE_BYTES_MIN && frameLinks.isFull(hostAndPort)) {
             statistics.crowdedOut();
             return true;
         }
         return false;
     }
 
-    private Remote remoteAt(String address) {
-        return new Remote(address, resolver.resolveActorRef("pekko://" + system + "@" + address + FrameActor.PATH));
+    private RemoteActor remoteAt(String address) {
+        return new RemoteActor(address, resolver.resolveActorRef("pekko://" + system + "@" + address + FrameActor.PATH));
     }
 
     /// The frame actor of the process that uses `address` as its own address.
-    private record Remote(String address, ActorRef<Frame> actor) {}
+    private record RemoteActor(String address, ActorRef<Frame> actor) {}
 
     /// Sends frames to one node. If that node turns out to use another form of its address, the mailbox switches to
     /// that form.
     private final class Mailbox implements Consumer<Frame> {
 
         private final String hostAndPort;
-        private volatile Remote remote;
+        private volatile RemoteActor remote;
 
         private Mailbox(String hostAndPort) {
             this.hostAndPort = hostAndPort;
-            this.remote = remoteAt(peers.of(hostAndPort));
+            this.remote = remoteAt(peers.remotingAddressOf(hostAndPort));
         }
 
         @Override
         public void accept(Frame frame) {
             if (!sendOrDropOnLink(hostAndPort, frame)) {
-                Remote known = remote;
-                String address = peers.of(hostAndPort);
-                if (!known.address.equals(address)) {
-                    known = remoteAt(address);
-                    remote = known;
+                RemoteActor target = remote;
+                String address = peers.remotingAddressOf(hostAndPort);
+                if (!target.address.equals(address)) {
+                    target = remoteAt(address);
+                    remote = target;
                 }
-                known.actor.tell(frame);
+                target.actor.tell(frame);
             }
         }
     }

@@ -41,36 +41,36 @@ public final class HeartbeatDispatcher implements MembershipMessages {
 
     /// Opens links to other nodes.
     @FunctionalInterface
-    public interface LinkMaker {
+    public interface LinkOpener {
         /// Called when a node, which may be a member, announces that it accepts links on `port`.
         ///
         /// @param address the address that the node has reported for its machine, or null if it has reported
         ///     none
-        void reach(Peer process, int port, @Nullable String address);
+        void ensureConnected(Peer peer, int port, @Nullable String address);
     }
 
     private final ActorRef<BootstrapActor.Command> bootstrap;
     private final PeerAddresses peers;
     private final RecoveryState recoveries;
-    private final BiConsumer<FrameHeader, EpochFrame> epochs;
-    private final Map<NodeId, Long> reportedNanos = new ConcurrentHashMap<>();
+    private final BiConsumer<FrameHeader, EpochFrame> epochReceiver;
+    private final Map<NodeId, Long> lastReportNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> loggedNanos = new TreeMap<>();
     private volatile @Nullable ActorRef<MembershipActor.Command> membership;
     private volatile @Nullable DuplicateNodes duplicates;
-    private volatile LinkMaker links = (_, _, _) -> {};
+    private volatile LinkOpener links = (_, _, _) -> {};
     private volatile @Nullable FeatureTracker features;
     private volatile @Nullable PlainPorts plainPorts;
 
     /// Creates the dispatcher of a node that is not yet a member of its cluster. See [#open].
     ///
     /// @param recoveries knows which data directories were declared lost
-    /// @param epochs receives messages about epochs
+    /// @param epochReceiver receives messages about epochs
     public HeartbeatDispatcher(
             ActorRef<BootstrapActor.Command> bootstrap,
             PeerAddresses peers,
             RecoveryState recoveries,
-            BiConsumer<FrameHeader, EpochFrame> epochs) {
-        this.epochs = epochs;
+            BiConsumer<FrameHeader, EpochFrame> epochReceiver) {
+        this.epochReceiver = epochReceiver;
         this.peers = peers;
         this.bootstrap = bootstrap;
         this.recoveries = recoveries;
@@ -79,33 +79,33 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     /// Starts to pass on the messages that only a member handles. Called once the node is a member of its cluster.
     public void open(
             ActorRef<MembershipActor.Command> actor,
-            LinkMaker linkMaker,
+            LinkOpener linkOpener,
             DuplicateNodes duplicateNodes,
             FeatureTracker tracker,
             PlainPorts ports) {
         plainPorts = ports;
         features = tracker;
-        links = linkMaker;
+        links = linkOpener;
         duplicates = duplicateNodes;
         membership = actor;
     }
 
     @Override
-    public void greeted(FrameHeader header, Message message) {
+    public void onGreeting(FrameHeader header, Message message) {
         // These fields are null until open() is called. Until then, the guards below drop the messages that only a
         // member handles.
-        ActorRef<MembershipActor.Command> members = membership;
+        ActorRef<MembershipActor.Command> membershipActor = membership;
         FeatureTracker tracker = features;
         DuplicateNodes duplicateNodes = duplicates;
         PlainPorts ports = plainPorts;
         switch (message) {
             case BootstrapMessage.Request request -> {
                 peers.addressReported(request.from().name(), request.replyTo());
-                bootstrap.tell(new BootstrapActor.Command.HearQuestion(request));
+                bootstrap.tell(new BootstrapActor.Command.RequestReceived(request));
             }
-            case BootstrapMessage.Answer answer -> bootstrap.tell(new BootstrapActor.Command.HearAnswer(answer));
+            case BootstrapMessage.Answer answer -> bootstrap.tell(new BootstrapActor.Command.ReplyReceived(answer));
             case Heartbeat heartbeat
-            when members != null -> {
+            when membershipActor != null -> {
                 if (tracker != null) {
                     tracker.heartbeatReceived(header);
                 }
@@ -115,8 +115,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
                         heartbeat.self().node(), heartbeat.self().incarnation())) {
                     peers.hostReported(
                             heartbeat.self().name(), heartbeat.endpoints().host());
-                    noteFound();
-                    members.tell(new MembershipActor.Command.HearHeartbeat(
+                    recordReachedByPeer();
+                    membershipActor.tell(new MembershipActor.Command.HeartbeatReceived(
                             heartbeat, HybridTime.millisOf(header.hybridTime())));
                 } else if (mayLog(heartbeat.self().node().toString())) {
                     LOG.warn(
@@ -125,16 +125,16 @@ public final class HeartbeatDispatcher implements MembershipMessages {
                             heartbeat.self().name());
                 }
             }
-            case LevelSupported level when tracker != null -> tracker.supports(header, level);
+            case LevelSupported level when tracker != null -> tracker.supportedLevelReported(header, level);
             case LevelAnnouncement level when tracker != null -> tracker.levelReported(header, level);
-            case ObservedAddress observed when duplicateNodes != null -> duplicateNodes.hear(header.sender(), observed);
+            case ObservedAddress observed when duplicateNodes != null -> duplicateNodes.receive(header.sender(), observed);
             case PlainPortAnnouncement reported
             when ports != null ->
-                ports.hear(header.sender().node(), header.sender().boot(), reported);
-            case EpochFrame frame -> epochs.accept(header, frame);
-            case Recovery reported -> recoveries.hear(header.sender(), reported);
-            case LinkAt(var address, var port) -> links.reach(header.sender(), port, address);
-            case LinkOffered(var port) -> links.reach(header.sender(), port, null);
+                ports.receive(header.sender().node(), header.sender().boot(), reported);
+            case EpochFrame frame -> epochReceiver.accept(header, frame);
+            case Recovery reported -> recoveries.receive(header.sender(), reported);
+            case LinkAt(var address, var port) -> links.ensureConnected(header.sender(), port, address);
+            case LinkOffered(var port) -> links.ensureConnected(header.sender(), port, null);
             default -> LOG.debug("There is no handler for {} yet", message);
         }
     }
@@ -149,7 +149,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         }
     }
 
-    private void noteFound() {
+    private void recordReachedByPeer() {
         DuplicateNodes duplicateNodes = duplicates;
         if (duplicateNodes != null) {
             duplicateNodes.found();
@@ -159,20 +159,20 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     /// Reports to the membership actor that frames are arriving from `sender`. The reports are rate-limited, because
     /// the actor does not need to know about each of thousands of frames.
     @Override
-    public void heard(NodeId sender) {
-        long now = System.nanoTime();
-        Long reported = reportedNanos.get(sender);
-        ActorRef<MembershipActor.Command> members = membership;
-        if (members != null && (reported == null || now - reported > REPORT_INTERVAL_NANOS)) {
-            reportedNanos.put(sender, now);
-            members.tell(new MembershipActor.Command.HearFrames(List.of(sender)));
+    public void onFrameAccepted(NodeId sender) {
+        long nowNanos = System.nanoTime();
+        Long reported = lastReportNanos.get(sender);
+        ActorRef<MembershipActor.Command> membershipActor = membership;
+        if (membershipActor != null && (reported == null || nowNanos - reported > REPORT_INTERVAL_NANOS)) {
+            lastReportNanos.put(sender, nowNanos);
+            membershipActor.tell(new MembershipActor.Command.FramesReceived(List.of(sender)));
         }
     }
 
     /// Logs a dropped frame, at a limited rate. Logs nothing while this node belongs to no cluster. Such a node drops
     /// all frames of members, and those log lines would bury the line that explains its state.
     @Override
-    public void dropped(@Nullable FrameHeader header, String detail) {
+    public void onFrameDropped(@Nullable FrameHeader header, String detail) {
         String senderId = header == null ? "" : header.sender().node().toString();
         if (membership != null && mayLog(senderId)) {
             LOG.info(
@@ -182,16 +182,16 @@ public final class HeartbeatDispatcher implements MembershipMessages {
 
     /// Returns whether a message about this sender may be logged, and if so, starts the next interval.
     private synchronized boolean mayLog(String senderId) {
-        long now = System.nanoTime();
-        Long last = loggedNanos.get(senderId);
-        if (last != null && now - last < LOG_INTERVAL_NANOS) {
+        long nowNanos = System.nanoTime();
+        Long lastLoggedNanos = loggedNanos.get(senderId);
+        if (lastLoggedNanos != null && nowNanos - lastLoggedNanos < LOG_INTERVAL_NANOS) {
             return false;
         }
         // Limit the memory use, because frames from outside the cluster may name any number of senders.
         if (loggedNanos.size() > 1_000) {
             loggedNanos.clear();
         }
-        loggedNanos.put(senderId, now);
+        loggedNanos.put(senderId, nowNanos);
         return true;
     }
 }

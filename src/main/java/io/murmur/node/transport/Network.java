@@ -25,12 +25,12 @@ public interface Network {
         }
 
         @Override
-        public String nameOf(InetAddress address) {
+        public String hostNameOf(InetAddress address) {
             return address.getCanonicalHostName();
         }
 
         @Override
-        public boolean isOwn(InetAddress address) {
+        public boolean isLocalAddress(InetAddress address) {
             try {
                 return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
             } catch (IOException unreadable) {
@@ -42,11 +42,11 @@ public interface Network {
     /// Returns the address under which other machines see this machine, or null if it has no route to other machines.
     /// Sends no packets. The operating system only looks up the route to an unused documentation address (RFC
     /// 5737).
-    static @Nullable String seenByOthers(String bindHost) {
+    static @Nullable String outboundAddress(String bindHost) {
         try (DatagramSocket socket = new DatagramSocket()) {
-            InetAddress bound = InetAddress.getByName(bindHost);
-            if (!bound.isAnyLocalAddress()) {
-                return bound.getHostAddress();
+            InetAddress bindAddress = InetAddress.getByName(bindHost);
+            if (!bindAddress.isAnyLocalAddress()) {
+                return bindAddress.getHostAddress();
             }
             // Connecting a UDP socket only selects the route. Port 9 is the discard service.
             socket.connect(InetAddress.ofLiteral("192.0.2.1"), 9);
@@ -60,8 +60,8 @@ public interface Network {
     List<InetAddress> addressesOf(String host);
 
     /// Returns the fully qualified name of a machine, or its address if it has no name.
-    String nameOf(InetAddress address);
+    String hostNameOf(InetAddress address);
 
     /// Returns whether an address belongs to this machine.
-    boolean isOwn(InetAddress address);
+    boolean isLocalAddress(InetAddress address);
 }

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class NetworkCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkCheck.class);
-    private static final int LOOKUPS_AT_ONCE = 16;
-    private static final long TIMEOUT_MILLIS = 2_000;
+    private static final int LOOKUP_THREADS_MAX = 16;
+    private static final long LOOKUP_TIMEOUT_MILLIS = 2_000;
     private static final String REMEDY =
             "; set murmur.node.bind to 0.0.0.0, or to the address" + " under which the others reach this node";
 
@@ -47,7 +47,7 @@ public final class NetworkCheck {
 
     /// Throws if a setting cannot work. Logs a warning if a setting works only with a tunnel or proxy on this
     /// machine.
-    public static void require(NodeSettings settings, Network network) throws BadSettings, InterruptedException {
+    public static void validate(NodeSettings settings, Network network) throws BadSettings, InterruptedException {
         List<NodeAddress> nodes = settings.cluster().addresses();
         if (nodes.size() > 1) {
             NodePlace place = settings.place();
@@ -61,30 +61,30 @@ public final class NetworkCheck {
     /// Resolves all names in parallel. The timeout is short, because a failed name service must not prevent a start.
     private static Map<String, List<InetAddress>> lookUp(Collection<String> hosts, Network network)
             throws InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(
-                Math.min(hosts.size(), LOOKUPS_AT_ONCE),
+        ExecutorService executor = Executors.newFixedThreadPool(
+                Math.min(hosts.size(), LOOKUP_THREADS_MAX),
                 Thread.ofPlatform().name("murmur-lookup-", 0).daemon(true).factory());
         Map<String, List<InetAddress>> resolved = new LinkedHashMap<>();
         try {
             List<String> names = List.copyOf(hosts);
-            List<Future<List<InetAddress>>> answers = threads.invokeAll(
+            List<Future<List<InetAddress>>> lookups = executor.invokeAll(
                     names.stream()
                             .<Callable<List<InetAddress>>>map(host -> () -> network.addressesOf(host))
                             .toList(),
-                    TIMEOUT_MILLIS,
+                    LOOKUP_TIMEOUT_MILLIS,
                     TimeUnit.MILLISECONDS);
-            for (int at = 0; at < names.size(); at++) {
+            for (int index = 0; index < names.size(); index++) {
                 resolved.put(
-                        names.get(at),
+                        names.get(index),
                         // invokeAll() cancels the lookups that miss the timeout. Such a host counts as unresolved.
-                        answers.get(at).isCancelled()
+                        lookups.get(index).isCancelled()
                                 ? List.of()
-                                : answers.get(at).get());
+                                : lookups.get(index).get());
             }
         } catch (ExecutionException failed) {
             throw new IllegalStateException("a lookup failed", failed);
         } finally {
-            threads.shutdownNow();
+            executor.shutdownNow();
         }
         return resolved;
     }
@@ -96,28 +96,28 @@ public final class NetworkCheck {
     private void check(List<NodeAddress> nodes) throws BadSettings {
         List<NodeAddress> others =
                 nodes.stream().filter(node -> !node.equals(place.address())).toList();
-        others.forEach(this::checkOther);
-        checkBind(others);
+        others.forEach(this::checkPeerAddress);
+        checkBindAddress(others);
         problems.throwIfAny();
     }
 
     /// Rejects the entry of another node if its address leads to this node's own port.
-    private void checkOther(NodeAddress other) {
+    private void checkPeerAddress(NodeAddress other) {
         if (other.port() == place.internalPort()
-                && addressesOf(other.host()).stream().anyMatch(address -> network.isOwn(address) && isBound(address))) {
+                && addressesOf(other.host()).stream().anyMatch(address -> network.isLocalAddress(address) && listensOn(address))) {
             problems.add("murmur.cluster.nodes has " + other + ", which leads to this node itself, and murmur.node.name"
                     + " is " + place.name() + "; correct the name, or that address");
         }
     }
 
-    private boolean isBound(InetAddress address) {
+    private boolean listensOn(InetAddress address) {
         return addressesOf(place.bindHost()).stream()
                 .anyMatch(bound -> bound.isAnyLocalAddress() || bound.equals(address));
     }
 
     /// Rejects a bind address that the other nodes cannot reach. An explicitly configured loopback address causes
     /// only a warning, because a tunnel or proxy may run beside the node.
-    private void checkBind(List<NodeAddress> others) {
+    private void checkBindAddress(List<NodeAddress> others) {
         String host = place.bindHost();
         List<InetAddress> bound = addressesOf(host);
         NodeAddress remote = others.stream()
@@ -125,9 +125,9 @@ public final class NetworkCheck {
                 .findFirst()
                 .orElse(null);
         if (remote != null && !bound.isEmpty() && bound.stream().allMatch(InetAddress::isLoopbackAddress)) {
-            String message = "murmur.node.bind is " + shown(host) + ", where only this machine reaches the node, but "
+            String message = "murmur.node.bind is " + describeHost(host) + ", where only this machine reaches the node, but "
                     + remote + " is another machine" + REMEDY;
-            if (place.bindIsChosen() && (host.equals("localhost") || isLiteral(host))) {
+            if (place.isBindHostSet() && (host.equals("localhost") || isIpLiteral(host))) {
                 LOG.warn("{}", message);
             } else {
                 problems.add(message);
@@ -137,31 +137,31 @@ public final class NetworkCheck {
                 // address.
                 && !bound.isEmpty()
                 && isLocalButNotBound(addressesOf(place.address().host()))) {
-            problems.add("murmur.node.bind is " + shown(host) + ", but murmur.cluster.nodes has this node at "
-                    + shown(place.address().host()) + REMEDY);
+            problems.add("murmur.node.bind is " + describeHost(host) + ", but murmur.cluster.nodes has this node at "
+                    + describeHost(place.address().host()) + REMEDY);
         }
     }
 
     private boolean isRemote(List<InetAddress> addresses) {
-        return !addresses.isEmpty() && addresses.stream().noneMatch(network::isOwn);
+        return !addresses.isEmpty() && addresses.stream().noneMatch(network::isLocalAddress);
     }
 
     /// Returns whether all the addresses belong to this machine, but the node listens on none of them.
     private boolean isLocalButNotBound(List<InetAddress> addresses) {
         return !addresses.isEmpty()
-                && addresses.stream().allMatch(address -> network.isOwn(address) && !isBound(address));
+                && addresses.stream().allMatch(address -> network.isLocalAddress(address) && !listensOn(address));
     }
 
-    private boolean isLiteral(String host) {
+    private boolean isIpLiteral(String host) {
         return addressesOf(host).stream()
                 .anyMatch(address -> address.getHostAddress().equals(host));
     }
 
     /// Formats a host name together with its addresses. The addresses help because on some systems the machine's own
     /// name resolves to 127.0.1.1.
-    private String shown(String host) {
+    private String describeHost(String host) {
         String addresses =
                 addressesOf(host).stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "));
-        return isLiteral(host) ? host : host + " (" + addresses + " on this machine)";
+        return isIpLiteral(host) ? host : host + " (" + addresses + " on this machine)";
     }
 }

@@ -21,7 +21,7 @@ public final class OwnAddress {
 
     private static final int TIMEOUT_MILLIS = 1_000;
 
-    private final URI server;
+    private final URI serverUri;
     private final @Nullable ServerTls tls;
     private final String node;
     private final String boot;
@@ -33,25 +33,25 @@ public final class OwnAddress {
     /// @param tls null if the HTTP server does not use TLS
     public OwnAddress(String host, int httpPort, long node, long boot, @Nullable ServerTls tls) {
         this.tls = tls;
-        this.server = URI.create((tls == null ? "http://" : "https://") + host + ":" + httpPort);
+        this.serverUri = URI.create((tls == null ? "http://" : "https://") + host + ":" + httpPort);
         this.node = HexFormat.of().toHexDigits(node);
         this.boot = HexFormat.of().toHexDigits(boot);
     }
 
     /// Returns an error message if another process replies with this node's identity. Returns null if this process
     /// replies or if there is no reply. Blocks for up to about two seconds.
-    public @Nullable String duplicate() {
+    public @Nullable String findDuplicate() {
         try {
-            HttpURLConnection health = connectionTo("/health/live");
+            HttpURLConnection health = openConnection("/health/live");
             // This call throws if the request has failed. getHeaderField() would return null instead, as if the first
             // release had replied.
             health.getResponseCode();
-            String process = health.getHeaderField(HttpServer.PROCESS);
+            String processHeader = health.getHeaderField(HttpServer.PROCESS_HEADER);
             health.disconnect();
             // The header begins with the node id and ends with the boot number. The first release does not send it.
-            return process == null
-                    ? duplicateOfFirstRelease()
-                    : messageIfDuplicate(process.startsWith(node), process.endsWith(boot));
+            return processHeader == null
+                    ? findDuplicateOfFirstRelease()
+                    : messageIfDuplicate(processHeader.startsWith(node), processHeader.endsWith(boot));
         } catch (IOException unreachable) {
             return null;
         }
@@ -59,19 +59,19 @@ public final class OwnAddress {
 
     /// Checks a process of the first release. That release reports its identity only at `/status`, and requires no
     /// password there.
-    private @Nullable String duplicateOfFirstRelease() throws IOException {
-        HttpURLConnection status = connectionTo("/status");
-        try (InputStream answer = status.getInputStream()) {
-            NodeStatus.Self remote = StatusJson.read(answer.readAllBytes()).node();
+    private @Nullable String findDuplicateOfFirstRelease() throws IOException {
+        HttpURLConnection status = openConnection("/status");
+        try (InputStream body = status.getInputStream()) {
+            NodeStatus.Self remote = StatusJson.read(body.readAllBytes()).node();
             return messageIfDuplicate(remote.id().equals(node), remote.boot().equals(boot));
         } finally {
             status.disconnect();
         }
     }
 
-    private HttpURLConnection connectionTo(String page) throws IOException {
+    private HttpURLConnection openConnection(String path) throws IOException {
         HttpURLConnection connection =
-                (HttpURLConnection) server.resolve(page).toURL().openConnection();
+                (HttpURLConnection) serverUri.resolve(path).toURL().openConnection();
         if (tls != null && connection instanceof HttpsURLConnection encrypted) {
             encrypted.setSSLSocketFactory(tls.certificates().context().getSocketFactory());
         }
@@ -82,7 +82,7 @@ public final class OwnAddress {
 
     private @Nullable String messageIfDuplicate(boolean isSameNode, boolean isSameProcess) {
         return isSameNode && !isSameProcess
-                ? "another process runs as this node at " + server.getAuthority()
+                ? "another process runs as this node at " + serverUri.getAuthority()
                         + ", where the other nodes expect it: this process has a copy of its data directory. Delete the"
                         + " copy; to move a node, stop it before you copy its data directory"
                 : null;

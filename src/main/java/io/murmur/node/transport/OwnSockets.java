@@ -17,7 +17,7 @@ import java.util.Set;
 final class OwnSockets {
 
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
-    private static final int BOTH_DIRECTIONS = 2;
+    private static final int SHUT_RDWR = 2;
 
     private OwnSockets() {}
 
@@ -25,20 +25,20 @@ final class OwnSockets {
     ///
     /// @return the number of sockets that were shut down
     static int shutDown(Set<String> inodes) throws IOException {
-        int found = 0;
+        int count = 0;
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(DESCRIPTORS)) {
             for (Path descriptor : descriptors) {
                 // Shut down right after the check, because the descriptor may soon be reused for another socket.
-                if (inodes.contains(inode(descriptor)) && shutDown(descriptor)) {
-                    found++;
+                if (inodes.contains(inodeOf(descriptor)) && shutDown(descriptor)) {
+                    count++;
                 }
             }
         }
-        return found;
+        return count;
     }
 
     /// Returns the inode of a socket, or an empty string for any other descriptor.
-    private static String inode(Path descriptor) throws IOException {
+    private static String inodeOf(Path descriptor) throws IOException {
         try {
             String target = Files.readSymbolicLink(descriptor).toString();
             // The link of a socket reads, for example, "socket:[12345]".
@@ -50,9 +50,9 @@ final class OwnSockets {
 
     private static boolean shutDown(Path descriptor) {
         try {
-            int failed = (int) Native.SHUTDOWN.invokeExact(
-                    Integer.parseInt(descriptor.getFileName().toString()), BOTH_DIRECTIONS);
-            return failed == 0;
+            int returnCode = (int) Native.SHUTDOWN.invokeExact(
+                    Integer.parseInt(descriptor.getFileName().toString()), SHUT_RDWR);
+            return returnCode == 0;
         } catch (Throwable e) {
             throw new IllegalStateException("shutdown(2) cannot be called", e);
         }

@@ -31,51 +31,51 @@ public final class PeerAddresses {
 
     private volatile Map<String, NodeAddress> configured = Collections.emptyMap();
     private final Network network;
-    private final Executor lookups;
-    private final AtomicBoolean lookingUp = new AtomicBoolean();
+    private final Executor lookupExecutor;
+    private final AtomicBoolean isLookupRunning = new AtomicBoolean();
     /// The address that each node uses for itself, keyed by its configured address.
     private final Map<String, String> selfReported = new ConcurrentHashMap<>();
     /// The other forms of each address, keyed by the configured address.
     private final Map<String, List<String>> otherForms = new ConcurrentHashMap<>();
-    private final Map<String, Integer> greetings = new ConcurrentHashMap<>();
+    private final Map<String, Integer> greetingCounts = new ConcurrentHashMap<>();
     /// The error messages about nodes that report a wrong address, keyed by the name of the node.
     private final Map<String, String> mismatches = new ConcurrentHashMap<>();
 
     /// Creates the mapping from the configured addresses.
     ///
-    /// @param lookups runs name lookups, which may block
-    public PeerAddresses(List<NodeAddress> nodes, Network network, Executor lookups) {
+    /// @param lookupExecutor runs name lookups, which may block
+    public PeerAddresses(List<NodeAddress> nodes, Network network, Executor lookupExecutor) {
         this.network = network;
-        this.lookups = lookups;
-        follow(nodes);
+        this.lookupExecutor = lookupExecutor;
+        updateNodes(nodes);
     }
 
     /// Replaces the list of known nodes.
-    void follow(List<NodeAddress> nodes) {
+    void updateNodes(List<NodeAddress> nodes) {
         Map<String, NodeAddress> byName = new TreeMap<>();
         nodes.forEach(node -> byName.put(node.name(), node));
         configured = byName;
     }
 
     /// Returns the address that Pekko remoting must use for the node that is configured at `target`.
-    public String of(String target) {
+    public String remotingAddressOf(String target) {
         return selfReported.getOrDefault(target, target);
     }
 
     /// Returns the addresses to which a heartbeat or bootstrap message is sent. For a node that has not replied yet,
     /// the result periodically includes all forms of its address. Does not block.
-    List<String> forGreeting(String target) {
+    List<String> addressesForGreeting(String target) {
         if (selfReported.containsKey(target) || !isConfigured(target)) {
-            return List.of(of(target));
+            return List.of(remotingAddressOf(target));
         }
-        if (greetings.merge(target, 1, Integer::sum) % TRY_ALL_FORMS_EVERY != 0) {
+        if (greetingCounts.merge(target, 1, Integer::sum) % TRY_ALL_FORMS_EVERY != 0) {
             return List.of(target);
         }
         // The lookup may block, so this call uses the result of an earlier lookup.
-        inBackground(() -> otherForms.put(target, otherFormsOf(target)));
-        List<String> all = new ArrayList<>(otherForms.getOrDefault(target, List.of()));
-        all.addFirst(target);
-        return all;
+        lookUpInBackground(() -> otherForms.put(target, otherFormsOf(target)));
+        List<String> forms = new ArrayList<>(otherForms.getOrDefault(target, List.of()));
+        forms.addFirst(target);
+        return forms;
     }
 
     /// Returns the other forms of an address: with the host in lower case, short, fully qualified, and as an IP
@@ -87,7 +87,7 @@ public final class PeerAddresses {
         Set<String> names = new LinkedHashSet<>(List.of(HostName.canonical(host)));
         for (InetAddress address : addresses) {
             names.add(address.getHostAddress());
-            names.add(network.nameOf(address));
+            names.add(network.hostNameOf(address));
         }
         for (String name : List.copyOf(names)) {
             // Add the short name, which ends at the first dot. The appended dot covers names that have none.
@@ -102,13 +102,13 @@ public final class PeerAddresses {
 
     /// Runs a lookup in the background, or skips it if another one is still running. The next heartbeat causes a
     /// retry.
-    private void inBackground(Runnable lookup) {
-        if (lookingUp.compareAndSet(false, true)) {
-            lookups.execute(() -> {
+    private void lookUpInBackground(Runnable lookup) {
+        if (isLookupRunning.compareAndSet(false, true)) {
+            lookupExecutor.execute(() -> {
                 try {
                     lookup.run();
                 } finally {
-                    lookingUp.set(false);
+                    isLookupRunning.set(false);
                 }
             });
         }
@@ -137,7 +137,7 @@ public final class PeerAddresses {
         if (HostName.canonical(target).equals(HostName.canonical(node.target()))) {
             accept(node, target);
         } else {
-            inBackground(() -> checkReportedAddress(node, target));
+            lookUpInBackground(() -> checkReportedAddress(node, target));
         }
     }
 

@@ -7,11 +7,11 @@ import io.murmur.link.FrameLinks;
 /// Decides to which process of another node this node opens its link. Thread-safe.
 public record PeerLinks(FrameLinks links, PeerDirectory peers) {
 
-    /// Opens a link to a process that has announced its port. See [FrameLinks#reach]. A copy of a running node also
-    /// announces its port, so only the process that membership has accepted may replace an open link.
-    public void reach(String node, Peer process, FrameLinks.Place place, Runnable ended) {
-        if (peers.isCurrent(process) || !links.isOpen(node)) {
-            links.reach(node, process.boot(), place, ended);
+    /// Opens a link to a process that has announced its port. See [FrameLinks#ensureConnected]. A copy of a running
+    /// node also announces its port, so only the process that membership has accepted may replace an open link.
+    public void ensureConnected(String node, Peer peer, FrameLinks.Place place, Runnable onProcessEnded) {
+        if (peers.isCurrent(peer) || !links.isOpen(node)) {
+            links.ensureConnected(node, peer.boot(), place, onProcessEnded);
         }
     }
 }

@@ -16,11 +16,11 @@ import scala.Option;
 public final class PekkoTls implements SSLEngineProvider {
 
     private final NodeTls tls;
-    private final PlainPeers plain;
+    private final PlainPeers plainPeers;
 
     private PekkoTls(NodeTls tls) {
         this.tls = tls;
-        this.plain = new PlainPeers(tls);
+        this.plainPeers = new PlainPeers(tls);
     }
 
     /// Returns the setup with which the actor system starts.
@@ -33,15 +33,15 @@ public final class PekkoTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String host, int port) {
-        return tls.acceptingEither("to murmur.ports.internal");
+        return tls.incomingEngineAllowingPlain("to murmur.ports.internal");
     }
 
     @Override
     public SSLEngine createClientSSLEngine(String host, int port) {
         // While TLS is optional, connect without it to a node that is known not to use it.
-        return !tls.isRequired() && plain.contains(host, port)
-                ? tls.connectingPlain(host, port)
-                : tls.connecting(host, port);
+        return !tls.isRequired() && plainPeers.contains(host, port)
+                ? tls.plainOutgoingEngine(host, port)
+                : tls.outgoingEngine(host, port);
     }
 
     @Override

@@ -47,21 +47,21 @@ public final class PekkoTransport {
     }
 
     /// Creates the Pekko cluster.
-    public void found() {
+    public void formCluster() {
         // In Pekko, a node forms a new cluster by joining itself.
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
     }
 
     /// Calls `listener` whenever this node has joined or left the Pekko cluster. No guarantee depends on this.
-    public void watch(Consumer<Boolean> listener) {
-        AtomicBoolean last = new AtomicBoolean();
+    public void watchMembership(Consumer<Boolean> listener) {
+        AtomicBoolean wasJoined = new AtomicBoolean();
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
                         POLL_INTERVAL,
                         POLL_INTERVAL,
                         () -> {
                             boolean joined = isJoined();
-                            if (last.getAndSet(joined) != joined) {
+                            if (wasJoined.getAndSet(joined) != joined) {
                                 listener.accept(joined);
                             }
                         },
@@ -91,6 +91,6 @@ public final class PekkoTransport {
     }
 
     private Address addressOf(String target) {
-        return AddressFromURIString.parse("pekko://" + system.name() + "@" + peers.of(target));
+        return AddressFromURIString.parse("pekko://" + system.name() + "@" + peers.remotingAddressOf(target));
     }
 }

@@ -21,8 +21,8 @@ final class PlainPeers {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final NodeTls tls;
-    private final Set<InetSocketAddress> plain = ConcurrentHashMap.newKeySet();
-    private final Set<InetSocketAddress> probing = ConcurrentHashMap.newKeySet();
+    private final Set<InetSocketAddress> plainAddresses = ConcurrentHashMap.newKeySet();
+    private final Set<InetSocketAddress> probesInProgress = ConcurrentHashMap.newKeySet();
 
     PlainPeers(NodeTls tls) {
         this.tls = tls;
@@ -32,21 +32,21 @@ final class PlainPeers {
     /// background. Does not block.
     boolean contains(String host, int port) {
         InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
-        if (probing.add(address)) {
+        if (probesInProgress.add(address)) {
             Thread.startVirtualThread(() -> probe(address));
         }
-        return plain.contains(address);
+        return plainAddresses.contains(address);
     }
 
     private void probe(InetSocketAddress address) {
         try {
             if (isPlain(address)) {
-                plain.add(address);
+                plainAddresses.add(address);
             } else {
-                plain.remove(address);
+                plainAddresses.remove(address);
             }
         } finally {
-            probing.remove(address);
+            probesInProgress.remove(address);
         }
     }
 
@@ -55,7 +55,7 @@ final class PlainPeers {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            return closesOnHandshake(socket, tls.connecting(address.getHostString(), address.getPort()));
+            return closesOnHandshake(socket, tls.outgoingEngine(address.getHostString(), address.getPort()));
         } catch (IOException absent) {
             return false;
         }

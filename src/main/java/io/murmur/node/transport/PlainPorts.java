@@ -37,14 +37,14 @@ public final class PlainPorts {
     }
 
     /// Returns the report that this node sends to the other members.
-    public PlainPortAnnouncement own() {
+    public PlainPortAnnouncement ownAnnouncement() {
         return new PlainPortAnnouncement(port.getAsInt(), isServing.getAsBoolean(), hasSentinelClients);
     }
 
     /// Records the report of a process. While a member is unreachable, the report of any of its processes is
     /// recorded, because a new process reports before membership accepts it. While the accepted process is
     /// reachable, a second process such as a copy is ignored.
-    void hear(NodeId node, long boot, PlainPortAnnouncement report) {
+    void receive(NodeId node, long boot, PlainPortAnnouncement report) {
         MembershipView view = members.get();
         MemberView member = view == null ? null : view.member(node);
         if (member != null && (!member.reachable() || isAccepted(member, boot))) {
@@ -57,11 +57,11 @@ public final class PlainPorts {
 
     /// Returns the last report from the accepted process of another member. The port is 0 if that process has not
     /// reported yet.
-    public PlainPortAnnouncement of(NodeId node) {
+    public PlainPortAnnouncement announcementOf(NodeId node) {
         MembershipView view = members.get();
         MemberView member = view == null ? null : view.member(node);
-        Received last = received.get(node);
-        return member != null && last != null && isAccepted(member, last.boot()) ? last.report() : UNKNOWN;
+        Received latest = received.get(node);
+        return member != null && latest != null && isAccepted(member, latest.boot()) ? latest.report() : UNKNOWN;
     }
 
     /// Records that the cluster has a Sentinel client. Nodes pass this flag on to each other, so it stays set until

@@ -48,9 +48,9 @@ public final class StuckConnections {
 
     private static void closeStuck(Set<Integer> ports) {
         try {
-            int closed = closeStuck(ports, RETRANSMISSIONS_MIN);
-            if (closed > 0) {
-                LOG.info("Closed {} stuck connections to unreachable nodes; reconnecting", closed);
+            int closedCount = closeStuck(ports, RETRANSMISSIONS_MIN);
+            if (closedCount > 0) {
+                LOG.info("Closed {} stuck connections to unreachable nodes; reconnecting", closedCount);
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("Connections to unreachable nodes cannot be checked", e);
@@ -61,11 +61,11 @@ public final class StuckConnections {
     ///
     /// @return the number of closed connections
     static int closeStuck(Set<Integer> ports, int retransmissionsMin) throws IOException {
-        Set<String> stuck = TcpTable.read().stream()
+        Set<String> stuckInodes = TcpTable.read().stream()
                 .filter(connection -> ports.contains(connection.remotePort()))
                 .filter(connection -> connection.retransmissions() >= retransmissionsMin)
                 .map(TcpTable.Connection::inode)
                 .collect(Collectors.toSet());
-        return stuck.isEmpty() ? 0 : OwnSockets.shutDown(stuck);
+        return stuckInodes.isEmpty() ? 0 : OwnSockets.shutDown(stuckInodes);
     }
 }

@@ -16,11 +16,11 @@ final class TcpTable {
     record Connection(int remotePort, int retransmissions, String inode) {}
 
     private static final List<Path> FILES = List.of(Path.of("/proc/self/net/tcp"), Path.of("/proc/self/net/tcp6"));
-    private static final String ESTABLISHED = "01";
-    private static final int REMOTE = 2;
-    private static final int STATE = 3;
-    private static final int RETRANSMISSIONS = 6;
-    private static final int INODE = 9;
+    private static final String STATE_ESTABLISHED = "01";
+    private static final int REMOTE_ADDRESS_COLUMN = 2;
+    private static final int STATE_COLUMN = 3;
+    private static final int RETRANSMISSIONS_COLUMN = 6;
+    private static final int INODE_COLUMN = 9;
     private static final int HEXADECIMAL = 16;
 
     private TcpTable() {}
@@ -28,13 +28,13 @@ final class TcpTable {
     /// Returns the established connections of this network namespace, or an empty list if the system has no such
     /// table.
     static List<Connection> read() throws IOException {
-        List<Connection> all = new ArrayList<>();
+        List<Connection> connections = new ArrayList<>();
         for (Path file : FILES) {
             if (Files.isReadable(file)) {
-                all.addAll(parse(Files.readAllLines(file)));
+                connections.addAll(parse(Files.readAllLines(file)));
             }
         }
-        return all;
+        return connections;
     }
 
     /// Parses the table. Addresses are hexadecimal: `0100007F:1CD4` is 127.0.0.1, port 7380.
@@ -44,15 +44,15 @@ final class TcpTable {
         return lines.stream()
                 .skip(1)
                 .map(line -> line.strip().split("\\s+", -1))
-                .filter(fields -> fields.length > INODE && fields[STATE].equals(ESTABLISHED))
+                .filter(fields -> fields.length > INODE_COLUMN && fields[STATE_COLUMN].equals(STATE_ESTABLISHED))
                 .map(fields -> new Connection(
-                        hex(fields[REMOTE].substring(fields[REMOTE].indexOf(':') + 1)),
-                        hex(fields[RETRANSMISSIONS]),
-                        fields[INODE]))
+                        parseHex(fields[REMOTE_ADDRESS_COLUMN].substring(fields[REMOTE_ADDRESS_COLUMN].indexOf(':') + 1)),
+                        parseHex(fields[RETRANSMISSIONS_COLUMN]),
+                        fields[INODE_COLUMN]))
                 .toList();
     }
 
-    private static int hex(String digits) {
+    private static int parseHex(String digits) {
         return Integer.parseInt(digits, HEXADECIMAL);
     }
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingReport implements AutoCloseable {
 
     private static final long CHECK_INTERVAL_SECONDS = 4;
-    private static final int EXPLAINED_MAX = 8;
-    private static final int CONNECT_MILLIS_MAX = 1_000;
+    private static final int PROBED_NODES_MAX = 8;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
     private record Waiting(String detail, List<String> names) {}
 
@@ -32,7 +32,7 @@ public final class WaitingReport implements AutoCloseable {
     private final Network network;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-waiting").daemon(true).factory());
-    private @Nullable Waiting now;
+    private @Nullable Waiting currentWait;
 
     /// Starts the periodic checks of the awaited nodes. Nothing is reported before the first call of [#waitFor].
     ///
@@ -48,33 +48,33 @@ public final class WaitingReport implements AutoCloseable {
 
     /// Reports `detail` at once, and starts to probe the named nodes periodically.
     public synchronized void waitFor(String detail, List<String> names) {
-        now = new Waiting(detail, names);
+        currentWait = new Waiting(detail, names);
         listener.accept(detail);
     }
 
     /// Stops the reports until the next [#waitFor].
     public synchronized void pause() {
-        now = null;
+        currentWait = null;
     }
 
     private synchronized @Nullable Waiting current() {
-        return now;
+        return currentWait;
     }
 
     private void check() {
-        Waiting seen = current();
-        if (seen != null && !seen.names.isEmpty()) {
-            String reasons = seen.names.stream()
-                    .limit(EXPLAINED_MAX)
+        Waiting probedWait = current();
+        if (probedWait != null && !probedWait.names.isEmpty()) {
+            String reasons = probedWait.names.stream()
+                    .limit(PROBED_NODES_MAX)
                     .flatMap(name -> cluster.addressOf(name).stream())
-                    .map(this::reason)
+                    .map(this::diagnose)
                     .collect(Collectors.joining("; "));
-            explain(seen, reasons);
+            reportReasons(probedWait, reasons);
         }
     }
 
     /// Returns why an awaited node does not reply, and what the operator should check. Blocks.
-    private String reason(NodeAddress node) {
+    private String diagnose(NodeAddress node) {
         String mismatch = peers.mismatchOf(node.name());
         if (mismatch != null) {
             return mismatch;
@@ -85,7 +85,7 @@ public final class WaitingReport implements AutoCloseable {
                     + " to DNS or /etc/hosts";
         }
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(addresses.getFirst(), node.port()), CONNECT_MILLIS_MAX);
+            socket.connect(new InetSocketAddress(addresses.getFirst(), node.port()), CONNECT_TIMEOUT_MILLIS);
             return "a process is listening at " + node.target() + ", but has not replied: check its log";
         } catch (ConnectException refused) {
             return "nothing is listening at " + node.target() + ": start " + node.name()
@@ -97,10 +97,10 @@ public final class WaitingReport implements AutoCloseable {
         }
     }
 
-    private synchronized void explain(Waiting seen, String reasons) {
+    private synchronized void reportReasons(Waiting probedWait, String reasons) {
         // Probing takes time. Drop the result if the node has since begun to wait for something else.
-        if (seen.equals(now)) {
-            listener.accept(seen.detail + ". " + reasons);
+        if (probedWait.equals(currentWait)) {
+            listener.accept(probedWait.detail + ". " + reasons);
         }
     }
 

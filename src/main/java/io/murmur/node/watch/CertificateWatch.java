@@ -34,7 +34,7 @@ public final class CertificateWatch {
     private final Certificates certificates;
     private final Duration expiryWarning;
     /// The time at which each message was last logged. Used by one thread at a time.
-    private final Map<String, Instant> logged = new HashMap<>();
+    private final Map<String, Instant> lastLogged = new HashMap<>();
     private volatile CertificateState state;
     /// The problems of the certificate that is in use.
     private volatile List<Flaw> flaws;
@@ -51,10 +51,10 @@ public final class CertificateWatch {
     ///
     /// @throws IOException with a message for the operator if the files cannot be used
     public static @Nullable Certificates read(NodeSettings settings) throws IOException {
-        return settings.tls().isOn() ? Certificates.ofNode(settings.tls().files(), check(settings)) : null;
+        return settings.tls().isOn() ? Certificates.readForNode(settings.tls().files(), certificateCheckOf(settings)) : null;
     }
 
-    private static NodeCertificateCheck check(NodeSettings settings) {
+    private static NodeCertificateCheck certificateCheckOf(NodeSettings settings) {
         return new NodeCertificateCheck(
                 settings.tls().nodes(),
                 new NodeHosts(settings.cluster().hosts()),
@@ -66,14 +66,14 @@ public final class CertificateWatch {
     ///
     /// @return the warnings about the certificates
     /// @throws BadSettings with a message for each reason why clients or other nodes would refuse the certificates
-    public static List<String> require(NodeSettings settings) throws BadSettings {
-        Certificates certificates = readable(settings);
+    public static List<String> validate(NodeSettings settings) throws BadSettings {
+        Certificates certificates = readOrReject(settings);
         if (certificates == null) {
             return List.of();
         }
         Instant now = Instant.now();
         List<Flaw> flaws = certificates.flaws(now);
-        refuse(flaws.stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED));
+        throwIfAny(flaws.stream().filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED));
         return Stream.concat(
                         warningsOf(flaws),
                         certificates.state(now, settings.tls().expiryWarning()).warnings().stream())
@@ -88,15 +88,15 @@ public final class CertificateWatch {
     ///
     /// @param isNew whether the node has no data yet
     /// @throws BadSettings with a message for each reason why the node must not start
-    public static void requireForStart(NodeSettings settings, boolean isNew) throws BadSettings {
-        Certificates certificates = readable(settings);
+    public static void validateForStart(NodeSettings settings, boolean isNew) throws BadSettings {
+        Certificates certificates = readOrReject(settings);
         if (certificates != null && isNew) {
-            refuse(certificates.flaws(Instant.now()).stream()
+            throwIfAny(certificates.flaws(Instant.now()).stream()
                     .filter(flaw -> flaw.effect() == Flaw.Effect.REFUSED && flaw.reason() != Flaw.Reason.AUTHORITY));
         }
     }
 
-    private static @Nullable Certificates readable(NodeSettings settings) throws BadSettings {
+    private static @Nullable Certificates readOrReject(NodeSettings settings) throws BadSettings {
         try {
             return read(settings);
         } catch (IOException unusable) {
@@ -104,7 +104,7 @@ public final class CertificateWatch {
         }
     }
 
-    private static void refuse(Stream<Flaw> flaws) throws BadSettings {
+    private static void throwIfAny(Stream<Flaw> flaws) throws BadSettings {
         List<String> problems =
                 flaws.map(flaw -> "murmur.tls: " + flaw.message()).toList();
         if (!problems.isEmpty()) {
@@ -129,7 +129,7 @@ public final class CertificateWatch {
         Instant now = Instant.now();
         CertificateWatch watch = new CertificateWatch(certificates, expiryWarning, now);
         warningsOf(certificates.flaws(now)).forEach(message -> LOG.warn("TLS: {}", message));
-        watch.log(now);
+        watch.logDueProblems(now);
         metrics.bindCertificates(() -> watch.state.secondsLeft(), () -> watch.state.isRefused());
         watch.updateMetrics(metrics);
         var _ = system.scheduler()
@@ -155,7 +155,7 @@ public final class CertificateWatch {
         certificates.refresh(now);
         state = certificates.state(now, expiryWarning);
         flaws = certificates.flaws(now);
-        log(now);
+        logDueProblems(now);
     }
 
     /// Returns the state of the certificates at the last check of their files.
@@ -177,22 +177,22 @@ public final class CertificateWatch {
                 .orElse(null);
     }
 
-    private void log(Instant now) {
-        CertificateState found = state;
-        found.errors().stream().filter(each -> isDue(each, now)).forEach(each -> LOG.error("TLS: {}", each));
-        found.warnings().stream().filter(each -> isDue(each, now)).forEach(each -> LOG.warn("TLS: {}", each));
-        List<String> current = new ArrayList<>(found.errors());
-        current.addAll(found.warnings());
+    private void logDueProblems(Instant now) {
+        CertificateState currentState = state;
+        currentState.errors().stream().filter(problem -> isDue(problem, now)).forEach(problem -> LOG.error("TLS: {}", problem));
+        currentState.warnings().stream().filter(problem -> isDue(problem, now)).forEach(problem -> LOG.warn("TLS: {}", problem));
+        List<String> currentMessages = new ArrayList<>(currentState.errors());
+        currentMessages.addAll(currentState.warnings());
         // Forget solved problems, so that they are logged at once if they return.
-        logged.keySet().retainAll(current);
+        lastLogged.keySet().retainAll(currentMessages);
     }
 
     private boolean isDue(String message, Instant now) {
-        Instant before = logged.get(message);
-        if (before != null && now.isBefore(before.plus(LOG_INTERVAL))) {
+        Instant lastTime = lastLogged.get(message);
+        if (lastTime != null && now.isBefore(lastTime.plus(LOG_INTERVAL))) {
             return false;
         }
-        logged.put(message, now);
+        lastLogged.put(message, now);
         return true;
     }
 }

@@ -32,33 +32,33 @@ public final class ClockWatch {
     /// @param writtenMillis the latest timestamp of a write on this node
     public void check(long nanos, long wallMillis, long writtenMillis) {
         // The offset between wall time and monotonic time is constant unless the wall time jumps.
-        long offset = wallMillis - nanos / NANOS_PER_MILLI;
-        long jump = hasChecked ? offset - offsetMillis : 0;
+        long newOffsetMillis = wallMillis - nanos / NANOS_PER_MILLI;
+        long jumpMillis = hasChecked ? newOffsetMillis - offsetMillis : 0;
         hasChecked = true;
-        offsetMillis = offset;
-        if (Math.abs(jump) >= REPORTED_MILLIS_MIN) {
-            jumpedMillis.addAndGet(jump);
+        offsetMillis = newOffsetMillis;
+        if (Math.abs(jumpMillis) >= REPORTED_MILLIS_MIN) {
+            jumpedMillis.addAndGet(jumpMillis);
             LOG.warn(
                     "The time of the cluster has jumped {} by {}. Key expiry depends on this time, so check the"
                             + " clocks of all nodes",
-                    jump > 0 ? "ahead" : "back",
-                    shown(Math.abs(jump)));
+                    jumpMillis > 0 ? "ahead" : "back",
+                    formatDuration(Math.abs(jumpMillis)));
         }
-        long ahead = writtenMillis - wallMillis;
+        long leadMillis = writtenMillis - wallMillis;
         boolean wasAhead = aheadMillis > 0;
         // Hysteresis: the lead is first reported at the threshold, and then until it has fallen to 0.
-        aheadMillis = ahead >= (wasAhead ? 0 : REPORTED_MILLIS_MIN) ? ahead : 0;
+        aheadMillis = leadMillis >= (wasAhead ? 0 : REPORTED_MILLIS_MIN) ? leadMillis : 0;
         if (aheadMillis > 0 && !wasAhead) {
             LOG.warn(
                     "This node holds writes from {} in the future: the clocks were ahead, or are behind now. Keys whose"
                             + " expiry was set at that time live longer by the same amount",
-                    shown(ahead));
+                    formatDuration(leadMillis));
         }
     }
 
-    private static String shown(long millis) {
-        Duration time = Duration.ofMillis(millis);
-        return time.toHours() + " h " + time.toMinutesPart() + " min " + time.toSecondsPart() + " s";
+    private static String formatDuration(long millis) {
+        Duration duration = Duration.ofMillis(millis);
+        return duration.toHours() + " h " + duration.toMinutesPart() + " min " + duration.toSecondsPart() + " s";
     }
 
     /// Returns how far the newest write lies in the future. Returns 0 if it is not in the future, or only slightly.

@@ -18,7 +18,7 @@ public final class Fatal implements Consumer<String> {
     /// Installs a handler that halts the process when a thread dies from an uncaught exception, because the node
     /// needs all its threads. Virtual threads run only nonessential tasks, so for them only an [Error] halts the
     /// process.
-    public void watchThreads() {
+    public void installUncaughtExceptionHandler() {
         Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> {
             LOG.error("Thread {} failed with an uncaught exception", thread.getName(), cause);
             if (!thread.isVirtual() || cause instanceof Error) {
@@ -32,9 +32,9 @@ public final class Fatal implements Consumer<String> {
         // Logging blocks forever if the process that reads the log has stopped. So a second thread halts after a
         // timeout in any case.
         Thread.ofPlatform().name("murmur-end").daemon(true).start(() -> {
-            long until = System.nanoTime() + LOG_TIMEOUT_NANOS;
-            while (System.nanoTime() < until) {
-                LockSupport.parkNanos(until - System.nanoTime());
+            long deadlineNanos = System.nanoTime() + LOG_TIMEOUT_NANOS;
+            while (System.nanoTime() < deadlineNanos) {
+                LockSupport.parkNanos(deadlineNanos - System.nanoTime());
             }
             Runtime.getRuntime().halt(EXIT_CODE);
         });

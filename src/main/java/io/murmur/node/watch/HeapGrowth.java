@@ -13,14 +13,14 @@ import javax.management.NotificationEmitter;
 /// further. Other collectors have their own sizing policies, so this class does nothing for them.
 public final class HeapGrowth {
 
-    private static final String OLD_OBJECTS_OF_SERIAL = "Tenured Gen";
+    private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
 
     private HeapGrowth() {}
 
     /// Installs a listener that triggers a collection whenever old objects use more than half of their initial space.
     public static void limit() {
         ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getName().equals(OLD_OBJECTS_OF_SERIAL))
+                .filter(pool -> pool.getName().equals(SERIAL_OLD_GENERATION))
                 .filter(pool -> pool.getUsage().getInit() < pool.getUsage().getMax())
                 .forEach(HeapGrowth::limit);
     }
@@ -43,14 +43,14 @@ public final class HeapGrowth {
     /// the usage has grown by half, because each collection takes time in proportion to all live objects.
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
-        MemoryUsage remaining = pool.getUsage();
+        MemoryUsage usageAfterGc = pool.getUsage();
         pool.setUsageThreshold(
-                Math.min(remaining.getMax(), Math.max(defaultThreshold(remaining), remaining.getUsed() / 2 * 3)));
+                Math.min(usageAfterGc.getMax(), Math.max(defaultThreshold(usageAfterGc), usageAfterGc.getUsed() / 2 * 3)));
     }
 
     /// Returns the normal threshold, which is half of the initial space for old objects. Pages that were never
     /// written use no memory.
-    private static long defaultThreshold(MemoryUsage old) {
-        return old.getInit() / 2;
+    private static long defaultThreshold(MemoryUsage oldGeneration) {
+        return oldGeneration.getInit() / 2;
     }
 }

@@ -25,7 +25,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     private record Start<T>(Behavior<T> behavior, String name, Props props, CompletableFuture<ActorRef<T>> started)
             implements Command {
 
-        void in(ActorContext<Command> context) {
+        void spawnIn(ActorContext<Command> context) {
             ActorRef<T> ref = context.spawn(behavior, name, props);
             context.watch(ref);
             started.complete(ref);
@@ -39,14 +39,14 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     /// @param onFailure called with a message when an actor or the whole actor system has stopped
     public static Behavior<Command> create(Consumer<String> onFailure) {
         return Behaviors.setup(context -> {
-            context.spawn(sentinel(onFailure), "sentinel");
+            context.spawn(terminationWatcher(onFailure), "sentinel");
             return new NodeGuardian(context, onFailure);
         });
     }
 
     /// Creates an actor that detects the end of the actor system, whatever the cause. It stops together with the
     /// other actors, and does not wait for those that are slow to stop.
-    private static Behavior<Void> sentinel(Consumer<String> onFailure) {
+    private static Behavior<Void> terminationWatcher(Consumer<String> onFailure) {
         return Behaviors.receive(Void.class)
                 .onSignal(PostStop.class, _ -> {
                     onFailure.accept("its actor system has terminated; the log above may show the cause");
@@ -77,7 +77,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     @Override
     public Behavior<Command> onMessage(Command command) {
         switch (command) {
-            case Start<?> start -> start.in(getContext());
+            case Start<?> start -> start.spawnIn(getContext());
         }
         return this;
     }
@@ -86,7 +86,7 @@ public final class NodeGuardian extends AbstractMatchingBehavior<NodeGuardian.Co
     public Behavior<Command> onSignal(Signal signal) throws Exception {
         return switch (signal) {
             case ChildFailed failed -> reportStopped(failed.getRef(), String.valueOf(failed.cause()));
-            case Terminated ended -> reportStopped(ended.getRef(), "it terminated without an error");
+            case Terminated terminated -> reportStopped(terminated.getRef(), "it terminated without an error");
             default -> super.onSignal(signal);
         };
     }

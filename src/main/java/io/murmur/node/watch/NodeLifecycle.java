@@ -13,26 +13,26 @@ public final class NodeLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile boolean clean;
-    private volatile NodeView.Readiness now = new NodeView.Readiness(NodeView.State.FORMING, "starting");
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private volatile boolean isCleanStop;
+    private volatile NodeView.Readiness readiness = new NodeView.Readiness(NodeView.State.FORMING, "starting");
 
     /// Changes the state and logs the change.
-    public void become(NodeView.State state, String detail) {
-        become(state, detail, Level.ERROR);
+    public void transitionTo(NodeView.State state, String detail) {
+        transitionTo(state, detail, Level.ERROR);
     }
 
     /// Marks the node as not serving because an operator has planned this. The change is not logged as an error.
     public void retire(String detail) {
-        become(NodeView.State.REFUSED, detail, Level.INFO);
+        transitionTo(NodeView.State.REFUSED, detail, Level.INFO);
     }
 
-    private synchronized void become(NodeView.State state, String detail, Level refusalLevel) {
+    private synchronized void transitionTo(NodeView.State state, String detail, Level refusalLevel) {
         NodeView.Readiness next = new NodeView.Readiness(state, detail);
-        if (now.state() == NodeView.State.STOPPING || now.equals(next)) {
+        if (readiness.state() == NodeView.State.STOPPING || readiness.equals(next)) {
             return;
         }
-        now = next;
+        readiness = next;
         if (state == NodeView.State.REFUSED) {
             LOG.atLevel(refusalLevel).log("Does not serve: {}", detail);
         } else {
@@ -42,22 +42,22 @@ public final class NodeLifecycle {
 
     /// Returns the current state.
     public NodeView.Readiness current() {
-        return now;
+        return readiness;
     }
 
     /// Records that the data directory was closed cleanly.
-    public void endedCleanly() {
-        clean = true;
+    public void markCleanStop() {
+        isCleanStop = true;
     }
 
     /// Records that the node has stopped.
-    public void end() {
-        ended.countDown();
+    public void markStopped() {
+        stopped.countDown();
     }
 
-    /// Waits for [#end], and returns whether the node stopped cleanly.
+    /// Waits for [#markStopped], and returns whether the node stopped cleanly.
     public boolean awaitEnd() throws InterruptedException {
-        ended.await();
-        return clean;
+        stopped.await();
+        return isCleanStop;
     }
 }

@@ -25,31 +25,32 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
     private static final int TIMEOUT_FACTOR_IF_RUNNING = 40;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final int CONNECT_MILLIS = 500;
-    private static final long PROBE_MILLIS = 1_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 500;
+    private static final long PROBE_INTERVAL_MILLIS = 1_000;
 
     /// This node's view of the other members.
     ///
     /// @param unreachable the addresses of members that are unreachable in at least one direction
-    /// @param enough whether each partition has as many reachable replicas as writes in the default namespace need
-    public record View(List<InetSocketAddress> unreachable, boolean enough) {
+    /// @param hasWriteQuorums whether each partition has as many reachable replicas as writes in the default namespace
+    ///     need
+    public record View(List<InetSocketAddress> unreachable, boolean hasWriteQuorums) {
         public View {
             unreachable = List.copyOf(unreachable);
         }
     }
 
     /// Holds the unreachable members that accepted a TCP connection at the last probe.
-    private static final class Running {
+    private static final class RunningMembers {
         private volatile List<InetSocketAddress> members = List.of();
     }
 
     /// Returns how long the node waits while its view does not change.
     ///
     /// @param running whether an unreachable member accepts connections
-    long millisMax(View view, boolean running) {
+    long timeoutMillis(View view, boolean running) {
         if (view.unreachable().isEmpty()) {
             return 0;
-        } else if (view.enough()) {
+        } else if (view.hasWriteQuorums()) {
             // After a quick restart, other nodes accept the new process only when the old process counts as
             // unreachable.
             return running
@@ -61,34 +62,34 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
 
     /// Blocks until all members are reachable, the wait has timed out, or the thread is interrupted.
     ///
-    /// @param waiting called periodically with the unreachable members whose process is running
-    public void await(Supplier<View> currentView, Consumer<List<InetSocketAddress>> waiting) {
-        Running running = new Running();
-        long begun = System.nanoTime();
-        boolean enough = false;
-        long probeAt = PROBE_MILLIS;
+    /// @param onWaiting called periodically with the unreachable members whose process is running
+    public void await(Supplier<View> currentView, Consumer<List<InetSocketAddress>> onWaiting) {
+        RunningMembers running = new RunningMembers();
+        long startNanos = System.nanoTime();
+        boolean hasWriteQuorums = false;
+        long nextProbeMillis = PROBE_INTERVAL_MILLIS;
         while (!Thread.currentThread().isInterrupted()) {
             View view = currentView.get();
-            if (view.enough() && !enough) {
+            if (view.hasWriteQuorums() && !hasWriteQuorums) {
                 // The remaining members are probably about to appear, so wait for them, too.
-                enough = true;
-                begun = System.nanoTime();
-                probeAt = PROBE_MILLIS;
+                hasWriteQuorums = true;
+                startNanos = System.nanoTime();
+                nextProbeMillis = PROBE_INTERVAL_MILLIS;
             }
-            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-            if (millis >= millisMax(view, !running.members.isEmpty())) {
+            long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            if (elapsedMillis >= timeoutMillis(view, !running.members.isEmpty())) {
                 return;
             }
-            if (millis >= probeAt) {
-                probeAt = millis + PROBE_MILLIS;
+            if (elapsedMillis >= nextProbeMillis) {
+                nextProbeMillis = elapsedMillis + PROBE_INTERVAL_MILLIS;
                 // Connecting may block, so it runs on another thread. A later iteration sees the result.
                 Thread.startVirtualThread(() -> {
-                    List<InetSocketAddress> found = view.unreachable().stream()
-                            .filter(ReadinessGate::accepts)
+                    List<InetSocketAddress> listening = view.unreachable().stream()
+                            .filter(ReadinessGate::acceptsConnections)
                             .toList();
-                    running.members = found;
-                    if (!found.isEmpty()) {
-                        waiting.accept(found);
+                    running.members = listening;
+                    if (!listening.isEmpty()) {
+                        onWaiting.accept(listening);
                     }
                 });
             }
@@ -98,14 +99,14 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
 
     /// Blocks until `obstacles` returns null, without a timeout.
     ///
-    /// @param waiting receives the current obstacle once a second, starting after the first second
-    public static void awaitNoObstacle(Supplier<@Nullable String> obstacles, Consumer<String> waiting)
+    /// @param onWaiting receives the current obstacle once a second, starting after the first second
+    public static void awaitNoObstacle(Supplier<@Nullable String> obstacles, Consumer<String> onWaiting)
             throws InterruptedException {
         long nextReportNanos = System.nanoTime() + REPORT_INTERVAL_NANOS;
         for (String obstacle = obstacles.get(); obstacle != null; obstacle = obstacles.get()) {
             if (System.nanoTime() - nextReportNanos >= 0) {
                 nextReportNanos = System.nanoTime() + REPORT_INTERVAL_NANOS;
-                waiting.accept(obstacle);
+                onWaiting.accept(obstacle);
             }
             LockSupport.parkNanos(POLL_NANOS);
             if (Thread.interrupted()) {
@@ -114,10 +115,10 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
         }
     }
 
-    private static boolean accepts(InetSocketAddress address) {
+    private static boolean acceptsConnections(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             // Resolve the name again, since its address may have changed.
-            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), CONNECT_TIMEOUT_MILLIS);
             return true;
         } catch (IOException notListening) {
             return false;

@@ -24,49 +24,49 @@ public final class ShardWatch implements AutoCloseable {
     public interface Bypass {
 
         /// Sets whether frames to other nodes must bypass the shard's thread.
-        void set(boolean isOccupied);
+        void setOccupied(boolean isOccupied);
 
         /// Notifies the other nodes that this node's shard is occupied.
-        void announce();
+        void announceOccupied();
     }
 
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-shard-watch").daemon(true).factory());
-    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    private final ThreadWatch watch;
+    private final ThreadMXBean threadBean = ManagementFactory.getThreadMXBean();
+    private final ThreadWatch threadWatch;
     private final Bypass bypass;
     private final String stuckMessage;
-    private volatile @Nullable Thread thread;
+    private volatile @Nullable Thread shardThread;
     private volatile boolean isStuck;
 
     /// The elapsed time, computed from the number of checks. A pause of the whole process therefore adds nothing.
-    private long nanos;
+    private long elapsedNanos;
 
     /// Starts the monitoring.
     ///
-    /// @param isWaiting whether the shard is waiting for its disk. Called on the shard's thread.
+    /// @param isWaitingForDisk whether the shard is waiting for its disk. Called on the shard's thread.
     /// @param stuckMillis how long the shard may make no progress before it counts as stuck
-    public ShardWatch(Executor loop, BooleanSupplier isWaiting, long stuckMillis, Bypass bypass) {
+    public ShardWatch(Executor loop, BooleanSupplier isWaitingForDisk, long stuckMillis, Bypass bypass) {
         this.bypass = bypass;
-        this.watch = new ThreadWatch(loop, this::cpuNanos, isWaiting, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
+        this.threadWatch = new ThreadWatch(loop, this::cpuNanos, isWaitingForDisk, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
         this.stuckMessage = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
         // An executor does not expose its thread, so a task records it.
-        loop.execute(() -> thread = Thread.currentThread());
+        loop.execute(() -> shardThread = Thread.currentThread());
         var _ = scheduler.scheduleWithFixedDelay(
                 this::check, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private long cpuNanos() {
-        Thread watched = thread;
-        return watched == null ? 0 : threads.getThreadCpuTime(watched.threadId());
+        Thread watched = shardThread;
+        return watched == null ? 0 : threadBean.getThreadCpuTime(watched.threadId());
     }
 
     private void check() {
-        nanos += TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MILLIS);
-        ThreadWatch.State state = watch.check(nanos);
-        bypass.set(state == ThreadWatch.State.OCCUPIED);
+        elapsedNanos += TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MILLIS);
+        ThreadWatch.State state = threadWatch.check(elapsedNanos);
+        bypass.setOccupied(state == ThreadWatch.State.OCCUPIED);
         if (state == ThreadWatch.State.OCCUPIED) {
-            bypass.announce();
+            bypass.announceOccupied();
         }
         if (state == ThreadWatch.State.STUCK && !isStuck) {
             LOG.error("This node is stuck and fails /health/live: {}", stuckMessage, stackTraceOfShard());
@@ -78,13 +78,13 @@ public final class ShardWatch implements AutoCloseable {
 
     private Throwable stackTraceOfShard() {
         Throwable trace = new IllegalStateException("the stack trace of the stuck thread");
-        Thread watched = thread;
+        Thread watched = shardThread;
         trace.setStackTrace(watched == null ? new StackTraceElement[0] : watched.getStackTrace());
         return trace;
     }
 
     /// Returns why the node needs a restart, or null while the shard works.
-    public @Nullable String stuck() {
+    public @Nullable String stuckReason() {
         return isStuck ? stuckMessage : null;
     }
 

@@ -29,9 +29,9 @@ public final class ThreadWatch {
     private volatile boolean wasWaiting;
     private boolean hasChecked;
     /// The time of the last check at which the loop was free.
-    private long freeNanos;
+    private long lastFreeNanos;
     /// The loop's processor time at the last check. Negative if the loop had run the probe task by then.
-    private long usedNanos = -1;
+    private long lastCpuNanos = -1;
 
     /// @param cpuNanos the processor time that the loop's thread has used
     /// @param isWaiting whether the loop's work is stalled although the loop still runs tasks. Called on the loop's
@@ -46,28 +46,28 @@ public final class ThreadWatch {
 
     /// Returns the state of the loop. Should be called several times a second.
     ///
-    /// @param nanos a monotonic time that does not advance while the whole process is paused
-    public State check(long nanos) {
+    /// @param nowNanos a monotonic time that does not advance while the whole process is paused
+    public State check(long nowNanos) {
         boolean hasProbeRun = !isProbePending;
         if (!hasChecked || (hasProbeRun && !wasWaiting)) {
             hasChecked = true;
-            freeNanos = nanos;
+            lastFreeNanos = nowNanos;
         }
-        long usedBefore = usedNanos;
-        usedNanos = hasProbeRun ? -1 : cpuNanos.getAsLong();
+        long previousCpuNanos = lastCpuNanos;
+        lastCpuNanos = hasProbeRun ? -1 : cpuNanos.getAsLong();
         if (hasProbeRun) {
             isProbePending = true;
             loop.execute(this::runProbe);
         }
-        if (nanos - freeNanos > stuckNanos) {
+        if (nowNanos - lastFreeNanos > stuckNanos) {
             return State.STUCK;
         } else if (hasProbeRun) {
             // The probe has run. The loop is free unless the probe found that its work is stalled.
-            return freeNanos == nanos ? State.FREE : State.BLOCKED;
+            return lastFreeNanos == nowNanos ? State.FREE : State.BLOCKED;
         }
         // The probe is still queued. If the thread has used the processor since the last check, it is busy with a
         // long task. Otherwise it is waiting.
-        return usedBefore >= 0 && usedNanos > usedBefore ? State.OCCUPIED : State.BLOCKED;
+        return previousCpuNanos >= 0 && lastCpuNanos > previousCpuNanos ? State.OCCUPIED : State.BLOCKED;
     }
 
     private void runProbe() {

@@ -14,36 +14,36 @@ final class BitLibrary {
     private BitLibrary() {}
 
     static void addTo(Table library) {
-        library.function("tobit", in -> (double) bits(in, 0));
-        library.function("bnot", in -> (double) ~bits(in, 0));
-        library.function("bswap", in -> (double) Integer.reverseBytes(bits(in, 0)));
-        library.function("band", in -> fold(in, (left, right) -> left & right));
-        library.function("bor", in -> fold(in, (left, right) -> left | right));
-        library.function("bxor", in -> fold(in, (left, right) -> left ^ right));
-        library.function("lshift", in -> (double) (bits(in, 0) << bits(in, 1)));
-        library.function("rshift", in -> (double) (bits(in, 0) >>> bits(in, 1)));
-        library.function("arshift", in -> (double) (bits(in, 0) >> bits(in, 1)));
-        library.function("rol", in -> (double) Integer.rotateLeft(bits(in, 0), bits(in, 1)));
-        library.function("ror", in -> (double) Integer.rotateRight(bits(in, 0), bits(in, 1)));
+        library.function("tobit", args -> (double) intArgument(args, 0));
+        library.function("bnot", args -> (double) ~intArgument(args, 0));
+        library.function("bswap", args -> (double) Integer.reverseBytes(intArgument(args, 0)));
+        library.function("band", args -> fold(args, (left, right) -> left & right));
+        library.function("bor", args -> fold(args, (left, right) -> left | right));
+        library.function("bxor", args -> fold(args, (left, right) -> left ^ right));
+        library.function("lshift", args -> (double) (intArgument(args, 0) << intArgument(args, 1)));
+        library.function("rshift", args -> (double) (intArgument(args, 0) >>> intArgument(args, 1)));
+        library.function("arshift", args -> (double) (intArgument(args, 0) >> intArgument(args, 1)));
+        library.function("rol", args -> (double) Integer.rotateLeft(intArgument(args, 0), intArgument(args, 1)));
+        library.function("ror", args -> (double) Integer.rotateRight(intArgument(args, 0), intArgument(args, 1)));
         library.function("tohex", BitLibrary::toHex);
     }
 
-    private static int bits(Arguments in, int index) {
-        return (int) Double.doubleToRawLongBits(in.number(index) + ROUNDING);
+    private static int intArgument(Arguments args, int index) {
+        return (int) Double.doubleToRawLongBits(args.number(index) + ROUNDING);
     }
 
-    private static double fold(Arguments in, IntBinaryOperator operator) {
-        int result = bits(in, 0);
-        for (int i = 1; i < in.size(); i++) {
-            result = operator.applyAsInt(result, bits(in, i));
+    private static double fold(Arguments args, IntBinaryOperator operator) {
+        int result = intArgument(args, 0);
+        for (int i = 1; i < args.size(); i++) {
+            result = operator.applyAsInt(result, intArgument(args, i));
         }
         return result;
     }
 
-    private static String toHex(Arguments in) {
+    private static String toHex(Arguments args) {
         // A negative number of digits selects upper case.
-        long digits = in.has(1) ? bits(in, 1) : HEX_DIGITS;
+        long digits = args.has(1) ? intArgument(args, 1) : HEX_DIGITS;
         HexFormat format = digits < 0 ? HexFormat.of().withUpperCase() : HexFormat.of();
-        return in.budget().counted(format.toHexDigits(bits(in, 0), (int) Math.min(HEX_DIGITS, Math.abs(digits))));
+        return args.budget().chargeString(format.toHexDigits(intArgument(args, 0), (int) Math.min(HEX_DIGITS, Math.abs(digits))));
     }
 }

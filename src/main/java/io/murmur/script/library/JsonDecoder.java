@@ -18,7 +18,7 @@ final class JsonDecoder {
     private static final Pattern NUMBER =
             Pattern.compile("(?i)[+-]?(?:0x(?:[0-9a-f]++\\.?[0-9a-f]*+|\\.[0-9a-f]++)(?:p[+-]?\\d++)?"
                     + "|(?:\\d++\\.?\\d*+|\\.\\d++)(?:e[+-]?\\d++)?|inf(?:inity)?|nan)");
-    private static final Pattern NOT_STANDARD = Pattern.compile("(?i)\\+|-?(?:0[x\\d]|inf|nan)");
+    private static final Pattern NONSTANDARD_NUMBER = Pattern.compile("(?i)\\+|-?(?:0[x\\d]|inf|nan)");
     private static final int NUMBER_STEPS = 20;
 
     /// The kinds of tokens. Their names appear in error messages.
@@ -40,9 +40,9 @@ final class JsonDecoder {
     private final String text;
     private final JsonLibrary settings;
     private final Budget budget;
-    private int at;
+    private int position;
     private Token token = Token.END;
-    private int tokenAt;
+    private int tokenStart;
     /// The value of the current token. For an error token, it is the description of the error.
     private Object value = NIL;
 
@@ -53,7 +53,7 @@ final class JsonDecoder {
     }
 
     Object decode() {
-        budget.work(text.length() / 3);
+        budget.chargeSteps(text.length() / 3);
         if (text.length() >= 2 && (text.charAt(0) == 0 || text.charAt(1) == 0)) {
             throw new ScriptError("JSON parser does not support UTF-16 or UTF-32");
         }
@@ -75,7 +75,7 @@ final class JsonDecoder {
 
     private Table readTable(boolean isObject, int depth) {
         if (depth > settings.get(Setting.DECODE_DEPTH)) {
-            throw new ScriptError("Found too many nested data structures (" + depth + ") at character " + at);
+            throw new ScriptError("Found too many nested data structures (" + depth + ") at character " + position);
         }
         budget.enter();
         Table table = new Table(budget);
@@ -96,16 +96,16 @@ final class JsonDecoder {
         return table;
     }
 
-    private void expect(Token wanted, String description) {
-        if (token != wanted) {
+    private void expect(Token expected, String description) {
+        if (token != expected) {
             throw unexpected(description);
         }
         advance();
     }
 
-    private ScriptError unexpected(String wanted) {
-        return new ScriptError("Expected " + wanted + " but found " + (token == Token.ERROR ? value : "T_" + token)
-                + " at character " + (tokenAt + 1));
+    private ScriptError unexpected(String expected) {
+        return new ScriptError("Expected " + expected + " but found " + (token == Token.ERROR ? value : "T_" + token)
+                + " at character " + (tokenStart + 1));
     }
 
     private char charAt(int index) {
@@ -113,12 +113,12 @@ final class JsonDecoder {
     }
 
     private void advance() {
-        budget.work(2);
-        while (" \t\r\n".indexOf(charAt(at)) >= 0) {
-            at++;
+        budget.chargeSteps(2);
+        while (" \t\r\n".indexOf(charAt(position)) >= 0) {
+            position++;
         }
-        tokenAt = at;
-        token = switch (charAt(at++)) {
+        tokenStart = position;
+        token = switch (charAt(position++)) {
             case '{' -> Token.OBJ_BEGIN;
             case '}' -> Token.OBJ_END;
             case '[' -> Token.ARR_BEGIN;
@@ -126,87 +126,87 @@ final class JsonDecoder {
             case ':' -> Token.COLON;
             case ',' -> Token.COMMA;
             case '\0' -> Token.END;
-            case '"' -> readText();
-            default -> readWord();
+            case '"' -> readString();
+            default -> readLiteralOrNumber();
         };
     }
 
     private Token error(String problem, int index) {
         value = problem;
-        tokenAt = index;
+        tokenStart = index;
         return Token.ERROR;
     }
 
     /// Returns whether the current token is `word`. The position and the value are set even on a mismatch, because
     /// the next attempt overwrites them.
-    private boolean readLiteral(String word, Object meaning) {
-        at = tokenAt + word.length();
-        value = meaning;
-        return text.startsWith(word, tokenAt);
+    private boolean readLiteral(String word, Object literalValue) {
+        position = tokenStart + word.length();
+        value = literalValue;
+        return text.startsWith(word, tokenStart);
     }
 
-    private Token readWord() {
+    private Token readLiteralOrNumber() {
         if (readLiteral("true", true) || readLiteral("false", false)) {
             return Token.BOOLEAN;
         }
         if (readLiteral("null", Values.JSON_NULL)) {
             return Token.NULL;
         }
-        budget.work(NUMBER_STEPS);
-        char first = charAt(tokenAt);
+        budget.chargeSteps(NUMBER_STEPS);
+        char first = charAt(tokenStart);
         boolean isStrict = settings.get(Setting.DECODE_INVALID_NUMBERS) == 0;
-        Matcher number = NUMBER.matcher(text).region(tokenAt, text.length());
+        Matcher number = NUMBER.matcher(text).region(tokenStart, text.length());
         if (first == '.'
                 || !number.lookingAt()
-                || (isStrict && NOT_STANDARD.matcher(number.group()).lookingAt())) {
+                || (isStrict && NONSTANDARD_NUMBER.matcher(number.group()).lookingAt())) {
             boolean startsNumber = first == '-' || Character.isDigit(first) || (first == '+' && !isStrict);
-            return error(startsNumber ? "invalid number" : "invalid token", tokenAt);
+            return error(startsNumber ? "invalid number" : "invalid token", tokenStart);
         }
-        at = number.end();
+        position = number.end();
         value = Objects.requireNonNull(Numbers.parse(number.group(), budget));
         return Token.NUMBER;
     }
 
-    private Token readText() {
+    private Token readString() {
         StringBuilder out = new StringBuilder();
-        for (char character = charAt(at); character != '"'; character = charAt(at)) {
+        for (char character = charAt(position); character != '"'; character = charAt(position)) {
             if (character == 0) {
-                return error("unexpected end of string", at);
+                return error("unexpected end of string", position);
             } else if (character != '\\') {
                 out.append(character);
-                at++;
-            } else if (charAt(at + 1) != 'u') {
-                int escape = JsonEncoder.ESCAPES.indexOf(charAt(at + 1));
+                position++;
+            } else if (charAt(position + 1) != 'u') {
+                int escape = JsonEncoder.ESCAPE_LETTERS.indexOf(charAt(position + 1));
                 if (escape < 0) {
-                    return error("invalid escape code", at);
+                    return error("invalid escape code", position);
                 }
-                out.append(JsonEncoder.ESCAPED.charAt(escape));
-                at += 2;
+                out.append(JsonEncoder.ESCAPED_CHARACTERS.charAt(escape));
+                position += 2;
             } else if (!readCodePoint(out)) {
-                return error("invalid unicode escape code", at);
+                return error("invalid unicode escape code", position);
             }
         }
-        at++;
-        value = budget.counted(out.toString());
+        position++;
+        value = budget.chargeString(out.toString());
         return Token.STRING;
     }
 
     private boolean readCodePoint(StringBuilder out) {
-        budget.work(4);
-        int point = codeUnitAt(at);
-        if (point < 0) {
+        budget.chargeSteps(4);
+        int codePoint = codeUnitAt(position);
+        if (codePoint < 0) {
             return false;
         }
-        if (Character.isSurrogate((char) point)) {
-            char low = (char) codeUnitAt(at + 6);
-            if (!Character.isSurrogatePair((char) point, low)) {
+        if (Character.isSurrogate((char) codePoint)) {
+            char low = (char) codeUnitAt(position + 6);
+            if (!Character.isSurrogatePair((char) codePoint, low)) {
                 return false;
             }
-            point = Character.toCodePoint((char) point, low);
+            codePoint = Character.toCodePoint((char) codePoint, low);
         }
         // Each escape has six characters, and a surrogate pair takes two escapes.
-        at += 6 * Character.charCount(point);
-        out.append(Values.text(Character.toString(point).getBytes(StandardCharsets.UTF_8)));
+        position += 6 * Character.charCount(codePoint);
+        out.append(Values.text(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8)));
         return true;
     }
 

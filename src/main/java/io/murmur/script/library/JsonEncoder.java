@@ -12,9 +12,9 @@ import java.util.HexFormat;
 
 /// Produces the JSON text for one call of `cjson.encode`.
 final class JsonEncoder {
-    /// The characters that have a short escape sequence. [#ESCAPES] has the matching letters in the same order.
-    static final String ESCAPED = "\"\\/\b\f\n\r\t";
-    static final String ESCAPES = "\"\\/bfnrt";
+    /// The characters that have a short escape sequence. [#ESCAPE_LETTERS] has the matching letters in the same order.
+    static final String ESCAPED_CHARACTERS = "\"\\/\b\f\n\r\t";
+    static final String ESCAPE_LETTERS = "\"\\/bfnrt";
 
     private final JsonLibrary settings;
     private final Budget budget;
@@ -32,45 +32,45 @@ final class JsonEncoder {
     }
 
     private void write(Object value, int depth) {
-        budget.work(2);
+        budget.chargeSteps(2);
         switch (value) {
             case String text -> writeText(text);
-            case Double number -> out.add(digits(number));
-            case Boolean truth -> out.add(truth.toString());
+            case Double number -> out.add(formatNumber(number));
+            case Boolean flag -> out.add(flag.toString());
             case Table table -> writeTable(table, depth + 1);
             case Callable _ -> throw cannotSerialize(value, "type not supported");
             default -> out.add("null");
         }
     }
 
-    private String digits(double number) {
+    private String formatNumber(double number) {
         if (!Double.isFinite(number)) {
-            int invalid = settings.get(Setting.ENCODE_INVALID_NUMBERS);
-            if (invalid == 0) {
+            int invalidNumberMode = settings.get(Setting.ENCODE_INVALID_NUMBERS);
+            if (invalidNumberMode == 0) {
                 throw cannotSerialize(number, "must not be NaN or Inf");
             }
-            if (invalid == JsonLibrary.AS_NULL) {
+            if (invalidNumberMode == JsonLibrary.AS_NULL) {
                 return "null";
             }
         }
-        return Double.isNaN(number) ? "nan" : Numbers.general(number, settings.get(Setting.PRECISION), budget);
+        return Double.isNaN(number) ? "nan" : Numbers.formatGeneral(number, settings.get(Setting.PRECISION), budget);
     }
 
     private void writeText(String text) {
-        budget.work(text.length() / 4);
+        budget.chargeSteps(text.length() / 4);
         out.add('"');
-        int copied = 0;
+        int copiedUpTo = 0;
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);
             if (character < ' ' || character == '"' || character == '\\' || character == '/' || character == 0x7f) {
-                int escape = ESCAPED.indexOf(character);
+                int escape = ESCAPED_CHARACTERS.indexOf(character);
                 // Copy the plain text before this character, and then write a short escape or a four-digit one.
-                out.add(text.substring(copied, i)).add('\\').add(escape < 0 ? 'u' : ESCAPES.charAt(escape));
+                out.add(text.substring(copiedUpTo, i)).add('\\').add(escape < 0 ? 'u' : ESCAPE_LETTERS.charAt(escape));
                 out.add(escape < 0 ? HexFormat.of().toHexDigits(character) : "");
-                copied = i + 1;
+                copiedUpTo = i + 1;
             }
         }
-        out.add(text.substring(copied)).add('"');
+        out.add(text.substring(copiedUpTo)).add('"');
     }
 
     private void writeTable(Table table, int depth) {
@@ -94,15 +94,15 @@ final class JsonEncoder {
     private void writeObject(Table table, int depth) {
         out.add('{');
         String separator = "";
-        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
+        for (int position = table.nextPosition(0); position >= 0; position = table.nextPosition(position + 1)) {
             out.add(separator);
-            switch (table.keyAt(at)) {
+            switch (table.keyAt(position)) {
                 case String name -> writeText(name);
-                case Double number -> writeText(digits(number));
-                default -> throw cannotSerialize(table.keyAt(at), "table key must be a number or string");
+                case Double number -> writeText(formatNumber(number));
+                default -> throw cannotSerialize(table.keyAt(position), "table key must be a number or string");
             }
             out.add(':');
-            write(table.valueAt(at), depth);
+            write(table.valueAt(position), depth);
             separator = ",";
         }
         out.add('}');
@@ -111,22 +111,22 @@ final class JsonEncoder {
     /// Returns the greatest index of a table that is encoded as an array, or 0 if the table is encoded as an
     /// object.
     private int arrayLength(Table table) {
-        int greatest = 0;
+        int maxIndex = 0;
         long count = 0;
-        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
-            int index = Table.indexOf(table.keyAt(at));
+        for (int position = table.nextPosition(0); position >= 0; position = table.nextPosition(position + 1)) {
+            int index = Table.indexOf(table.keyAt(position));
             if (index == 0) {
                 return 0;
             }
-            greatest = Math.max(greatest, index);
+            maxIndex = Math.max(maxIndex, index);
             count++;
         }
         int ratio = settings.get(Setting.SPARSE_RATIO);
-        boolean isSparse = ratio > 0 && greatest > count * ratio && greatest > settings.get(Setting.SPARSE_SAFE_LENGTH);
+        boolean isSparse = ratio > 0 && maxIndex > count * ratio && maxIndex > settings.get(Setting.SPARSE_SAFE_LENGTH);
         if (isSparse && settings.get(Setting.SPARSE_AS_OBJECT) == 0) {
             throw cannotSerialize(table, "excessively sparse array");
         }
-        return isSparse ? 0 : greatest;
+        return isSparse ? 0 : maxIndex;
     }
 
     private static ScriptError cannotSerialize(Object value, String reason) {

@@ -24,12 +24,12 @@ final class JsonLibrary {
         ENCODE_INVALID_NUMBERS(0, 0, 1),
         DECODE_INVALID_NUMBERS(1, 0, 1);
 
-        private final int initial;
+        private final int defaultValue;
         private final int min;
         private final int max;
 
-        Setting(int initial, int min, int max) {
-            this.initial = initial;
+        Setting(int defaultValue, int min, int max) {
+            this.defaultValue = defaultValue;
             this.min = min;
             this.max = max;
         }
@@ -39,54 +39,54 @@ final class JsonLibrary {
     /// `null`.
     static final int AS_NULL = 2;
 
-    private final Map<Setting, Integer> changed = new EnumMap<>(Setting.class);
+    private final Map<Setting, Integer> overrides = new EnumMap<>(Setting.class);
 
     void reset() {
-        changed.clear();
+        overrides.clear();
     }
 
     int get(Setting setting) {
-        Integer value = changed.get(setting);
-        return value == null ? setting.initial : value;
+        Integer value = overrides.get(setting);
+        return value == null ? setting.defaultValue : value;
     }
 
     void addTo(Table library) {
         library.define("null", Values.JSON_NULL);
         library.define("_NAME", "cjson");
         library.define("_VERSION", "2.1.0");
-        library.function("encode", in -> {
-            in.require(in.size() == 1, 0, "expected 1 argument");
-            return new JsonEncoder(this, in.budget()).encode(in.at(0));
+        library.function("encode", args -> {
+            args.require(args.size() == 1, 0, "expected 1 argument");
+            return new JsonEncoder(this, args.budget()).encode(args.at(0));
         });
-        library.function("decode", in -> {
-            in.require(in.size() == 1, 0, "expected 1 argument");
-            return new JsonDecoder(in.text(0), this, in.budget()).decode();
+        library.function("decode", args -> {
+            args.require(args.size() == 1, 0, "expected 1 argument");
+            return new JsonDecoder(args.text(0), this, args.budget()).decode();
         });
-        library.function("new", in -> {
-            in.budget().allocate(INSTANCE_BYTES);
-            Table instance = new Table(in.budget());
+        library.function("new", args -> {
+            args.budget().allocate(INSTANCE_BYTES);
+            Table instance = new Table(args.budget());
             new JsonLibrary().addTo(instance);
             return instance;
         });
-        library.procedure(
+        library.multiResultFunction(
                 "encode_sparse_array",
-                in -> configure(in, Setting.SPARSE_AS_OBJECT, Setting.SPARSE_RATIO, Setting.SPARSE_SAFE_LENGTH));
-        library.procedure("encode_max_depth", in -> configure(in, Setting.ENCODE_DEPTH));
-        library.procedure("decode_max_depth", in -> configure(in, Setting.DECODE_DEPTH));
-        library.procedure("encode_number_precision", in -> configure(in, Setting.PRECISION));
-        library.procedure("encode_keep_buffer", in -> configure(in, Setting.KEEP_BUFFER));
-        library.procedure("encode_invalid_numbers", in -> configure(in, Setting.ENCODE_INVALID_NUMBERS));
-        library.procedure("decode_invalid_numbers", in -> configure(in, Setting.DECODE_INVALID_NUMBERS));
+                args -> configure(args, Setting.SPARSE_AS_OBJECT, Setting.SPARSE_RATIO, Setting.SPARSE_SAFE_LENGTH));
+        library.multiResultFunction("encode_max_depth", args -> configure(args, Setting.ENCODE_DEPTH));
+        library.multiResultFunction("decode_max_depth", args -> configure(args, Setting.DECODE_DEPTH));
+        library.multiResultFunction("encode_number_precision", args -> configure(args, Setting.PRECISION));
+        library.multiResultFunction("encode_keep_buffer", args -> configure(args, Setting.KEEP_BUFFER));
+        library.multiResultFunction("encode_invalid_numbers", args -> configure(args, Setting.ENCODE_INVALID_NUMBERS));
+        library.multiResultFunction("decode_invalid_numbers", args -> configure(args, Setting.DECODE_INVALID_NUMBERS));
     }
 
     /// Changes each setting for which an argument was given, and returns the values of all `settings`.
-    private Object[] configure(Arguments in, Setting... settings) {
-        in.require(in.size() <= settings.length, settings.length, "found too many arguments");
+    private Object[] configure(Arguments args, Setting... settings) {
+        args.require(args.size() <= settings.length, settings.length, "found too many arguments");
         Object[] values = new Object[settings.length];
         for (int i = 0; i < settings.length; i++) {
             Setting setting = settings[i];
-            if (in.has(i)) {
-                changed.put(setting, parse(in, i, setting));
+            if (args.has(i)) {
+                overrides.put(setting, parse(args, i, setting));
             }
             int value = get(setting);
             if (setting.max > 1) {
@@ -98,21 +98,21 @@ final class JsonLibrary {
         return values;
     }
 
-    private static int parse(Arguments in, int index, Setting setting) {
+    private static int parse(Arguments args, int index, Setting setting) {
         if (setting.max > 1) {
-            int value = in.integer(index);
+            int value = args.integer(index);
             if (value < setting.min || value > setting.max) {
-                throw in.badArgument(index, "expected integer between " + setting.min + " and " + setting.max);
+                throw args.badArgument(index, "expected integer between " + setting.min + " and " + setting.max);
             }
             return value;
         }
-        if (in.at(index) instanceof Boolean isOn) {
+        if (args.at(index) instanceof Boolean isOn) {
             return isOn ? 1 : 0;
         }
         // The position in this list is the value of the setting: 0, 1 or AS_NULL.
-        int position = List.of("off", "on", "null").indexOf(in.text(index));
+        int position = List.of("off", "on", "null").indexOf(args.text(index));
         if (position < 0 || (position == AS_NULL && setting != Setting.ENCODE_INVALID_NUMBERS)) {
-            throw in.badArgument(index, "invalid option '" + in.text(index) + "'");
+            throw args.badArgument(index, "invalid option '" + args.text(index) + "'");
         }
         return position;
     }

@@ -26,18 +26,18 @@ public final class Libraries {
         lua.stringMetatable().define("__index", lua.globals().get("string"));
         lua.stringMetatable().freeze();
         // As in Redis, reading an undefined global is an error instead of nil.
-        Table guard = new Table(lua.budget());
-        guard.function("__index", in -> {
-            throw new ScriptError("Script attempted to access nonexistent global variable '" + in.text(1) + "'");
+        Table globalsMetatable = new Table(lua.budget());
+        globalsMetatable.function("__index", args -> {
+            throw new ScriptError("Script attempted to access nonexistent global variable '" + args.text(1) + "'");
         });
-        lua.globals().setMetatable(guard);
+        lua.globals().setMetatable(globalsMetatable);
         lua.globals().freeze();
     }
 
-    /// Adds a read-only library. `content` defines its functions and constants.
-    public void add(String name, Consumer<Table> content) {
+    /// Adds a read-only library. `initializer` defines its functions and constants.
+    public void add(String name, Consumer<Table> initializer) {
         Table library = new Table(lua.budget());
-        content.accept(library);
+        initializer.accept(library);
         library.freeze();
         lua.globals().define(name, library);
     }

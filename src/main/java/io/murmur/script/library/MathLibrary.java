@@ -25,66 +25,66 @@ final class MathLibrary {
     void addTo(Table library) {
         library.define("pi", Math.PI);
         library.define("huge", Double.POSITIVE_INFINITY);
-        unary(library, "abs", Math::abs);
-        unary(library, "ceil", Math::ceil);
-        unary(library, "floor", Math::floor);
-        unary(library, "sqrt", Math::sqrt);
-        unary(library, "exp", Math::exp);
-        unary(library, "log", Math::log);
-        unary(library, "log10", Math::log10);
-        unary(library, "sin", Math::sin);
-        unary(library, "cos", Math::cos);
-        unary(library, "tan", Math::tan);
-        unary(library, "asin", Math::asin);
-        unary(library, "acos", Math::acos);
-        unary(library, "atan", Math::atan);
-        unary(library, "sinh", Math::sinh);
-        unary(library, "cosh", Math::cosh);
-        unary(library, "tanh", Math::tanh);
-        unary(library, "deg", Math::toDegrees);
-        unary(library, "rad", Math::toRadians);
-        binary(library, "atan2", Math::atan2);
-        binary(library, "pow", Numbers::power);
-        binary(library, "ldexp", (number, exponent) -> Math.scalb(number, (int) exponent));
+        defineUnary(library, "abs", Math::abs);
+        defineUnary(library, "ceil", Math::ceil);
+        defineUnary(library, "floor", Math::floor);
+        defineUnary(library, "sqrt", Math::sqrt);
+        defineUnary(library, "exp", Math::exp);
+        defineUnary(library, "log", Math::log);
+        defineUnary(library, "log10", Math::log10);
+        defineUnary(library, "sin", Math::sin);
+        defineUnary(library, "cos", Math::cos);
+        defineUnary(library, "tan", Math::tan);
+        defineUnary(library, "asin", Math::asin);
+        defineUnary(library, "acos", Math::acos);
+        defineUnary(library, "atan", Math::atan);
+        defineUnary(library, "sinh", Math::sinh);
+        defineUnary(library, "cosh", Math::cosh);
+        defineUnary(library, "tanh", Math::tanh);
+        defineUnary(library, "deg", Math::toDegrees);
+        defineUnary(library, "rad", Math::toRadians);
+        defineBinary(library, "atan2", Math::atan2);
+        defineBinary(library, "pow", Numbers::power);
+        defineBinary(library, "ldexp", (number, exponent) -> Math.scalb(number, (int) exponent));
         library.function("fmod", MathLibrary::remainder);
         library.function("mod", MathLibrary::remainder);
-        library.function("min", in -> extreme(in, false));
-        library.function("max", in -> extreme(in, true));
-        library.procedure("modf", in -> wholeAndFraction(in.number(0)));
-        library.procedure("frexp", in -> mantissaAndExponent(in.number(0)));
+        library.function("min", args -> minOrMax(args, false));
+        library.function("max", args -> minOrMax(args, true));
+        library.multiResultFunction("modf", args -> wholeAndFraction(args.number(0)));
+        library.multiResultFunction("frexp", args -> mantissaAndExponent(args.number(0)));
         library.function("random", this::random);
-        library.procedure("randomseed", in -> {
-            reset((Numbers.toLong(in.number(0)) << Short.SIZE) | SEED_LOW_BITS);
+        library.multiResultFunction("randomseed", args -> {
+            reset((Numbers.toLong(args.number(0)) << Short.SIZE) | SEED_LOW_BITS);
             return Values.of();
         });
     }
 
-    private static void unary(Table library, String name, DoubleUnaryOperator function) {
-        library.function(name, in -> {
-            in.budget().work(FUNCTION_STEPS);
-            return function.applyAsDouble(in.number(0));
+    private static void defineUnary(Table library, String name, DoubleUnaryOperator function) {
+        library.function(name, args -> {
+            args.budget().chargeSteps(FUNCTION_STEPS);
+            return function.applyAsDouble(args.number(0));
         });
     }
 
-    private static void binary(Table library, String name, DoubleBinaryOperator function) {
-        library.function(name, in -> {
-            in.budget().work(FUNCTION_STEPS);
-            return function.applyAsDouble(in.number(0), in.number(1));
+    private static void defineBinary(Table library, String name, DoubleBinaryOperator function) {
+        library.function(name, args -> {
+            args.budget().chargeSteps(FUNCTION_STEPS);
+            return function.applyAsDouble(args.number(0), args.number(1));
         });
     }
 
-    private static double remainder(Arguments in) {
-        double dividend = in.number(0);
-        double divisor = in.number(1);
-        in.budget().work(Math.max(0, Math.getExponent(dividend) - Math.getExponent(divisor)) / 4);
+    private static double remainder(Arguments args) {
+        double dividend = args.number(0);
+        double divisor = args.number(1);
+        args.budget().chargeSteps(Math.max(0, Math.getExponent(dividend) - Math.getExponent(divisor)) / 4);
         return dividend % divisor;
     }
 
-    private static double extreme(Arguments in, boolean isGreatest) {
-        double best = in.number(0);
-        for (int i = 1; i < in.size(); i++) {
-            double number = in.number(i);
-            if (isGreatest ? number > best : number < best) {
+    private static double minOrMax(Arguments args, boolean isMax) {
+        double best = args.number(0);
+        for (int i = 1; i < args.size(); i++) {
+            double number = args.number(i);
+            if (isMax ? number > best : number < best) {
                 best = number;
             }
         }
@@ -106,19 +106,19 @@ final class MathLibrary {
         return Values.of(Math.scalb(number, -exponent), (double) exponent);
     }
 
-    private double random(Arguments in) {
+    private double random(Arguments args) {
         state = state * MULTIPLIER + INCREMENT;
         // `lrand48` returns bits 17 to 47 of the state. The division maps them to [0, 1).
         double fraction = (double) (((state >>> 17) & Integer.MAX_VALUE) % Integer.MAX_VALUE) / Integer.MAX_VALUE;
-        if (in.size() == 0) {
+        if (args.size() == 0) {
             return fraction;
         }
-        if (in.size() > 2) {
+        if (args.size() > 2) {
             throw new ScriptError("wrong number of arguments");
         }
-        double least = in.size() == 1 ? 1 : in.integer(0);
-        double greatest = in.integer(in.size() - 1);
-        in.require(least <= greatest, in.size() - 1, "interval is empty");
-        return Math.floor(fraction * (greatest - least + 1)) + least;
+        double lowerBound = args.size() == 1 ? 1 : args.integer(0);
+        double upperBound = args.integer(args.size() - 1);
+        args.require(lowerBound <= upperBound, args.size() - 1, "interval is empty");
+        return Math.floor(fraction * (upperBound - lowerBound + 1)) + lowerBound;
     }
 }

@@ -28,15 +28,15 @@ final class MessagePackLibrary {
         library.define("_NAME", "cmsgpack");
         library.define("_VERSION", "lua-cmsgpack 0.4.0");
         library.function("pack", MessagePackLibrary::pack);
-        library.procedure("unpack", in -> unpack(in, 0, 0));
-        library.procedure("unpack_one", in -> unpack(in, 1, in.integer(1, 0)));
-        library.procedure("unpack_limit", in -> unpack(in, in.integer(1), in.integer(2, 0)));
+        library.multiResultFunction("unpack", args -> unpack(args, 0, 0));
+        library.multiResultFunction("unpack_one", args -> unpack(args, 1, args.integer(1, 0)));
+        library.multiResultFunction("unpack_limit", args -> unpack(args, args.integer(1), args.integer(2, 0)));
     }
 
     /// Decodes values. If a limit or an offset is given, the first result is the offset of the remaining input, or
     /// -1 at the end.
-    private static Object[] unpack(Arguments in, int limit, int offset) {
-        String bytes = in.text(0);
+    private static Object[] unpack(Arguments args, int limit, int offset) {
+        String bytes = args.text(0);
         if (offset < 0 || limit < 0) {
             throw new ScriptError(
                     "Invalid request to unpack with offset of " + offset + " and limit of " + limit + ".");
@@ -44,63 +44,63 @@ final class MessagePackLibrary {
         if (offset > bytes.length()) {
             throw new ScriptError("Start offset " + offset + " greater than input length " + bytes.length() + ".");
         }
-        boolean takesAll = limit == 0 && offset == 0;
-        MessagePackDecoder decoder = new MessagePackDecoder(bytes, offset, in.budget());
+        boolean decodesAll = limit == 0 && offset == 0;
+        MessagePackDecoder decoder = new MessagePackDecoder(bytes, offset, args.budget());
         List<Object> values = new ArrayList<>();
-        while (decoder.offset() < bytes.length() && (takesAll || values.size() < limit)) {
+        while (decoder.offset() < bytes.length() && (decodesAll || values.size() < limit)) {
             if (values.size() == Values.COUNT_MAX) {
                 throw new ScriptError("too many return values at once; use unpack_one or unpack_limit instead.");
             }
-            in.budget().allocate(0);
+            args.budget().allocate(0);
             values.add(decoder.read());
         }
-        if (!takesAll) {
+        if (!decodesAll) {
             values.addFirst(decoder.offset() == bytes.length() ? -1.0 : decoder.offset());
         }
         return values.toArray();
     }
 
-    private static String pack(Arguments in) {
-        in.require(in.size() > 0, -1, "MessagePack pack needs input.");
-        MessagePackLibrary encoder = new MessagePackLibrary(in.budget());
-        for (int i = 0; i < in.size(); i++) {
-            encoder.write(in.at(i), 0);
+    private static String pack(Arguments args) {
+        args.require(args.size() > 0, -1, "MessagePack pack needs input.");
+        MessagePackLibrary encoder = new MessagePackLibrary(args.budget());
+        for (int i = 0; i < args.size(); i++) {
+            encoder.write(args.at(i), 0);
         }
         return encoder.out.toString();
     }
 
     private void write(Object value, int depth) {
-        budget.work(2);
+        budget.chargeSteps(2);
         switch (value) {
             case String text -> writeText(text);
             case Double number -> writeNumber(number);
-            case Boolean truth -> header(truth ? 0xc3 : 0xc2, 0, 0);
+            case Boolean flag -> writeHeader(flag ? 0xc3 : 0xc2, 0, 0);
             case Table table when depth < DEPTH_MAX -> writeTable(table, depth + 1);
-            default -> header(0xc0, 0, 0);
+            default -> writeHeader(0xc0, 0, 0);
         }
     }
 
     /// Writes a type byte, followed by `number` as a big-endian integer of `size` bytes.
-    private void header(int type, long number, int size) {
+    private void writeHeader(int type, long number, int size) {
         out.add((char) type).addInteger(number, size, true);
     }
 
     /// Writes `type` and a 16-bit length. If the length does not fit, writes `type + 1` and a 32-bit length.
-    private void longHeader(int type, int length) {
+    private void writeLongHeader(int type, int length) {
         if (length <= 0xffff) {
-            header(type, length, 2);
+            writeHeader(type, length, 2);
         } else {
-            header(type + 1, length, 4);
+            writeHeader(type + 1, length, 4);
         }
     }
 
     private void writeText(String text) {
         if (text.length() < 32) {
-            header(0xa0 | text.length(), 0, 0);
+            writeHeader(0xa0 | text.length(), 0, 0);
         } else if (text.length() <= 0xff) {
-            header(0xd9, text.length(), 1);
+            writeHeader(0xd9, text.length(), 1);
         } else {
-            longHeader(0xda, text.length());
+            writeLongHeader(0xda, text.length());
         }
         out.add(text);
     }
@@ -110,9 +110,9 @@ final class MessagePackLibrary {
         if ((double) whole == number) {
             writeInteger(whole);
         } else if ((float) number == number) {
-            header(0xca, Float.floatToRawIntBits((float) number), 4);
+            writeHeader(0xca, Float.floatToRawIntBits((float) number), 4);
         } else {
-            header(0xcb, Double.doubleToRawLongBits(number), 8);
+            writeHeader(0xcb, Double.doubleToRawLongBits(number), 8);
         }
     }
 
@@ -124,27 +124,27 @@ final class MessagePackLibrary {
         // Choose the smallest of 1, 2, 4 and 8 bytes that holds the number. A negative number also needs its sign
         // bit.
         int bits = Long.SIZE - Long.numberOfLeadingZeros(number < 0 ? ~number << 1 : number);
-        int power = 0;
-        while ((Byte.SIZE << power) < bits) {
-            power++;
+        int sizeLog2 = 0;
+        while ((Byte.SIZE << sizeLog2) < bits) {
+            sizeLog2++;
         }
-        header((number < 0 ? 0xd0 : 0xcc) + power, number, 1 << power);
+        writeHeader((number < 0 ? 0xd0 : 0xcc) + sizeLog2, number, 1 << sizeLog2);
     }
 
     private void writeTable(Table table, int depth) {
         int count = 0;
-        int greatest = 0;
-        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
-            int index = Table.indexOf(table.keyAt(at));
-            greatest = index == 0 ? Integer.MAX_VALUE : Math.max(greatest, index);
+        int maxIndex = 0;
+        for (int position = table.nextPosition(0); position >= 0; position = table.nextPosition(position + 1)) {
+            int index = Table.indexOf(table.keyAt(position));
+            maxIndex = index == 0 ? Integer.MAX_VALUE : Math.max(maxIndex, index);
             count++;
         }
         // A table is an array if its keys are exactly 1 to `count`. Any other key has made the maximum too large.
-        boolean isArray = greatest == count;
+        boolean isArray = maxIndex == count;
         if (count < 16) {
-            header((isArray ? 0x90 : 0x80) | count, 0, 0);
+            writeHeader((isArray ? 0x90 : 0x80) | count, 0, 0);
         } else {
-            longHeader(isArray ? 0xdc : 0xde, count);
+            writeLongHeader(isArray ? 0xdc : 0xde, count);
         }
         if (isArray) {
             for (int i = 1; i <= count; i++) {
@@ -152,9 +152,9 @@ final class MessagePackLibrary {
             }
             return;
         }
-        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
-            write(table.keyAt(at), depth);
-            write(table.valueAt(at), depth);
+        for (int position = table.nextPosition(0); position >= 0; position = table.nextPosition(position + 1)) {
+            write(table.keyAt(position), depth);
+            write(table.valueAt(position), depth);
         }
     }
 }

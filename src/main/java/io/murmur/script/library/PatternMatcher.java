@@ -10,7 +10,7 @@ import java.util.Arrays;
 final class PatternMatcher {
     private static final int CAPTURES_MAX = 32;
     private static final int FAILED = -1;
-    /// The value in [#ends] for a capture that is still open. [#POSITION] marks a position capture, `()`.
+    /// The value in [#captureEnds] for a capture that is still open. [#POSITION] marks a position capture, `()`.
     private static final int OPEN = -1;
     private static final int POSITION = -2;
 
@@ -18,16 +18,16 @@ final class PatternMatcher {
     private final String pattern;
     private final boolean isAnchored;
     private final Budget budget;
-    private final int[] starts = new int[CAPTURES_MAX];
-    private final int[] ends = new int[CAPTURES_MAX];
+    private final int[] captureStarts = new int[CAPTURES_MAX];
+    private final int[] captureEnds = new int[CAPTURES_MAX];
     private int captures;
-    private int from;
+    private int searchFrom;
     private int start;
     private int end;
 
     /// @param mayAnchor whether `^` at the start of the pattern is an anchor
     PatternMatcher(String text, String pattern, boolean mayAnchor, Budget budget) {
-        budget.work(8);
+        budget.chargeSteps(8);
         this.text = text;
         this.pattern = pattern;
         this.isAnchored = mayAnchor && pattern.startsWith("^");
@@ -43,18 +43,18 @@ final class PatternMatcher {
         return true;
     }
 
-    void skipTo(int at) {
-        from = at;
+    void skipTo(int textIndex) {
+        searchFrom = textIndex;
     }
 
     /// Finds the next match.
     boolean find() {
-        while (from <= text.length()) {
+        while (searchFrom <= text.length()) {
             captures = 0;
-            start = from;
+            start = searchFrom;
             end = match(start, isAnchored ? 1 : 0);
             // An anchored pattern is tried only once. After a failed or an empty match, advance by one character.
-            from = isAnchored ? Integer.MAX_VALUE : Math.max(end, start + 1);
+            searchFrom = isAnchored ? Integer.MAX_VALUE : Math.max(end, start + 1);
             if (end != FAILED) {
                 return true;
             }
@@ -71,7 +71,7 @@ final class PatternMatcher {
     }
 
     String matched() {
-        return budget.counted(text.substring(start, end));
+        return budget.chargeString(text.substring(start, end));
     }
 
     /// Returns a capture by its index, starting at 0. If the pattern has no captures, index 0 is the whole match.
@@ -82,10 +82,10 @@ final class PatternMatcher {
         if (index >= captures) {
             throw new ScriptError("invalid capture index");
         }
-        return switch (ends[index]) {
+        return switch (captureEnds[index]) {
             case OPEN -> throw new ScriptError("unfinished capture");
-            case POSITION -> starts[index] + 1.0;
-            default -> budget.counted(text.substring(starts[index], ends[index]));
+            case POSITION -> captureStarts[index] + 1.0;
+            default -> budget.chargeString(text.substring(captureStarts[index], captureEnds[index]));
         };
     }
 
@@ -96,164 +96,164 @@ final class PatternMatcher {
     }
 
     /// Matches the rest of the pattern. Returns the index at which the match ends, or [#FAILED].
-    private int match(int at, int item) {
+    private int match(int textIndex, int patternIndex) {
         budget.enter();
-        int result = matchItems(at, item);
+        int result = matchItems(textIndex, patternIndex);
         budget.leave();
         return result;
     }
 
-    private int matchItems(int firstAt, int firstItem) {
-        int at = firstAt;
-        int item = firstItem;
-        while (at != FAILED && item < pattern.length()) {
-            budget.work(1);
-            char symbol = pattern.charAt(item);
-            char escaped = symbol == '%' ? symbolAt(item + 1) : '\0';
+    private int matchItems(int firstTextIndex, int firstPatternIndex) {
+        int textIndex = firstTextIndex;
+        int patternIndex = firstPatternIndex;
+        while (textIndex != FAILED && patternIndex < pattern.length()) {
+            budget.chargeSteps(1);
+            char symbol = pattern.charAt(patternIndex);
+            char escaped = symbol == '%' ? symbolAt(patternIndex + 1) : '\0';
             if (symbol == '(') {
-                return openCapture(at, item + 1);
+                return openCapture(textIndex, patternIndex + 1);
             } else if (symbol == ')') {
-                return closeCapture(at, item + 1);
-            } else if (symbol == '$' && item + 1 == pattern.length()) {
-                return at == text.length() ? at : FAILED;
+                return closeCapture(textIndex, patternIndex + 1);
+            } else if (symbol == '$' && patternIndex + 1 == pattern.length()) {
+                return textIndex == text.length() ? textIndex : FAILED;
             } else if (escaped == 'b') {
-                at = balanced(at, item + 2);
-                item += 4;
+                textIndex = matchBalanced(textIndex, patternIndex + 2);
+                patternIndex += 4;
             } else if (escaped == 'f') {
-                at = isFrontier(at, item + 2) ? at : FAILED;
-                item = endOfClass(item + 2);
+                textIndex = isFrontier(textIndex, patternIndex + 2) ? textIndex : FAILED;
+                patternIndex = endOfClass(patternIndex + 2);
             } else if (Character.isDigit(escaped)) {
-                at = repeatedCapture(at, escaped - '1');
-                item += 2;
+                textIndex = matchBackReference(textIndex, escaped - '1');
+                patternIndex += 2;
             } else {
-                int classEnd = endOfClass(item);
+                int classEnd = endOfClass(patternIndex);
                 char suffix = symbolAt(classEnd);
                 if (suffix == '*' || suffix == '+' || suffix == '?' || suffix == '-') {
-                    return suffix == '-' ? shortest(at, item, classEnd) : longest(at, item, classEnd);
+                    return suffix == '-' ? matchLazy(textIndex, patternIndex, classEnd) : matchGreedy(textIndex, patternIndex, classEnd);
                 }
-                at = accepts(at, item, classEnd) ? at + 1 : FAILED;
-                item = classEnd;
+                textIndex = matchesCharacter(textIndex, patternIndex, classEnd) ? textIndex + 1 : FAILED;
+                patternIndex = classEnd;
             }
         }
-        return at;
+        return textIndex;
     }
 
-    private char symbolAt(int item) {
-        return item < pattern.length() ? pattern.charAt(item) : '\0';
+    private char symbolAt(int patternIndex) {
+        return patternIndex < pattern.length() ? pattern.charAt(patternIndex) : '\0';
     }
 
     /// Matches a class with the suffix `*`, `+` or `?`: takes as many characters as possible, and gives them back
     /// one by one until the rest of the pattern matches.
-    private int longest(int at, int item, int suffix) {
-        int least = pattern.charAt(suffix) == '+' ? 1 : 0;
-        int most = pattern.charAt(suffix) == '?' ? 1 : Integer.MAX_VALUE;
+    private int matchGreedy(int textIndex, int patternIndex, int suffix) {
+        int countMin = pattern.charAt(suffix) == '+' ? 1 : 0;
+        int countMax = pattern.charAt(suffix) == '?' ? 1 : Integer.MAX_VALUE;
         int count = 0;
-        while (count < most && accepts(at + count, item, suffix)) {
+        while (count < countMax && matchesCharacter(textIndex + count, patternIndex, suffix)) {
             count++;
         }
         int result = FAILED;
-        for (; count >= least && result == FAILED; count--) {
-            result = match(at + count, suffix + 1);
+        for (; count >= countMin && result == FAILED; count--) {
+            result = match(textIndex + count, suffix + 1);
         }
         return result;
     }
 
     /// Matches a class with the suffix `-`: takes as few characters as the rest of the pattern allows.
-    private int shortest(int at, int item, int suffix) {
-        for (int next = at; ; next++) {
+    private int matchLazy(int textIndex, int patternIndex, int suffix) {
+        for (int next = textIndex; ; next++) {
             int result = match(next, suffix + 1);
-            if (result != FAILED || !accepts(next, item, suffix)) {
+            if (result != FAILED || !matchesCharacter(next, patternIndex, suffix)) {
                 return result;
             }
         }
     }
 
-    private int openCapture(int at, int item) {
+    private int openCapture(int textIndex, int patternIndex) {
         if (captures == CAPTURES_MAX) {
             throw new ScriptError("too many captures");
         }
-        boolean isPosition = symbolAt(item) == ')';
-        starts[captures] = at;
-        ends[captures++] = isPosition ? POSITION : OPEN;
-        int result = match(at, isPosition ? item + 1 : item);
+        boolean isPosition = symbolAt(patternIndex) == ')';
+        captureStarts[captures] = textIndex;
+        captureEnds[captures++] = isPosition ? POSITION : OPEN;
+        int result = match(textIndex, isPosition ? patternIndex + 1 : patternIndex);
         if (result == FAILED) {
             captures--;
         }
         return result;
     }
 
-    private int closeCapture(int at, int item) {
+    private int closeCapture(int textIndex, int patternIndex) {
         int index = captures - 1;
-        while (index >= 0 && ends[index] != OPEN) {
+        while (index >= 0 && captureEnds[index] != OPEN) {
             index--;
         }
         if (index < 0) {
             throw new ScriptError("invalid pattern capture");
         }
-        ends[index] = at;
-        int result = match(at, item);
+        captureEnds[index] = textIndex;
+        int result = match(textIndex, patternIndex);
         if (result == FAILED) {
-            ends[index] = OPEN;
+            captureEnds[index] = OPEN;
         }
         return result;
     }
 
-    private int repeatedCapture(int at, int index) {
-        if (index < 0 || index >= captures || ends[index] == OPEN) {
+    private int matchBackReference(int textIndex, int index) {
+        if (index < 0 || index >= captures || captureEnds[index] == OPEN) {
             throw new ScriptError("invalid capture index");
         }
-        if (ends[index] == POSITION) {
+        if (captureEnds[index] == POSITION) {
             return FAILED;
         }
-        int length = ends[index] - starts[index];
-        budget.scan(length);
-        return text.regionMatches(at, text, starts[index], length) ? at + length : FAILED;
+        int length = captureEnds[index] - captureStarts[index];
+        budget.chargeScan(length);
+        return text.regionMatches(textIndex, text, captureStarts[index], length) ? textIndex + length : FAILED;
     }
 
     /// Matches `%bxy`, which is a text that starts with x and ends with the y that balances it.
-    private int balanced(int at, int item) {
-        if (item + 1 >= pattern.length()) {
+    private int matchBalanced(int textIndex, int patternIndex) {
+        if (patternIndex + 1 >= pattern.length()) {
             throw new ScriptError("unbalanced pattern");
         }
-        if (at == text.length() || text.charAt(at) != pattern.charAt(item)) {
+        if (textIndex == text.length() || text.charAt(textIndex) != pattern.charAt(patternIndex)) {
             return FAILED;
         }
-        int open = 1;
-        int next = at + 1;
-        for (; next < text.length() && open > 0; next++) {
-            if (text.charAt(next) == pattern.charAt(item + 1)) {
-                open--;
-            } else if (text.charAt(next) == pattern.charAt(item)) {
-                open++;
+        int nestingDepth = 1;
+        int next = textIndex + 1;
+        for (; next < text.length() && nestingDepth > 0; next++) {
+            if (text.charAt(next) == pattern.charAt(patternIndex + 1)) {
+                nestingDepth--;
+            } else if (text.charAt(next) == pattern.charAt(patternIndex)) {
+                nestingDepth++;
             }
         }
-        budget.work(next - at);
-        return open == 0 ? next : FAILED;
+        budget.chargeSteps(next - textIndex);
+        return nestingDepth == 0 ? next : FAILED;
     }
 
     @SuppressWarnings("OrphanedFormatString") // The message names an item of a pattern.
-    private boolean isFrontier(int at, int item) {
-        if (symbolAt(item) != '[') {
+    private boolean isFrontier(int textIndex, int patternIndex) {
+        if (symbolAt(patternIndex) != '[') {
             throw new ScriptError("missing '[' after '%f' in pattern");
         }
-        int classEnd = endOfClass(item);
-        return !isInSet(at == 0 ? '\0' : text.charAt(at - 1), item, classEnd)
-                && isInSet(at == text.length() ? '\0' : text.charAt(at), item, classEnd);
+        int classEnd = endOfClass(patternIndex);
+        return !isInSet(textIndex == 0 ? '\0' : text.charAt(textIndex - 1), patternIndex, classEnd)
+                && isInSet(textIndex == text.length() ? '\0' : text.charAt(textIndex), patternIndex, classEnd);
     }
 
     /// Returns the index after the character class that starts here. A class is one character, an escape such as
     /// `%d`, or a set in brackets.
-    private int endOfClass(int item) {
-        char symbol = pattern.charAt(item);
-        if (symbol == '%' && item + 1 == pattern.length()) {
+    private int endOfClass(int patternIndex) {
+        char symbol = pattern.charAt(patternIndex);
+        if (symbol == '%' && patternIndex + 1 == pattern.length()) {
             throw new ScriptError("malformed pattern (ends with '%')");
         }
         if (symbol != '[') {
-            return item + (symbol == '%' ? 2 : 1);
+            return patternIndex + (symbol == '%' ? 2 : 1);
         }
-        int next = item + (symbolAt(item + 1) == '^' ? 2 : 1);
+        int next = patternIndex + (symbolAt(patternIndex + 1) == '^' ? 2 : 1);
         do {
-            budget.work(1);
+            budget.chargeSteps(1);
             if (next >= pattern.length()) {
                 throw new ScriptError("malformed pattern (missing ']')");
             }
@@ -262,23 +262,23 @@ final class PatternMatcher {
         return next + 1;
     }
 
-    private boolean accepts(int at, int item, int classEnd) {
-        budget.work(1 + (classEnd - item) / 3);
-        if (at >= text.length()) {
+    private boolean matchesCharacter(int textIndex, int patternIndex, int classEnd) {
+        budget.chargeSteps(1 + (classEnd - patternIndex) / 3);
+        if (textIndex >= text.length()) {
             return false;
         }
-        char character = text.charAt(at);
-        return switch (pattern.charAt(item)) {
+        char character = text.charAt(textIndex);
+        return switch (pattern.charAt(patternIndex)) {
             case '.' -> true;
-            case '%' -> isInClass(character, pattern.charAt(item + 1));
-            case '[' -> isInSet(character, item, classEnd);
-            default -> pattern.charAt(item) == character;
+            case '%' -> isInClass(character, pattern.charAt(patternIndex + 1));
+            case '[' -> isInSet(character, patternIndex, classEnd);
+            default -> pattern.charAt(patternIndex) == character;
         };
     }
 
-    private boolean isInSet(char character, int item, int classEnd) {
-        boolean isNegated = pattern.charAt(item + 1) == '^';
-        int next = item + (isNegated ? 2 : 1);
+    private boolean isInSet(char character, int patternIndex, int classEnd) {
+        boolean isNegated = pattern.charAt(patternIndex + 1) == '^';
+        int next = patternIndex + (isNegated ? 2 : 1);
         boolean found = false;
         while (!found && next < classEnd - 1) {
             char symbol = pattern.charAt(next++);

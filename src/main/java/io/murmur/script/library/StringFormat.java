@@ -12,57 +12,57 @@ final class StringFormat {
     private static final int DEFAULT_PRECISION = 6;
     private static final int DIRECTIVE_STEPS = 12;
 
-    private final Arguments in;
+    private final Arguments args;
     private final String template;
     private final Output out;
-    private int at;
+    private int position;
     private String flags = "";
     private int width;
     /// The precision of the current directive, or -1 if it has none.
     private int precision;
 
-    StringFormat(Arguments in) {
-        this.in = in;
-        this.template = in.text(0);
-        this.out = new Output(in.budget());
+    StringFormat(Arguments args) {
+        this.args = args;
+        this.template = args.text(0);
+        this.out = new Output(args.budget());
     }
 
     String format() {
-        int argument = 0;
-        while (at < template.length()) {
-            char character = template.charAt(at++);
+        int argumentIndex = 0;
+        while (position < template.length()) {
+            char character = template.charAt(position++);
             if (character != '%' || skip('%')) {
                 out.add(character);
                 continue;
             }
-            argument++;
-            in.require(argument < in.size(), argument, "no value");
-            in.budget().work(DIRECTIVE_STEPS);
+            argumentIndex++;
+            args.require(argumentIndex < args.size(), argumentIndex, "no value");
+            args.budget().chargeSteps(DIRECTIVE_STEPS);
             readModifiers();
-            convert(peek(), argument);
-            at++;
+            convert(peek(), argumentIndex);
+            position++;
         }
         return out.toString();
     }
 
     private char peek() {
-        return at < template.length() ? template.charAt(at) : '\0';
+        return position < template.length() ? template.charAt(position) : '\0';
     }
 
     private boolean skip(char character) {
         boolean found = peek() == character;
-        at += found ? 1 : 0;
+        position += found ? 1 : 0;
         return found;
     }
 
     private void readModifiers() {
-        int start = at;
+        int start = position;
         while (FLAGS.indexOf(peek()) >= 0) {
-            if (++at - start > FLAGS.length()) {
+            if (++position - start > FLAGS.length()) {
                 throw new ScriptError("invalid format (repeated flags)");
             }
         }
-        flags = template.substring(start, at);
+        flags = template.substring(start, position);
         width = readNumber();
         precision = skip('.') ? readNumber() : -1;
     }
@@ -73,28 +73,28 @@ final class StringFormat {
             if (digits == 2) {
                 throw new ScriptError("invalid format (width or precision too long)");
             }
-            number = number * 10 + template.charAt(at++) - '0';
+            number = number * 10 + template.charAt(position++) - '0';
         }
         return number;
     }
 
-    private void convert(char style, int argument) {
-        switch (style) {
+    private void convert(char conversion, int argumentIndex) {
+        switch (conversion) {
             case 'd', 'i' -> {
-                long number = Numbers.toLong(in.number(argument));
-                integer(sign(number < 0), Long.toUnsignedString(number < 0 ? -number : number));
+                long number = Numbers.toLong(args.number(argumentIndex));
+                appendInteger(sign(number < 0), Long.toUnsignedString(number < 0 ? -number : number));
             }
-            case 'u' -> unsigned(argument, 10, "");
-            case 'o' -> unsigned(argument, 8, "0");
-            case 'x', 'X' -> unsigned(argument, 16, "0" + style);
-            case 'e', 'E', 'f', 'g', 'G' -> real(in.number(argument), style);
-            case 'c' -> pad("", Character.toString(in.integer(argument) & 0xff), false);
+            case 'u' -> appendUnsigned(argumentIndex, 10, "");
+            case 'o' -> appendUnsigned(argumentIndex, 8, "0");
+            case 'x', 'X' -> appendUnsigned(argumentIndex, 16, "0" + conversion);
+            case 'e', 'E', 'f', 'g', 'G' -> appendFloat(args.number(argumentIndex), conversion);
+            case 'c' -> appendPadded("", Character.toString(args.integer(argumentIndex) & 0xff), false);
             case 's' -> {
-                String text = in.text(argument);
-                pad("", precision >= 0 && precision < text.length() ? text.substring(0, precision) : text, false);
+                String text = args.text(argumentIndex);
+                appendPadded("", precision >= 0 && precision < text.length() ? text.substring(0, precision) : text, false);
             }
-            case 'q' -> quote(in.text(argument));
-            default -> throw new ScriptError("invalid option '%" + (style == 0 ? "" : style) + "' to 'format'");
+            case 'q' -> appendQuoted(args.text(argumentIndex));
+            default -> throw new ScriptError("invalid option '%" + (conversion == 0 ? "" : conversion) + "' to 'format'");
         }
     }
 
@@ -105,49 +105,49 @@ final class StringFormat {
         return flags.contains(" ") ? " " : "";
     }
 
-    private void unsigned(int argument, int base, String prefix) {
-        long number = Numbers.toUnsigned(in.number(argument));
+    private void appendUnsigned(int argumentIndex, int base, String prefix) {
+        long number = Numbers.toUnsigned(args.number(argumentIndex));
         String digits = Long.toUnsignedString(number, base);
-        integer(
+        appendInteger(
                 number != 0 && flags.contains("#") ? prefix : "",
                 prefix.equals("0X") ? digits.toUpperCase(Locale.ROOT) : digits);
     }
 
-    private void integer(String prefix, String digits) {
+    private void appendInteger(String prefix, String digits) {
         // As in C, the precision is the minimum number of digits. With precision 0, the number 0 prints as nothing.
-        String shown = precision == 0 && digits.equals("0") ? "" : digits;
-        pad(prefix, "0".repeat(Math.max(0, precision - shown.length())) + shown, precision < 0);
+        String significantDigits = precision == 0 && digits.equals("0") ? "" : digits;
+        appendPadded(prefix, "0".repeat(Math.max(0, precision - significantDigits.length())) + significantDigits, precision < 0);
     }
 
-    private void real(double number, char style) {
+    private void appendFloat(double number, char conversion) {
         String digits = Numbers.format(
                 Math.abs(number),
-                Character.toLowerCase(style),
+                Character.toLowerCase(conversion),
                 precision < 0 ? DEFAULT_PRECISION : precision,
                 flags.contains("#"),
-                in.budget());
+                args.budget());
         // The flag `#` forces a decimal point.
         if (flags.contains("#") && Double.isFinite(number) && !digits.contains(".")) {
             digits = digits.contains("e") ? digits.replace("e", ".e") : digits + ".";
         }
-        pad(
+        appendPadded(
                 sign(Double.doubleToRawLongBits(number) < 0),
-                Character.isUpperCase(style) ? digits.toUpperCase(Locale.ROOT) : digits,
+                Character.isUpperCase(conversion) ? digits.toUpperCase(Locale.ROOT) : digits,
                 Double.isFinite(number));
     }
 
-    private void pad(String prefix, String body, boolean allowsZeros) {
-        int missing = Math.max(0, width - prefix.length() - body.length());
+    private void appendPadded(String prefix, String body, boolean allowsZeros) {
+        int paddingLength = Math.max(0, width - prefix.length() - body.length());
         if (flags.contains("-")) {
-            out.add(prefix).add(body).add(" ".repeat(missing));
+            out.add(prefix).add(body).add(" ".repeat(paddingLength));
         } else if (allowsZeros && flags.contains("0")) {
-            out.add(prefix).add("0".repeat(missing)).add(body);
+            out.add(prefix).add("0".repeat(paddingLength)).add(body);
         } else {
-            out.add(" ".repeat(missing)).add(prefix).add(body);
+            out.add(" ".repeat(paddingLength)).add(prefix).add(body);
         }
     }
 
-    private void quote(String text) {
+    private void appendQuoted(String text) {
         out.add('"');
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);

@@ -14,31 +14,31 @@ import java.util.List;
 final class StructLibrary {
     private static final int INTEGER_BYTES_MAX = 32;
 
-    private final Arguments in;
+    private final Arguments args;
     private final String format;
-    private int at;
+    private int position;
     private boolean isBigEndian;
     private int alignment = 1;
     /// The format letter of the current field. [#size] is the size of that field in bytes.
     private char type;
     private int size;
 
-    private StructLibrary(Arguments in) {
-        this.in = in;
-        this.format = in.text(0);
-        in.budget().work(3L * format.length());
+    private StructLibrary(Arguments args) {
+        this.args = args;
+        this.format = args.text(0);
+        args.budget().chargeSteps(3L * format.length());
     }
 
     static void addTo(Table library) {
-        library.function("pack", in -> new StructLibrary(in).pack());
-        library.procedure("unpack", in -> new StructLibrary(in).unpack());
-        library.function("size", in -> new StructLibrary(in).totalSize());
+        library.function("pack", args -> new StructLibrary(args).pack());
+        library.multiResultFunction("unpack", args -> new StructLibrary(args).unpack());
+        library.function("size", args -> new StructLibrary(args).totalSize());
     }
 
     /// Advances to the next field, and applies the options that precede it. Returns false at the end of the format.
     private boolean nextField() {
-        while (at < format.length()) {
-            type = format.charAt(at++);
+        while (position < format.length()) {
+            type = format.charAt(position++);
             switch (type) {
                 case ' ' -> {}
                 case '<', '>' -> isBigEndian = type == '>';
@@ -74,20 +74,20 @@ final class StructLibrary {
                 }
                 yield bytes;
             }
-            default -> throw in.badArgument(0, "invalid format option '" + type + "'");
+            default -> throw args.badArgument(0, "invalid format option '" + type + "'");
         };
     }
 
-    private int readNumber(int otherwise) {
-        int start = at;
+    private int readNumber(int defaultValue) {
+        int start = position;
         long number = 0;
-        while (at < format.length() && Character.isDigit(format.charAt(at))) {
-            number = number * 10 + format.charAt(at++) - '0';
+        while (position < format.length() && Character.isDigit(format.charAt(position))) {
+            number = number * 10 + format.charAt(position++) - '0';
             if (number > Integer.MAX_VALUE) {
                 throw new ScriptError("integral size overflow");
             }
         }
-        return at == start ? otherwise : (int) number;
+        return position == start ? defaultValue : (int) number;
     }
 
     /// Returns the number of padding bytes that align the current field, if it would start at `offset`.
@@ -99,52 +99,52 @@ final class StructLibrary {
     private double totalSize() {
         long total = 0;
         while (nextField()) {
-            in.require(type != 's', 0, "option 's' has no fixed size");
-            in.require(type != 'c' || size > 0, 0, "option 'c0' has no fixed size");
+            args.require(type != 's', 0, "option 's' has no fixed size");
+            args.require(type != 'c' || size > 0, 0, "option 'c0' has no fixed size");
             total += paddingAt(total) + (long) size;
         }
         return (double) total;
     }
 
     private String pack() {
-        Output out = new Output(in.budget());
-        int argument = 1;
+        Output out = new Output(args.budget());
+        int argumentIndex = 1;
         while (nextField()) {
             out.addInteger(0, paddingAt(out.length()), false);
             switch (type) {
                 case 'x' -> out.add('\0');
-                case 's' -> out.add(in.text(argument++)).add('\0');
+                case 's' -> out.add(args.text(argumentIndex++)).add('\0');
                 case 'c' -> {
-                    String text = in.text(argument++);
-                    in.require(text.length() >= size, argument, "string too short");
+                    String text = args.text(argumentIndex++);
+                    args.require(text.length() >= size, argumentIndex, "string too short");
                     out.add(size == 0 ? text : text.substring(0, size));
                 }
-                case 'f' -> out.addInteger(Float.floatToRawIntBits((float) in.number(argument++)), size, isBigEndian);
-                case 'd' -> out.addInteger(Double.doubleToRawLongBits(in.number(argument++)), size, isBigEndian);
-                default -> out.addInteger(Numbers.toUnsigned(in.number(argument++)), size, isBigEndian);
+                case 'f' -> out.addInteger(Float.floatToRawIntBits((float) args.number(argumentIndex++)), size, isBigEndian);
+                case 'd' -> out.addInteger(Double.doubleToRawLongBits(args.number(argumentIndex++)), size, isBigEndian);
+                default -> out.addInteger(Numbers.toUnsigned(args.number(argumentIndex++)), size, isBigEndian);
             }
         }
         return out.toString();
     }
 
     private Object[] unpack() {
-        String bytes = in.text(1);
-        long offset = in.integer(2, 1) - 1L;
-        in.require(offset >= 0, 2, "offset must be 1 or greater");
+        String bytes = args.text(1);
+        long offset = args.integer(2, 1) - 1L;
+        args.require(offset >= 0, 2, "offset must be 1 or greater");
         List<Object> values = new ArrayList<>();
         while (nextField()) {
             offset += paddingAt(offset);
             if (type == 'c' && size == 0) {
                 size = takeLength(values);
             }
-            in.require(size >= 0 && offset + size <= bytes.length(), 1, "data string too short");
+            args.require(size >= 0 && offset + size <= bytes.length(), 1, "data string too short");
             if (values.size() == Values.COUNT_MAX) {
                 throw new ScriptError("stack overflow (too many results)");
             }
             if (type != 'x') {
                 values.add(readField(bytes, (int) offset));
             }
-            in.budget().allocate(size);
+            args.budget().allocate(size);
             offset += size;
         }
         // The last result is the position of the first unread byte, counted from 1.
@@ -154,7 +154,7 @@ final class StructLibrary {
 
     /// Returns the length of a `c0` field. The length is the previous value, which is removed from the results.
     private int takeLength(List<Object> values) {
-        Double length = values.isEmpty() ? null : Values.asNumber(values.removeLast(), in.budget());
+        Double length = values.isEmpty() ? null : Values.asNumber(values.removeLast(), args.budget());
         if (length == null) {
             throw new ScriptError("format 'c0' needs a previous size");
         }
@@ -168,7 +168,7 @@ final class StructLibrary {
         if (type == 's') {
             int end = bytes.indexOf(0, offset);
             if (end < 0) {
-                in.budget().scan(bytes.length());
+                args.budget().chargeScan(bytes.length());
                 throw new ScriptError("unfinished string in data");
             }
             size = end + 1 - offset;
@@ -178,12 +178,12 @@ final class StructLibrary {
         for (int i = 0; i < size; i++) {
             bits = (bits << Byte.SIZE) | bytes.charAt(offset + (isBigEndian ? i : size - 1 - i));
         }
-        int unused = Math.max(0, Long.SIZE - Byte.SIZE * size);
+        int unusedBits = Math.max(0, Long.SIZE - Byte.SIZE * size);
         return switch (type) {
             case 'f' -> (double) Float.intBitsToFloat((int) bits);
             case 'd' -> Double.longBitsToDouble(bits);
             // The two shifts extend the sign.
-            case 'b', 'h', 'i', 'l' -> (double) ((bits << unused) >> unused);
+            case 'b', 'h', 'i', 'l' -> (double) ((bits << unusedBits) >> unusedBits);
             default -> Numbers.fromUnsigned(bits);
         };
     }

@@ -15,38 +15,38 @@ final class TableLibrary {
     private TableLibrary() {}
 
     static void addTo(Table library) {
-        library.function("getn", in -> (double) in.table(0).length());
+        library.function("getn", args -> (double) args.table(0).length());
         library.function("setn", _ -> {
             throw new ScriptError("'setn' is obsolete");
         });
         library.function("maxn", TableLibrary::greatestIndex);
         library.function("concat", TableLibrary::concatenate);
-        library.procedure("insert", TableLibrary::insert);
-        library.procedure("remove", TableLibrary::remove);
-        library.procedure("sort", TableLibrary::sort);
-        library.procedure("foreach", TableLibrary::forEachKey);
-        library.procedure("foreachi", TableLibrary::forEachIndex);
+        library.multiResultFunction("insert", TableLibrary::insert);
+        library.multiResultFunction("remove", TableLibrary::remove);
+        library.multiResultFunction("sort", TableLibrary::sort);
+        library.multiResultFunction("foreach", TableLibrary::forEachKey);
+        library.multiResultFunction("foreachi", TableLibrary::forEachIndex);
     }
 
-    private static Object greatestIndex(Arguments in) {
-        Table table = in.table(0);
-        double greatest = 0;
-        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
-            if (table.keyAt(at) instanceof Double index) {
-                greatest = Math.max(greatest, index);
+    private static Object greatestIndex(Arguments args) {
+        Table table = args.table(0);
+        double maxIndex = 0;
+        for (int position = table.nextPosition(0); position >= 0; position = table.nextPosition(position + 1)) {
+            if (table.keyAt(position) instanceof Double index) {
+                maxIndex = Math.max(maxIndex, index);
             }
         }
-        return greatest;
+        return maxIndex;
     }
 
-    private static Object concatenate(Arguments in) {
-        Table table = in.table(0);
-        String separator = in.has(1) ? in.text(1) : "";
-        int last = in.integer(3, table.length());
-        Output out = new Output(in.budget());
-        for (long i = in.integer(2, 1); i <= last; i++) {
+    private static Object concatenate(Arguments args) {
+        Table table = args.table(0);
+        String separator = args.has(1) ? args.text(1) : "";
+        int last = args.integer(3, table.length());
+        Output out = new Output(args.budget());
+        for (long i = args.integer(2, 1); i <= last; i++) {
             Object value = table.get((int) i);
-            String text = Values.asText(value, in.budget());
+            String text = Values.asText(value, args.budget());
             if (text == null) {
                 throw new ScriptError(
                         "invalid value (" + Values.typeOf(value) + ") at index " + i + " in table for 'concat'");
@@ -56,30 +56,30 @@ final class TableLibrary {
         return out.toString();
     }
 
-    private static Object[] insert(Arguments in) {
-        Table table = in.table(0);
-        if (in.size() != 2 && in.size() != 3) {
+    private static Object[] insert(Arguments args) {
+        Table table = args.table(0);
+        if (args.size() != 2 && args.size() != 3) {
             throw new ScriptError("wrong number of arguments to 'insert'");
         }
         int end = table.length() + 1;
-        int position = in.size() == 2 ? end : in.integer(1);
+        int position = args.size() == 2 ? end : args.integer(1);
         for (int i = end; i > position; i--) {
-            in.budget().work(1);
+            args.budget().chargeSteps(1);
             table.put(i, table.get(i - 1));
         }
-        table.put(position, in.at(in.size() - 1));
+        table.put(position, args.at(args.size() - 1));
         return Values.of();
     }
 
-    private static Object[] remove(Arguments in) {
-        Table table = in.table(0);
+    private static Object[] remove(Arguments args) {
+        Table table = args.table(0);
         int last = table.length();
-        int position = in.integer(1, last);
+        int position = args.integer(1, last);
         if (position < 1 || position > last) {
             return Values.of();
         }
         Object removed = table.get(position);
-        in.budget().work(last - position);
+        args.budget().chargeSteps(last - position);
         for (int i = position; i < last; i++) {
             table.put(i, table.get(i + 1));
         }
@@ -87,10 +87,10 @@ final class TableLibrary {
         return Values.of(removed);
     }
 
-    private static Object[] sort(Arguments in) {
-        Table table = in.table(0);
+    private static Object[] sort(Arguments args) {
+        Table table = args.table(0);
         int length = table.length();
-        in.budget().allocate((long) Long.BYTES * length);
+        args.budget().allocate((long) Long.BYTES * length);
         Object[] values = new Object[length];
         Arrays.setAll(values, i -> table.get(i + 1));
         // This is a hand-written merge sort. The JDK's sort throws if the order is inconsistent, and a script may
@@ -98,7 +98,7 @@ final class TableLibrary {
         Object[] merged = new Object[length];
         for (int width = 1; width < length; width *= 2) {
             for (int start = 0; start < length; start += 2 * width) {
-                merge(in, values, merged, start, width);
+                merge(args, values, merged, start, width);
             }
             System.arraycopy(merged, 0, values, 0, length);
         }
@@ -109,29 +109,29 @@ final class TableLibrary {
     }
 
     /// Merges the two sorted runs of `width` values that begin at `start`.
-    private static void merge(Arguments in, Object[] from, Object[] to, int start, int width) {
-        int middle = Math.min(start + width, from.length);
-        int end = Math.min(middle + width, from.length);
+    private static void merge(Arguments args, Object[] source, Object[] target, int start, int width) {
+        int middle = Math.min(start + width, source.length);
+        int end = Math.min(middle + width, source.length);
         int left = start;
         int right = middle;
-        in.budget().work(2L * (end - start));
+        args.budget().chargeSteps(2L * (end - start));
         for (int i = start; i < end; i++) {
-            boolean takesRight = left == middle || (right < end && isBefore(in, from[right], from[left]));
-            to[i] = takesRight ? from[right++] : from[left++];
+            boolean takesRight = left == middle || (right < end && isBefore(args, source[right], source[left]));
+            target[i] = takesRight ? source[right++] : source[left++];
         }
     }
 
-    private static boolean isBefore(Arguments in, Object first, Object second) {
-        return in.has(1)
-                ? Values.isTrue(in.lua().apply(in.function(1), first, second))
-                : in.lua().isLess(first, second, false);
+    private static boolean isBefore(Arguments args, Object first, Object second) {
+        return args.has(1)
+                ? Values.isTrue(args.lua().apply(args.function(1), first, second))
+                : args.lua().isLess(first, second, false);
     }
 
-    private static Object[] forEachKey(Arguments in) {
-        Table table = in.table(0);
-        Callable visitor = in.function(1);
-        for (int at = table.seek(0); at >= 0; at = table.seek(at + 1)) {
-            Object result = in.lua().apply(visitor, table.keyAt(at), table.valueAt(at));
+    private static Object[] forEachKey(Arguments args) {
+        Table table = args.table(0);
+        Callable visitor = args.function(1);
+        for (int position = table.nextPosition(0); position >= 0; position = table.nextPosition(position + 1)) {
+            Object result = args.lua().apply(visitor, table.keyAt(position), table.valueAt(position));
             if (!Values.isNil(result)) {
                 return Values.of(result);
             }
@@ -139,12 +139,12 @@ final class TableLibrary {
         return Values.of();
     }
 
-    private static Object[] forEachIndex(Arguments in) {
-        Table table = in.table(0);
-        Callable visitor = in.function(1);
+    private static Object[] forEachIndex(Arguments args) {
+        Table table = args.table(0);
+        Callable visitor = args.function(1);
         int length = table.length();
         for (int i = 1; i <= length; i++) {
-            Object result = in.lua().apply(visitor, (double) i, table.get(i));
+            Object result = args.lua().apply(visitor, (double) i, table.get(i));
             if (!Values.isNil(result)) {
                 return Values.of(result);
             }

@@ -41,7 +41,7 @@ public final class Arguments {
     }
 
     /// Returns a required argument of any type.
-    public Object any(int index) {
+    public Object required(int index) {
         require(index < values.length, index, "value expected");
         return values[index];
     }
@@ -49,7 +49,7 @@ public final class Arguments {
     public String text(int index) {
         String text = Values.asText(at(index), budget());
         if (text == null) {
-            throw expected(index, "string");
+            throw typeError(index, "string");
         }
         return text;
     }
@@ -57,7 +57,7 @@ public final class Arguments {
     public double number(int index) {
         Double number = Values.asNumber(at(index), budget());
         if (number == null) {
-            throw expected(index, "number");
+            throw typeError(index, "number");
         }
         return number;
     }
@@ -75,14 +75,14 @@ public final class Arguments {
         if (at(index) instanceof Table table) {
             return table;
         }
-        throw expected(index, "table");
+        throw typeError(index, "table");
     }
 
     public Callable function(int index) {
         if (at(index) instanceof Callable callable) {
             return callable;
         }
-        throw expected(index, "function");
+        throw typeError(index, "function");
     }
 
     public void require(boolean condition, int index, String problem) {
@@ -95,7 +95,7 @@ public final class Arguments {
         return new ScriptError("bad argument #" + (index + 1) + " to '" + function + "' (" + problem + ")");
     }
 
-    private ScriptError expected(int index, String type) {
+    private ScriptError typeError(int index, String type) {
         return badArgument(
                 index, type + " expected, got " + (index < values.length ? Values.typeOf(values[index]) : "no value"));
     }

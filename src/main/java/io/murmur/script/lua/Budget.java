@@ -21,15 +21,15 @@ public final class Budget {
     private final Runnable checkTime;
     private long steps;
     /// The step count after which the step limit and the time limit are checked next.
-    private long checkAt;
+    private long nextCheckSteps;
     /// The allocated size after which the live values are measured next.
-    private long measureAt;
+    private long nextMeasurementBytes;
 
-    private boolean wantsMeasuring;
-    private long bytes;
+    private boolean isMeasurementDue;
+    private long allocatedBytes;
     private long retainedBytes;
     private int depth;
-    private int objects;
+    private int lastIdentity;
 
     /// @param checkTime is called periodically, and throws [Aborted] if the script has exceeded its time limit
     public Budget(WorkLimits limits, Runnable checkTime) {
@@ -41,69 +41,69 @@ public final class Budget {
     /// Starts a command or a transaction. All its scripts share one step limit.
     public void startBatch() {
         steps = 0;
-        checkAt = Math.min(STEPS_PER_CHECK, limits.scriptSteps());
+        nextCheckSteps = Math.min(STEPS_PER_CHECK, limits.scriptSteps());
         retainedBytes = 0;
     }
 
     /// Starts a script. The values of the previous script no longer count, except for its reply.
     public void startScript() {
-        bytes = retainedBytes;
-        measured(0);
+        allocatedBytes = retainedBytes;
+        recordLiveBytes(0);
         depth = 0;
-        objects = 0;
+        lastIdentity = 0;
     }
 
-    public void work(long count) {
+    public void chargeSteps(long count) {
         steps += count;
-        if (steps > checkAt) {
-            check();
+        if (steps > nextCheckSteps) {
+            checkLimits();
         }
     }
 
-    private void check() {
+    private void checkLimits() {
         if (steps > limits.scriptSteps()) {
-            throw exceeded(limits.scriptSteps() + " steps (murmur.commands.script-steps-max)");
+            throw limitExceeded(limits.scriptSteps() + " steps (murmur.commands.script-steps-max)");
         }
-        checkAt = Math.min(steps + STEPS_PER_CHECK, limits.scriptSteps());
+        nextCheckSteps = Math.min(steps + STEPS_PER_CHECK, limits.scriptSteps());
         checkTime.run();
     }
 
-    boolean wantsMeasuring() {
-        return wantsMeasuring;
+    boolean isMeasurementDue() {
+        return isMeasurementDue;
     }
 
     /// Records that the script holds at most `liveBytes`. The rest of its allocations is garbage.
-    void measured(long liveBytes) {
-        bytes = Math.min(bytes, retainedBytes + liveBytes);
+    void recordLiveBytes(long liveBytes) {
+        allocatedBytes = Math.min(allocatedBytes, retainedBytes + liveBytes);
         // Keep a minimum distance between measurements. Close to the limit, the script is aborted instead of being
         // measured repeatedly.
-        measureAt =
-                bytes + Math.max((limits.scriptBytes() - bytes) / 2, limits.scriptBytes() / MEASURE_INTERVAL_DIVISOR);
-        wantsMeasuring = false;
+        nextMeasurementBytes =
+                allocatedBytes + Math.max((limits.scriptBytes() - allocatedBytes) / 2, limits.scriptBytes() / MEASURE_INTERVAL_DIVISOR);
+        isMeasurementDue = false;
     }
 
     /// Cancels a measurement that is not possible at the moment. The next allocation requests it again.
     void postponeMeasuring() {
-        wantsMeasuring = false;
+        isMeasurementDue = false;
     }
 
     /// Counts the work of comparing or copying `length` bytes.
-    public void scan(long length) {
-        work(1 + length / BYTES_PER_STEP);
+    public void chargeScan(long length) {
+        chargeSteps(1 + length / BYTES_PER_STEP);
     }
 
     /// Counts a new object with `length` bytes of content.
     public void allocate(long length) {
-        bytes += OBJECT_BYTES + length;
-        wantsMeasuring = bytes > measureAt;
+        allocatedBytes += OBJECT_BYTES + length;
+        isMeasurementDue = allocatedBytes > nextMeasurementBytes;
         checkFits(0);
-        scan(OBJECT_BYTES + length);
+        chargeScan(OBJECT_BYTES + length);
     }
 
     /// Checks that a temporary allocation of `length` bytes would fit, without counting it.
     public void checkFits(long length) {
-        if (bytes + length > limits.scriptBytes()) {
-            throw exceeded((limits.scriptBytes() >> 20) + " MiB of memory (murmur.commands.script-bytes-max)");
+        if (allocatedBytes + length > limits.scriptBytes()) {
+            throw limitExceeded((limits.scriptBytes() >> 20) + " MiB of memory (murmur.commands.script-bytes-max)");
         }
     }
 
@@ -114,7 +114,7 @@ public final class Budget {
     }
 
     /// Counts a new string, and returns it.
-    public String counted(String text) {
+    public String chargeString(String text) {
         allocate(text.length());
         return text;
     }
@@ -122,7 +122,7 @@ public final class Budget {
     /// Increases the nesting depth. After an error, [Interpreter#call] restores the depth.
     public void enter() {
         if (++depth > DEPTH_MAX) {
-            throw exceeded(DEPTH_MAX + " levels of nesting");
+            throw limitExceeded(DEPTH_MAX + " levels of nesting");
         }
     }
 
@@ -134,17 +134,17 @@ public final class Budget {
         return depth;
     }
 
-    void returnTo(int level) {
+    void restoreDepth(int level) {
         depth = level;
     }
 
     /// Returns a number that stands in for the address of a table or function. Unlike an address, it is the same in
     /// each run.
     int nextIdentity() {
-        return ++objects;
+        return ++lastIdentity;
     }
 
-    private static Aborted exceeded(String limit) {
+    private static Aborted limitExceeded(String limit) {
         return new Aborted("TOOLARGE", "a script has exceeded its limit of " + limit + "; nothing was done");
     }
 }

@@ -16,7 +16,7 @@ final class Closure implements Callable {
     }
 
     /// Adds the values that this closure refers to, and returns its own size in bytes.
-    long addContentTo(LiveValues live) {
+    long addReferencesTo(LiveValues live) {
         live.add(code);
         for (Upvalue upvalue : upvalues) {
             live.add(upvalue.get());

@@ -39,30 +39,30 @@ public final class Code {
         };
     }
 
-    /// Describes the variable that `register` holds at instruction `at`, for an error message. Returns null if the
-    /// register holds no variable.
+    /// Describes the variable that `register` holds at instruction `instructionIndex`, for an error message. Returns
+    /// null if the register holds no variable.
     @Nullable
-    String variableIn(int register, int at, Budget budget) {
-        budget.work(at + (long) prototype.locvars.length);
-        LuaString local = prototype.getlocalname(register + 1, at);
+    String describeVariable(int register, int instructionIndex, Budget budget) {
+        budget.chargeSteps(instructionIndex + (long) prototype.locvars.length);
+        LuaString local = prototype.getlocalname(register + 1, instructionIndex);
         if (local != null) {
             // A name in parentheses belongs to a variable that the compiler generated, such as a loop's state.
             return local.charAt(0) == '(' ? null : "local '" + local.tojstring() + "'";
         }
         // The register is a temporary. Search backward for the instruction that loaded it.
-        int before = at - 1;
-        while (before >= 0 && !sets(prototype.code[before], register)) {
-            before--;
+        int writerIndex = instructionIndex - 1;
+        while (writerIndex >= 0 && !writesRegister(prototype.code[writerIndex], register)) {
+            writerIndex--;
         }
-        if (before < 0) {
+        if (writerIndex < 0) {
             return null;
         }
-        int instruction = prototype.code[before];
+        int instruction = prototype.code[writerIndex];
         int b = Lua.GETARG_B(instruction);
         int c = Lua.GETARG_C(instruction);
         return switch (Lua.GET_OPCODE(instruction)) {
-            case Lua.OP_MOVE -> b < register ? variableIn(b, before, budget) : null;
-            case Lua.OP_GETUPVAL -> upvalue(b);
+            case Lua.OP_MOVE -> b < register ? describeVariable(b, writerIndex, budget) : null;
+            case Lua.OP_GETUPVAL -> describeUpvalue(b);
             case Lua.OP_GETTABUP ->
                 (prototype.upvalues[b].name.eq_b(LuaValue.ENV) ? "global " : "field ") + quotedKey(c);
             case Lua.OP_GETTABLE -> "field " + quotedKey(c);
@@ -71,11 +71,11 @@ public final class Code {
         };
     }
 
-    String upvalue(int index) {
+    String describeUpvalue(int index) {
         return "upvalue '" + prototype.upvalues[index].name.tojstring() + "'";
     }
 
-    private static boolean sets(int instruction, int register) {
+    private static boolean writesRegister(int instruction, int register) {
         int opcode = Lua.GET_OPCODE(instruction);
         return opcode < Lua.OP_EXTRAARG && Lua.testAMode(opcode) && Lua.GETARG_A(instruction) == register;
     }

@@ -10,7 +10,7 @@ import org.luaj.vm2.lib.jse.JseMathLib;
 /// Compiles Lua source code with LuaJ. Precompiled bytecode is never loaded.
 public final class Compiler {
     public static final int SOURCE_BYTES_MAX = 256 << 10;
-    private static final int STEPS_AT_LEAST = 1_000;
+    private static final int BASE_STEPS = 1_000;
     private static final int STEPS_PER_BYTE = 12;
     private static final int MEMORY_PER_SOURCE_BYTE = 32;
 
@@ -36,7 +36,7 @@ public final class Compiler {
         }
         long quadraticCount =
                 QUADRATIC_CONSTRUCTS.matcher(Values.text(source)).results().count();
-        budget.work(STEPS_AT_LEAST + (long) STEPS_PER_BYTE * source.length + quadraticCount * quadraticCount / 2);
+        budget.chargeSteps(BASE_STEPS + (long) STEPS_PER_BYTE * source.length + quadraticCount * quadraticCount / 2);
         budget.allocate((long) MEMORY_PER_SOURCE_BYTE * source.length);
         try {
             return new Code(LuaC.instance.compile(new ByteArrayInputStream(source), "="), name);

@@ -15,7 +15,7 @@ import org.luaj.vm2.Upvaldesc;
 /// that counts values holds their number plus one. The operand 0 means all values that the previous instruction
 /// produced.
 final class Frame {
-    private static final Object[] NONE = {};
+    private static final Object[] NO_VALUES = {};
     /// The metamethod names of the arithmetic operators, in the order of their opcodes.
     private static final List<String> ARITHMETIC_EVENTS =
             List.of("__add", "__sub", "__mul", "__div", "__mod", "__pow", "__unm");
@@ -26,12 +26,12 @@ final class Frame {
     private final Upvalue[] upvalues;
     private final Object[] arguments;
     private final Object[] registers;
-    private @Nullable Upvalue @Nullable [] captured;
-    private int next;
-    /// The results of a call or of `...` whose number is not fixed. [#pendingAt] is the register at which they
+    private @Nullable Upvalue @Nullable [] openUpvalues;
+    private int programCounter;
+    /// The results of a call or of `...` whose number is not fixed. [#pendingRegister] is the register at which they
     /// would start.
-    private Object[] pending = NONE;
-    private int pendingAt;
+    private Object[] pendingValues = NO_VALUES;
+    private int pendingRegister;
     private @Nullable Closure tailCall;
 
     Frame(Interpreter lua, Closure closure, Object[] arguments) {
@@ -41,20 +41,20 @@ final class Frame {
         this.upvalues = closure.upvalues;
         this.arguments = arguments;
         this.registers = new Object[code.prototype.maxstacksize];
-        budget.work(2 + registers.length / 4);
+        budget.chargeSteps(2 + registers.length / 4);
         Arrays.fill(registers, NIL);
         System.arraycopy(arguments, 0, registers, 0, Math.min(arguments.length, code.prototype.numparams));
     }
 
     String position() {
-        return code.sourceName + ":" + code.prototype.lineinfo[Math.max(0, next - 1)];
+        return code.sourceName + ":" + code.prototype.lineinfo[Math.max(0, programCounter - 1)];
     }
 
-    void addContentTo(LiveValues live) {
+    void addReferencesTo(LiveValues live) {
         live.add(code);
         live.addAll(arguments);
         live.addAll(registers);
-        live.addAll(pending);
+        live.addAll(pendingValues);
         for (Upvalue upvalue : upvalues) {
             live.add(upvalue.get());
         }
@@ -70,11 +70,11 @@ final class Frame {
     Object[] run() {
         int[] instructions = code.prototype.code;
         while (true) {
-            budget.work(1);
-            if (budget.wantsMeasuring()) {
-                lua.measure();
+            budget.chargeSteps(1);
+            if (budget.isMeasurementDue()) {
+                lua.measureLiveValues();
             }
-            int instruction = instructions[next++];
+            int instruction = instructions[programCounter++];
             int opcode = Lua.GET_OPCODE(instruction);
             int a = Lua.GETARG_A(instruction);
             int b = Lua.GETARG_B(instruction);
@@ -86,7 +86,7 @@ final class Frame {
                     registers[a] = b != 0;
                     skipIf(c != 0);
                 }
-                case Lua.OP_LOADNIL -> store(a, b + 2, NONE);
+                case Lua.OP_LOADNIL -> storeValues(a, b + 2, NO_VALUES);
                 case Lua.OP_GETUPVAL -> registers[a] = upvalues[b].get();
                 case Lua.OP_SETUPVAL -> upvalues[b].set(registers[a]);
                 case Lua.OP_GETTABUP -> registers[a] = lua.get(upvalueContainer(b), operand(c));
@@ -94,8 +94,8 @@ final class Frame {
                 case Lua.OP_GETTABLE -> registers[a] = lua.get(container(b), operand(c));
                 case Lua.OP_SETTABLE -> lua.put(container(a), operand(b), operand(c));
                 case Lua.OP_NEWTABLE -> registers[a] = new Table(budget, decodeSize(b), decodeSize(c));
-                case Lua.OP_SETLIST -> fillTable(a, b, c == 0 ? instructions[next++] : c);
-                case Lua.OP_SELF -> store(a, 3, Values.of(lua.get(container(b), operand(c)), registers[b]));
+                case Lua.OP_SETLIST -> fillTable(a, b, c == 0 ? instructions[programCounter++] : c);
+                case Lua.OP_SELF -> storeValues(a, 3, Values.of(lua.get(container(b), operand(c)), registers[b]));
                 case Lua.OP_ADD, Lua.OP_SUB, Lua.OP_MUL, Lua.OP_DIV, Lua.OP_MOD, Lua.OP_POW ->
                     registers[a] = arithmetic(opcode, b, c);
                 case Lua.OP_UNM -> registers[a] = arithmetic(opcode, b, b);
@@ -108,19 +108,19 @@ final class Frame {
                     skipIf(lua.isLess(operand(b), operand(c), opcode == Lua.OP_LE) == (a == 0));
                 case Lua.OP_TEST -> skipIf(Values.isTrue(registers[a]) == (c == 0));
                 case Lua.OP_TESTSET -> testAndSet(a, b, c);
-                case Lua.OP_CALL -> store(a, c, lua.call(callee(a), collect(a + 1, b)));
+                case Lua.OP_CALL -> storeValues(a, c, lua.call(callee(a), collectValues(a + 1, b)));
                 case Lua.OP_TAILCALL -> {
                     return callInTailPosition(a, b);
                 }
                 case Lua.OP_RETURN -> {
-                    return collect(a, b);
+                    return collectValues(a, b);
                 }
-                case Lua.OP_FORPREP -> startCounting(a, Lua.GETARG_sBx(instruction));
-                case Lua.OP_FORLOOP -> count(a, Lua.GETARG_sBx(instruction));
-                case Lua.OP_TFORCALL -> store(a + 3, c + 1, lua.call(registers[a], collect(a + 1, 3)));
-                case Lua.OP_TFORLOOP -> iterate(a, Lua.GETARG_sBx(instruction));
+                case Lua.OP_FORPREP -> prepareNumericLoop(a, Lua.GETARG_sBx(instruction));
+                case Lua.OP_FORLOOP -> stepNumericLoop(a, Lua.GETARG_sBx(instruction));
+                case Lua.OP_TFORCALL -> storeValues(a + 3, c + 1, lua.call(registers[a], collectValues(a + 1, 3)));
+                case Lua.OP_TFORLOOP -> stepGenericLoop(a, Lua.GETARG_sBx(instruction));
                 case Lua.OP_CLOSURE -> registers[a] = closure(code.functions[Lua.GETARG_Bx(instruction)]);
-                case Lua.OP_VARARG -> store(a, b, extraArguments());
+                case Lua.OP_VARARG -> storeValues(a, b, extraArguments());
                 default -> throw new ScriptError("function is too complex");
             }
         }
@@ -132,22 +132,22 @@ final class Frame {
 
     private void skipIf(boolean condition) {
         if (condition) {
-            next++;
+            programCounter++;
         }
     }
 
     private void jump(int a, int distance) {
-        next += distance;
+        programCounter += distance;
         // A jump that leaves a block also closes the variables that were captured in it. `a` is their first register
         // plus one.
         if (a > 0) {
-            closeFrom(a - 1);
+            closeUpvaluesFrom(a - 1);
         }
     }
 
     private void testAndSet(int a, int b, int c) {
         if (Values.isTrue(registers[b]) == (c == 0)) {
-            next++;
+            programCounter++;
         } else {
             registers[a] = registers[b];
         }
@@ -155,30 +155,30 @@ final class Frame {
 
     /// Reads values from consecutive registers. With a count operand of 0, it reads up to the pending values, and
     /// then those.
-    private Object[] collect(int from, int counted) {
-        int fixed = counted > 0 ? counted - 1 : pendingAt - from;
-        int size = counted > 0 ? fixed : fixed + pending.length;
+    private Object[] collectValues(int from, int countOperand) {
+        int fixed = countOperand > 0 ? countOperand - 1 : pendingRegister - from;
+        int size = countOperand > 0 ? fixed : fixed + pendingValues.length;
         if (size > 2 * Values.COUNT_MAX) {
             throw new ScriptError("stack overflow");
         }
-        budget.work(size / 4);
+        budget.chargeSteps(size / 4);
         Object[] values = new Object[size];
         for (int i = 0; i < size; i++) {
-            values[i] = i < fixed ? registers[from + i] : pending[i - fixed];
+            values[i] = i < fixed ? registers[from + i] : pendingValues[i - fixed];
         }
-        pending = NONE;
+        pendingValues = NO_VALUES;
         return values;
     }
 
     /// Writes values to consecutive registers, padded with nil. With a count operand of 0, the values become
     /// pending instead.
-    private void store(int from, int counted, Object[] values) {
-        budget.work((counted + values.length) / 4);
-        if (counted == 0) {
-            pending = values;
-            pendingAt = from;
+    private void storeValues(int from, int countOperand, Object[] values) {
+        budget.chargeSteps((countOperand + values.length) / 4);
+        if (countOperand == 0) {
+            pendingValues = values;
+            pendingRegister = from;
         }
-        for (int i = 0; i < counted - 1; i++) {
+        for (int i = 0; i < countOperand - 1; i++) {
             registers[from + i] = Values.at(values, i);
         }
     }
@@ -190,9 +190,9 @@ final class Frame {
     private Object[] callInTailPosition(int a, int b) {
         if (registers[a] instanceof Closure closure) {
             tailCall = closure;
-            return collect(a + 1, b);
+            return collectValues(a + 1, b);
         }
-        return lua.call(callee(a), collect(a + 1, b));
+        return lua.call(callee(a), collectValues(a + 1, b));
     }
 
     private Object callee(int register) {
@@ -202,7 +202,7 @@ final class Frame {
                 || lua.metamethod(value, "__call") instanceof Callable) {
             return value;
         }
-        throw wrongType("call", register);
+        throw typeError("call", register);
     }
 
     private Object container(int register) {
@@ -210,7 +210,7 @@ final class Frame {
         if (value instanceof Table || value instanceof String) {
             return value;
         }
-        throw wrongType("index", register);
+        throw typeError("index", register);
     }
 
     private Object upvalueContainer(int index) {
@@ -218,7 +218,7 @@ final class Frame {
         if (value instanceof Table || value instanceof String) {
             return value;
         }
-        throw wrongType("index", code.upvalue(index), value);
+        throw typeError("index", code.describeUpvalue(index), value);
     }
 
     /// Decodes a table size in an instruction. It has three bits of mantissa, and an exponent in the higher bits.
@@ -228,11 +228,11 @@ final class Frame {
 
     private void fillTable(int a, int b, int block) {
         Table table = (Table) registers[a];
-        Object[] values = collect(a + 1, b == 0 ? 0 : b + 1);
-        int before = (block - 1) * Lua.LFIELDS_PER_FLUSH;
-        table.reserve(before + values.length);
+        Object[] values = collectValues(a + 1, b == 0 ? 0 : b + 1);
+        int offset = (block - 1) * Lua.LFIELDS_PER_FLUSH;
+        table.reserve(offset + values.length);
         for (int i = 0; i < values.length; i++) {
-            table.put(before + i + 1, values[i]);
+            table.put(offset + i + 1, values[i]);
         }
     }
 
@@ -244,7 +244,7 @@ final class Frame {
         }
         Object handler = lua.eitherMetamethod(operand(b), operand(c), ARITHMETIC_EVENTS.get(opcode - Lua.OP_ADD));
         if (Values.isNil(handler)) {
-            throw wrongType("perform arithmetic on", left == null ? b : c);
+            throw typeError("perform arithmetic on", left == null ? b : c);
         }
         return lua.apply(handler, operand(b), operand(c));
     }
@@ -257,7 +257,7 @@ final class Frame {
             case Lua.OP_DIV -> left / right;
             case Lua.OP_MOD -> left - Math.floor(left / right) * right;
             case Lua.OP_POW -> {
-                budget.work(4);
+                budget.chargeSteps(4);
                 yield Numbers.power(left, right);
             }
             default -> -left;
@@ -268,7 +268,7 @@ final class Frame {
         return switch (registers[register]) {
             case String text -> text.length();
             case Table table -> table.length();
-            default -> throw wrongType("get length of", register);
+            default -> throw typeError("get length of", register);
         };
     }
 
@@ -287,7 +287,7 @@ final class Frame {
             }
             Object handler = lua.eitherMetamethod(registers[end - 1], registers[end], "__concat");
             if (Values.isNil(handler)) {
-                throw wrongType("concatenate", isText(end - 1) ? end : end - 1);
+                throw typeError("concatenate", isText(end - 1) ? end : end - 1);
             }
             registers[end - 1] = lua.apply(handler, registers[end - 1], registers[end]);
             end--;
@@ -304,21 +304,21 @@ final class Frame {
         long length = 0;
         for (int i = 0; i < parts.length; i++) {
             Object part = registers[first + i];
-            parts[i] = part instanceof Double number ? Numbers.general(number, Numbers.DIGITS, budget) : (String) part;
+            parts[i] = part instanceof Double number ? Numbers.formatGeneral(number, Numbers.DIGITS, budget) : (String) part;
             length += parts[i].length();
         }
         budget.allocate(length);
         return parts.length == 2 ? parts[0].concat(parts[1]) : String.join("", parts);
     }
 
-    private void startCounting(int a, int distance) {
+    private void prepareNumericLoop(int a, int distance) {
         double start = loopNumber(a, "initial value");
         registers[a + 1] = loopNumber(a + 1, "limit");
         double step = loopNumber(a + 2, "step");
         registers[a + 2] = step;
         // The loop instruction adds the step before each iteration, including the first one.
         registers[a] = start - step;
-        next += distance;
+        programCounter += distance;
     }
 
     private double loopNumber(int register, String role) {
@@ -329,65 +329,65 @@ final class Frame {
         return number;
     }
 
-    private void count(int a, int distance) {
+    private void stepNumericLoop(int a, int distance) {
         double step = (Double) registers[a + 2];
         double limit = (Double) registers[a + 1];
         double value = (Double) registers[a] + step;
         if (step > 0 ? value <= limit : value >= limit) {
             registers[a] = value;
             registers[a + 3] = registers[a];
-            next += distance;
+            programCounter += distance;
         }
     }
 
-    private void iterate(int a, int distance) {
+    private void stepGenericLoop(int a, int distance) {
         if (!Values.isNil(registers[a + 1])) {
             registers[a] = registers[a + 1];
-            next += distance;
+            programCounter += distance;
         }
     }
 
     private Closure closure(Code function) {
-        Upvaldesc[] wanted = function.prototype.upvalues;
-        Upvalue[] found = new Upvalue[wanted.length];
-        for (int i = 0; i < found.length; i++) {
-            found[i] = wanted[i].instack ? capture(wanted[i].idx) : upvalues[wanted[i].idx];
+        Upvaldesc[] descriptors = function.prototype.upvalues;
+        Upvalue[] resolved = new Upvalue[descriptors.length];
+        for (int i = 0; i < resolved.length; i++) {
+            resolved[i] = descriptors[i].instack ? capture(descriptors[i].idx) : upvalues[descriptors[i].idx];
         }
-        return new Closure(function, found, budget);
+        return new Closure(function, resolved, budget);
     }
 
     private Upvalue capture(int register) {
-        if (captured == null) {
-            captured = new Upvalue[registers.length];
+        if (openUpvalues == null) {
+            openUpvalues = new Upvalue[registers.length];
         }
-        Upvalue upvalue = captured[register];
+        Upvalue upvalue = openUpvalues[register];
         if (upvalue == null) {
             upvalue = new Upvalue(registers, register);
-            captured[register] = upvalue;
+            openUpvalues[register] = upvalue;
         }
         return upvalue;
     }
 
     /// Closes the captured variables in the registers from `first` onwards, by moving them out of those registers.
-    void closeFrom(int first) {
-        if (captured == null) {
+    void closeUpvaluesFrom(int first) {
+        if (openUpvalues == null) {
             return;
         }
-        budget.work(captured.length / 8);
-        for (int i = first; i < captured.length; i++) {
-            Upvalue upvalue = captured[i];
+        budget.chargeSteps(openUpvalues.length / 8);
+        for (int i = first; i < openUpvalues.length; i++) {
+            Upvalue upvalue = openUpvalues[i];
             if (upvalue != null) {
                 upvalue.close();
-                captured[i] = null;
+                openUpvalues[i] = null;
             }
         }
     }
 
-    private ScriptError wrongType(String action, int index) {
-        return wrongType(action, Lua.ISK(index) ? null : code.variableIn(index, next - 1, budget), operand(index));
+    private ScriptError typeError(String action, int index) {
+        return typeError(action, Lua.ISK(index) ? null : code.describeVariable(index, programCounter - 1, budget), operand(index));
     }
 
-    private static ScriptError wrongType(String action, @Nullable String variable, Object value) {
+    private static ScriptError typeError(String action, @Nullable String variable, Object value) {
         String type = "a " + Values.typeOf(value) + " value";
         return new ScriptError("attempt to " + action + " " + (variable == null ? type : variable + " (" + type + ")"));
     }

@@ -63,7 +63,7 @@ public final class Interpreter {
         callees[depth] = function;
         callArguments[depth] = arguments;
         try {
-            budget.work(CALL_STEPS + arguments.length / 2);
+            budget.chargeSteps(CALL_STEPS + arguments.length / 2);
             if (function instanceof Builtin builtin) {
                 return builtin.body().apply(new Arguments(this, builtin.name(), arguments));
             }
@@ -75,20 +75,20 @@ public final class Interpreter {
             }
             throw new ScriptError("attempt to call a " + Values.typeOf(function) + " value");
         } catch (ScriptError error) {
-            budget.work((long) UNWIND_STEPS * (budget.depth() - depth));
+            budget.chargeSteps((long) UNWIND_STEPS * (budget.depth() - depth));
             Frame frame = frames[depth];
             if (frame == null) {
                 error.leaveBuiltin();
             } else {
                 error.locate(frame);
-                frame.closeFrom(0);
+                frame.closeUpvaluesFrom(0);
             }
             throw error;
         } finally {
             frames[depth] = null;
             callees[depth] = NIL;
             callArguments[depth] = NO_ARGUMENTS;
-            budget.returnTo(depth);
+            budget.restoreDepth(depth);
         }
     }
 
@@ -98,7 +98,7 @@ public final class Interpreter {
         while (true) {
             frames[depth] = frame;
             Object[] values = frame.run();
-            frame.closeFrom(0);
+            frame.closeUpvaluesFrom(0);
             Closure next = frame.tailCall();
             if (next == null) {
                 return values;
@@ -108,12 +108,12 @@ public final class Interpreter {
     }
 
     /// Reports to the budget how much memory the script still holds. Called between two instructions.
-    void measure() {
+    void measureLiveValues() {
         for (int depth = 0; depth < budget.depth(); depth++) {
             // Do not measure inside a builtin. Functions such as gsub hold values that are in no table or register.
             if (callees[depth] instanceof Builtin builtin && !PROTECTED_CALLS.contains(builtin.name())) {
                 budget.postponeMeasuring();
-                budget.work(depth);
+                budget.chargeSteps(depth);
                 return;
             }
         }
@@ -124,16 +124,16 @@ public final class Interpreter {
             live.addAll(callArguments[depth]);
             Frame frame = frames[depth];
             if (frame != null) {
-                frame.addContentTo(live);
+                frame.addReferencesTo(live);
             }
         }
-        budget.measured(live.bytes());
-        budget.work(STEPS_PER_REFERENCE * live.references());
+        budget.recordLiveBytes(live.bytes());
+        budget.chargeSteps(STEPS_PER_REFERENCE * live.references());
     }
 
     /// Returns the prefix that `error` adds to a message: the source and line of the caller `level` calls up. The
     /// prefix is empty unless that caller is written in Lua.
-    public String where(int level) {
+    public String errorPrefix(int level) {
         Frame frame = level > 0 && level < budget.depth() ? frames[budget.depth() - 1 - level] : null;
         return frame == null ? "" : frame.position() + ": ";
     }
@@ -164,7 +164,7 @@ public final class Interpreter {
             if (handler instanceof Callable) {
                 return apply(handler, current, key);
             }
-            budget.work(2);
+            budget.chargeSteps(2);
             current = handler;
         }
         throw new ScriptError("loop in gettable");
@@ -175,7 +175,7 @@ public final class Interpreter {
         for (int i = 0; i < METATABLE_CHAIN_MAX; i++) {
             Table table = requireTable(current);
             Object handler = metamethod(table, "__newindex");
-            budget.work(1);
+            budget.chargeSteps(1);
             if (Values.isNil(handler) || !Values.isNil(table.get(key))) {
                 table.put(key, value);
                 return;
@@ -210,7 +210,7 @@ public final class Interpreter {
             return orEqual ? x <= y : x < y;
         }
         if (left instanceof String x && right instanceof String y) {
-            budget.scan(Math.min(x.length(), y.length()));
+            budget.chargeScan(Math.min(x.length(), y.length()));
             return x.compareTo(y) < (orEqual ? 1 : 0);
         }
         Object handler = sharedMetamethod(left, right, orEqual ? "__le" : "__lt");
@@ -224,7 +224,7 @@ public final class Interpreter {
         }
         String first = Values.typeOf(left);
         String second = Values.typeOf(right);
-        throw ScriptError.ofOperation("attempt to compare "
+        throw ScriptError.ofOperator("attempt to compare "
                 + (first.equals(second) ? "two " + first + " values" : first + " with " + second));
     }
 

@@ -41,8 +41,8 @@ final class LiveValues {
     long bytes() {
         while (!unvisited.isEmpty()) {
             // Keep this a separate statement. The call adds to `bytes`, and `bytes += call()` would lose that update.
-            long own = contentOf(unvisited.removeLast());
-            bytes += Budget.OBJECT_BYTES + own;
+            long ownBytes = visitReferences(unvisited.removeLast());
+            bytes += Budget.OBJECT_BYTES + ownBytes;
         }
         return bytes;
     }
@@ -53,17 +53,17 @@ final class LiveValues {
     }
 
     /// Adds the values that an object refers to, and returns its own size.
-    private long contentOf(Object object) {
+    private long visitReferences(Object object) {
         if (object instanceof Table table) {
-            return table.addContentTo(this);
+            return table.addReferencesTo(this);
         } else if (object instanceof Closure closure) {
-            return closure.addContentTo(this);
+            return closure.addReferencesTo(this);
         } else if (object instanceof Code code) {
             add(code.sourceName);
             addAll(code.constants);
             addAll(code.functions);
             return CODE_BYTES + (long) INSTRUCTION_BYTES * code.prototype.code.length;
         }
-        return ((Builtin) object).heldBytes();
+        return ((Builtin) object).retainedBytes();
     }
 }

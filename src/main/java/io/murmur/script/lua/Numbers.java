@@ -46,17 +46,17 @@ public final class Numbers {
 
     /// Returns the part of `text` that C parses as a number. [String#strip] would remove more kinds of whitespace
     /// than C does.
-    public static String trimmed(String text) {
-        String seen = beforeZero(text);
+    public static String trim(String text) {
+        String visible = beforeZero(text);
         int from = 0;
-        int to = seen.length();
-        while (from < to && isSpace(seen.charAt(from))) {
+        int to = visible.length();
+        while (from < to && isSpace(visible.charAt(from))) {
             from++;
         }
-        while (from < to && isSpace(seen.charAt(to - 1))) {
+        while (from < to && isSpace(visible.charAt(to - 1))) {
             to--;
         }
-        return seen.substring(from, to);
+        return visible.substring(from, to);
     }
 
     /// Computes `pow` as C does. For the bases 1 and -1, C returns 1 in some cases where [Math#pow] returns NaN.
@@ -66,7 +66,7 @@ public final class Numbers {
 
     /// Parses a number, ignoring surrounding whitespace. Returns null if `text` is not a number.
     public static @Nullable Double parse(String text, Budget budget) {
-        budget.work(2 + text.length() / 4);
+        budget.chargeSteps(2 + text.length() / 4);
         int digits = 0;
         while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
             digits++;
@@ -74,15 +74,15 @@ public final class Numbers {
         if (digits == text.length() && digits > 0 && digits <= EXACT_DIGITS_MAX) {
             return (double) Long.parseLong(text);
         }
-        budget.work(CONVERSION_STEPS + 4L * text.length());
-        String word = trimmed(text).toLowerCase(Locale.ROOT);
-        if (DECIMAL.matcher(word).matches()) {
-            return Double.parseDouble(word);
+        budget.chargeSteps(CONVERSION_STEPS + 4L * text.length());
+        String normalized = trim(text).toLowerCase(Locale.ROOT);
+        if (DECIMAL.matcher(normalized).matches()) {
+            return Double.parseDouble(normalized);
         }
-        if (HEXADECIMAL.matcher(word).matches()) {
-            return Double.parseDouble(word.contains("p") ? word : word + "p0");
+        if (HEXADECIMAL.matcher(normalized).matches()) {
+            return Double.parseDouble(normalized.contains("p") ? normalized : normalized + "p0");
         }
-        return switch (word) {
+        return switch (normalized) {
             case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
             case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
             case "nan", "+nan", "-nan" -> Double.NaN;
@@ -91,10 +91,10 @@ public final class Numbers {
     }
 
     /// Formats a number like `%g` in C, with `digits` significant digits.
-    public static String general(double number, int digits, Budget budget) {
+    public static String formatGeneral(double number, int digits, Budget budget) {
         // Fast path for an integer that has no more digits than the precision.
         if (Math.abs(number) < 0x1p63 && number == Math.rint(number)) {
-            budget.work(3);
+            budget.chargeSteps(3);
             String whole = Long.toString((long) Math.abs(number));
             if (whole.length() <= digits) {
                 return sign(number).isEmpty() ? whole : "-" + whole;
@@ -110,7 +110,7 @@ public final class Numbers {
         if (!Double.isFinite(number)) {
             return sign(number) + (Double.isNaN(number) ? "nan" : "inf");
         }
-        budget.work(CONVERSION_STEPS + 4L * precision + (number == 0 ? 0 : Math.abs(Math.getExponent(number))));
+        budget.chargeSteps(CONVERSION_STEPS + 4L * precision + (number == 0 ? 0 : Math.abs(Math.getExponent(number))));
         BigDecimal exact = new BigDecimal(Math.abs(number));
         if (style == 'f') {
             return sign(number)
@@ -122,12 +122,12 @@ public final class Numbers {
         // As in C, `%g` uses an exponent only for very small numbers, and for those with more digits than the
         // precision.
         boolean isPlain = style == 'g' && exponent >= -4 && exponent < digits;
-        BigDecimal shown = isPlain ? rounded : rounded.scaleByPowerOfTen(-exponent);
-        shown = style == 'g' && !keepsZeros
-                ? shown.stripTrailingZeros()
-                : shown.setScale(digits - 1 - (isPlain ? exponent : 0), RoundingMode.HALF_EVEN);
+        BigDecimal significand = isPlain ? rounded : rounded.scaleByPowerOfTen(-exponent);
+        significand = style == 'g' && !keepsZeros
+                ? significand.stripTrailingZeros()
+                : significand.setScale(digits - 1 - (isPlain ? exponent : 0), RoundingMode.HALF_EVEN);
         String power = (exponent < 0 ? "e-" : "e+") + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
-        return sign(number) + shown.toPlainString() + (isPlain ? "" : power);
+        return sign(number) + significand.toPlainString() + (isPlain ? "" : power);
     }
 
     private static String sign(double number) {

@@ -4,7 +4,7 @@ package io.murmur.script.lua;
 public final class Output {
     private final StringBuilder text = new StringBuilder();
     private final Budget budget;
-    private long reserved;
+    private long chargedCapacity;
 
     public Output(Budget budget) {
         this.budget = budget;
@@ -31,13 +31,13 @@ public final class Output {
         return this;
     }
 
-    private void reserve(int more) {
-        budget.work(1);
-        long needed = (long) text.length() + more;
-        if (needed > reserved) {
-            long next = needed + needed / 2 + 16;
-            budget.allocate(next - reserved);
-            reserved = next;
+    private void reserve(int additionalLength) {
+        budget.chargeSteps(1);
+        long needed = (long) text.length() + additionalLength;
+        if (needed > chargedCapacity) {
+            long newCapacity = needed + needed / 2 + 16;
+            budget.allocate(newCapacity - chargedCapacity);
+            chargedCapacity = newCapacity;
         }
     }
 

@@ -5,8 +5,8 @@ public final class ScriptError extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private transient Object value;
-    private boolean lacksPosition;
-    private boolean isOfOperation;
+    private boolean needsPositionPrefix;
+    private boolean isOperatorError;
     private String position = "";
 
     /// Creates an error whose message is prefixed with the source and line when it reaches a function written in
@@ -15,11 +15,11 @@ public final class ScriptError extends RuntimeException {
         this(message, true);
     }
 
-    private ScriptError(Object value, boolean lacksPosition) {
+    private ScriptError(Object value, boolean needsPositionPrefix) {
         // Scripts may raise errors often, so no stack trace is captured.
         super(null, null, false, false);
         this.value = value;
-        this.lacksPosition = lacksPosition;
+        this.needsPositionPrefix = needsPositionPrefix;
     }
 
     /// Creates an error with exactly this value, without a position prefix.
@@ -29,9 +29,9 @@ public final class ScriptError extends RuntimeException {
 
     /// Creates an error of an operator. As in Lua, the message gets no position if a [Builtin] has applied the
     /// operator.
-    static ScriptError ofOperation(String message) {
+    static ScriptError ofOperator(String message) {
         ScriptError error = new ScriptError(message);
-        error.isOfOperation = true;
+        error.isOperatorError = true;
         return error;
     }
 
@@ -47,7 +47,7 @@ public final class ScriptError extends RuntimeException {
 
     /// Called when the error propagates out of a [Builtin]. An operator error then gets no position.
     void leaveBuiltin() {
-        lacksPosition &= !isOfOperation;
+        needsPositionPrefix &= !isOperatorError;
     }
 
     /// Called when the error propagates through a function written in Lua. The first such function gives the
@@ -56,9 +56,9 @@ public final class ScriptError extends RuntimeException {
         if (position.isEmpty()) {
             position = frame.position();
         }
-        if (lacksPosition) {
+        if (needsPositionPrefix) {
             value = position + ": " + value;
-            lacksPosition = false;
+            needsPositionPrefix = false;
         }
     }
 }

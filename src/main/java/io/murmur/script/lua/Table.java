@@ -30,7 +30,7 @@ public final class Table {
     /// and 0 ends a chain.
     private int[] buckets = NO_LINKS;
     private int[] successors = NO_LINKS;
-    private int entries;
+    private int entryCount;
     private @Nullable Table metatable;
     private boolean isReadOnly;
 
@@ -57,7 +57,7 @@ public final class Table {
         if (index > 0 && index <= array.length) {
             return array[index - 1];
         }
-        int entry = find(key);
+        int entry = findEntry(key);
         return entry < 0 ? NIL : values[entry];
     }
 
@@ -69,7 +69,7 @@ public final class Table {
     public void put(Object key, Object value) {
         requireWritable();
         if (Values.isNil(key) || (key instanceof Double number && number.isNaN())) {
-            throw ScriptError.ofOperation("table index is " + (Values.isNil(key) ? "nil" : "NaN"));
+            throw ScriptError.ofOperator("table index is " + (Values.isNil(key) ? "nil" : "NaN"));
         }
         define(key, value);
     }
@@ -82,28 +82,28 @@ public final class Table {
             array[index - 1] = value;
             return;
         }
-        int entry = find(key);
+        int entry = findEntry(key);
         if (entry >= 0) {
             values[entry] = value;
-        } else if (entries == keys.length) {
+        } else if (entryCount == keys.length) {
             rehash(index);
             define(key, value);
         } else {
             int bucket = bucketOf(key);
-            keys[entries] = key;
-            values[entries] = value;
-            successors[entries] = buckets[bucket];
-            buckets[bucket] = ++entries;
+            keys[entryCount] = key;
+            values[entryCount] = value;
+            successors[entryCount] = buckets[bucket];
+            buckets[bucket] = ++entryCount;
         }
     }
 
     /// Defines a function with one result.
     public void function(String name, Function<Arguments, Object> body) {
-        procedure(name, arguments -> Values.of(body.apply(arguments)));
+        multiResultFunction(name, arguments -> Values.of(body.apply(arguments)));
     }
 
     /// Defines a function with any number of results.
-    public void procedure(String name, Function<Arguments, Object[]> body) {
+    public void multiResultFunction(String name, Function<Arguments, Object[]> body) {
         define(name, new Builtin(name, body, budget));
     }
 
@@ -125,10 +125,10 @@ public final class Table {
         return (int) ((Integer.toUnsignedLong(hash * 0x9E3779B9) * buckets.length) >>> Integer.SIZE);
     }
 
-    private int find(Object key) {
-        int link = entries == 0 ? 0 : buckets[bucketOf(key)];
+    private int findEntry(Object key) {
+        int link = entryCount == 0 ? 0 : buckets[bucketOf(key)];
         while (link > 0 && !Values.areEqual(key, keys[link - 1], budget)) {
-            budget.work(2);
+            budget.chargeSteps(2);
             link = successors[link - 1];
         }
         return link - 1;
@@ -138,48 +138,48 @@ public final class Table {
     ///
     /// @param newIndex the key that is being added if it is a positive integer, and otherwise 0
     private void rehash(int newIndex) {
-        int[] indexesByPower = new int[Integer.SIZE + 1];
-        indexesByPower[powerOf(newIndex)]++;
+        int[] integerKeysByPower = new int[Integer.SIZE + 1];
+        integerKeysByPower[ceilLog2(newIndex)]++;
         int fields = 1;
-        for (int i = 0; i < entries; i++) {
+        for (int i = 0; i < entryCount; i++) {
             if (!Values.isNil(values[i])) {
-                indexesByPower[powerOf(indexOf(keys[i]))]++;
+                integerKeysByPower[ceilLog2(indexOf(keys[i]))]++;
                 fields++;
             }
         }
         // Reserve spare entries. Otherwise a table whose keys are often added and removed would be resized for each
         // new key.
-        int spare = fields <= entries ? (fields + array.length / 16) / 4 : 0;
-        budget.work(8 + array.length / 4);
+        int spare = fields <= entryCount ? (fields + array.length / 16) / 4 : 0;
+        budget.chargeSteps(8 + array.length / 4);
         for (int i = 0; i < array.length; i++) {
             if (!Values.isNil(array[i])) {
-                indexesByPower[powerOf(i + 1)]++;
+                integerKeysByPower[ceilLog2(i + 1)]++;
                 fields++;
             }
         }
         // Find the greatest power of two n for which more than half of the keys 1 to n are in use.
         int slots = 0;
-        int inArray = 0;
-        int indexes = 0;
+        int keysInArray = 0;
+        int integerKeyCount = 0;
         for (int power = 0; (1 << power) / 2 < fields; power++) {
-            indexes += indexesByPower[power];
-            if (indexes > (1 << power) / 2) {
+            integerKeyCount += integerKeysByPower[power];
+            if (integerKeyCount > (1 << power) / 2) {
                 slots = 1 << power;
-                inArray = indexes;
+                keysInArray = integerKeyCount;
             }
         }
-        resize(slots, fields - inArray + spare);
+        resize(slots, fields - keysInArray + spare);
     }
 
     /// Returns the exponent of the smallest power of two that is at least `number`. Returns 32 for 0.
-    private static int powerOf(int number) {
+    private static int ceilLog2(int number) {
         return Integer.SIZE - Integer.numberOfLeadingZeros(number - 1);
     }
 
     /// Adds the values that this table refers to, and returns its own size in bytes.
-    long addContentTo(LiveValues live) {
+    long addReferencesTo(LiveValues live) {
         live.addAll(array);
-        for (int i = 0; i < entries; i++) {
+        for (int i = 0; i < entryCount; i++) {
             live.add(keys[i]);
             live.add(values[i]);
         }
@@ -196,16 +196,16 @@ public final class Table {
     }
 
     private void resize(int slots, int fields) {
-        int capacity = fields == 0 ? 0 : 1 << powerOf(fields);
+        int capacity = fields == 0 ? 0 : 1 << ceilLog2(fields);
         long growth = (long) SLOT_BYTES * (slots - array.length) + (long) ENTRY_BYTES * (capacity - keys.length);
         if (growth > 0) {
             budget.allocate(growth);
         }
-        budget.work(3L * entries);
+        budget.chargeSteps(3L * entryCount);
         Object[] oldArray = array;
         Object[] oldKeys = keys;
         Object[] oldValues = values;
-        int oldEntries = entries;
+        int oldEntries = entryCount;
         if (slots != array.length) {
             array = Arrays.copyOf(array, slots);
             Arrays.fill(array, Math.min(oldArray.length, slots), slots, NIL);
@@ -214,7 +214,7 @@ public final class Table {
         values = capacity == 0 ? NO_VALUES : new Object[capacity];
         buckets = capacity == 0 ? NO_LINKS : new int[capacity];
         successors = capacity == 0 ? NO_LINKS : new int[capacity];
-        entries = 0;
+        entryCount = 0;
         for (int i = slots; i < oldArray.length; i++) {
             if (!Values.isNil(oldArray[i])) {
                 define(i + 1.0, oldArray[i]);
@@ -238,10 +238,10 @@ public final class Table {
             while (absent < Integer.MAX_VALUE / 2 && !Values.isNil(get(absent))) {
                 present = absent;
                 absent *= 2;
-                budget.work(3);
+                budget.chargeSteps(3);
             }
         }
-        budget.work(powerOf(absent - present) / 2);
+        budget.chargeSteps(ceilLog2(absent - present) / 2);
         while (absent - present > 1) {
             int middle = (present + absent) >>> 1;
             if (Values.isNil(get(middle))) {
@@ -255,13 +255,13 @@ public final class Table {
 
     /// Returns the first position at or after `from` that has a value, or -1 if there is none. Positions start at
     /// 0.
-    public int seek(int from) {
-        int end = array.length + entries;
+    public int nextPosition(int from) {
+        int end = array.length + entryCount;
         int position = from;
         while (position < end && Values.isNil(valueAt(position))) {
             position++;
         }
-        budget.work(1 + (position - from) / 8);
+        budget.chargeSteps(1 + (position - from) / 8);
         return position < end ? position : -1;
     }
 
@@ -277,13 +277,13 @@ public final class Table {
     public Object[] next(Object key) {
         int from = indexOf(key);
         if (!Values.isNil(key) && (from == 0 || from > array.length)) {
-            int entry = find(key);
+            int entry = findEntry(key);
             if (entry < 0) {
                 throw ScriptError.of("invalid key to 'next'");
             }
             from = array.length + entry + 1;
         }
-        int position = seek(from);
+        int position = nextPosition(from);
         return position < 0 ? Values.of(NIL) : Values.of(keyAt(position), valueAt(position));
     }
 
@@ -309,8 +309,8 @@ public final class Table {
         if (metatable != null) {
             metatable.freeze();
         }
-        for (int at = seek(0); at >= 0; at = seek(at + 1)) {
-            if (valueAt(at) instanceof Table inner) {
+        for (int position = nextPosition(0); position >= 0; position = nextPosition(position + 1)) {
+            if (valueAt(position) instanceof Table inner) {
                 inner.freeze();
             }
         }
@@ -318,7 +318,7 @@ public final class Table {
 
     private void requireWritable() {
         if (isReadOnly) {
-            throw ScriptError.ofOperation("Attempt to modify a readonly table");
+            throw ScriptError.ofOperator("Attempt to modify a readonly table");
         }
     }
 }

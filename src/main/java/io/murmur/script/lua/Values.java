@@ -42,7 +42,7 @@ public final class Values {
 
     /// Returns whether Lua treats a value as true. Only nil and false are not.
     public static boolean isTrue(Object value) {
-        return value instanceof Boolean truth ? truth : !isNil(value);
+        return value instanceof Boolean flag ? flag : !isNil(value);
     }
 
     /// Compares two values for equality, without metamethods.
@@ -51,7 +51,7 @@ public final class Values {
             return right instanceof Double other && number.doubleValue() == other.doubleValue();
         }
         if (left instanceof String text && right instanceof String other) {
-            budget.scan(Math.min(text.length(), other.length()));
+            budget.chargeScan(Math.min(text.length(), other.length()));
             return text.equals(other);
         }
         return left.equals(right);
@@ -71,7 +71,7 @@ public final class Values {
     /// Returns a string unchanged, and converts a number to a string. Returns null for other values.
     public static @Nullable String asText(Object value, Budget budget) {
         if (value instanceof Double number) {
-            return budget.counted(Numbers.general(number, Numbers.DIGITS, budget));
+            return budget.chargeString(Numbers.formatGeneral(number, Numbers.DIGITS, budget));
         }
         return value instanceof String text ? text : null;
     }

@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
 /// - The page makes its own host name resolve to the node (DNS rebinding). The browser lets the page read the
 ///   response, but it sends no password. Only the header `Host` reveals that the page is from another site.
 ///
-/// @param hosts the host names under which browsers may use the node without a password
-record BrowserGuard(List<String> hosts) {
+/// @param trustedHosts the host names under which browsers may use the node without a password
+record BrowserGuard(List<String> trustedHosts) {
 
     private static final String ORIGIN = "Origin";
-    private static final String SITE = "Sec-Fetch-Site";
+    private static final String FETCH_SITE = "Sec-Fetch-Site";
 
     /// Returns the response that rejects a request, or null if the request may proceed.
     ///
-    /// @param isOpen whether the node serves requests without a password
+    /// @param allowsAnonymous whether the node serves requests without a password
     @Nullable
-    HttpResponse rejection(HttpRequest request, boolean isOpen) {
+    HttpResponse rejection(HttpRequest request, boolean allowsAnonymous) {
         Host host = request.getUri().getHost();
         // DNS rebinding matters only if no password is needed, because the browser sends none in that attack.
-        if (isOpen && isFromBrowser(request) && !isTrusted(host)) {
+        if (allowsAnonymous && isFromBrowser(request) && !isTrusted(host)) {
             return HttpRoutes.textResponse(
                     403,
                     "This node needs no password, so it refuses browsers under the unknown host name " + host.address()
@@ -39,8 +39,8 @@ record BrowserGuard(List<String> hosts) {
                             + " default a password.");
         }
         // Cross-site request forgery. Browsers omit `Origin` from many GET requests, so those need another test.
-        boolean isForeign = request.method().equals(HttpMethods.GET) ? isEmbedded(request) : hasForeignOrigin(request);
-        return isForeign
+        boolean isCrossSite = request.method().equals(HttpMethods.GET) ? isEmbedded(request) : hasForeignOrigin(request);
+        return isCrossSite
                 ? HttpRoutes.textResponse(403, "This node refuses requests from pages of other sites. Use bin/murmur.")
                 : null;
     }
@@ -52,7 +52,7 @@ record BrowserGuard(List<String> hosts) {
         return host.isIPv4()
                 || host.isIPv6()
                 || name.equals("localhost")
-                || hosts.stream().anyMatch(name::equalsIgnoreCase);
+                || trustedHosts.stream().anyMatch(name::equalsIgnoreCase);
     }
 
     /// Returns whether a request seems to come from a browser.
@@ -61,43 +61,43 @@ record BrowserGuard(List<String> hosts) {
     /// Some browsers also let pages replace `User-Agent`. This method therefore also looks for headers that
     /// browsers add to every request.
     private static boolean isFromBrowser(HttpRequest request) {
-        if (has(request, ORIGIN) || has(request, SITE)) {
+        if (hasHeader(request, ORIGIN) || hasHeader(request, FETCH_SITE)) {
             return true;
         }
         // `fetch` in Node.js sends this header without `Sec-Fetch-Site`. A browser never does that, and a page cannot
         // add the header.
-        if (has(request, "Sec-Fetch-Mode")) {
+        if (hasHeader(request, "Sec-Fetch-Mode")) {
             return false;
         }
         // PowerShell and many monitoring services also identify themselves as Mozilla.
-        String agent = valueOf(request, "User-Agent");
-        return has(request, "Accept-Language")
-                || has(request, "Priority")
+        String agent = headerValue(request, "User-Agent");
+        return hasHeader(request, "Accept-Language")
+                || hasHeader(request, "Priority")
                 || (agent.startsWith("Mozilla/") && !agent.contains("PowerShell/") && !agent.contains("(compatible"));
     }
 
     /// Returns whether a page from another site loads this URL in the background. That is forbidden, because
     /// `/verify` starts work on the node. A link to the node is allowed.
     private static boolean isEmbedded(HttpRequest request) {
-        return List.of("cross-site", "same-site").contains(valueOf(request, SITE))
-                && !valueOf(request, "Sec-Fetch-Dest").equals("document");
+        return List.of("cross-site", "same-site").contains(headerValue(request, FETCH_SITE))
+                && !headerValue(request, "Sec-Fetch-Dest").equals("document");
     }
 
     /// Returns whether the `Origin` header names another site. Both `http` and `https` count as the node's own
     /// origin, because a proxy may terminate TLS.
     private static boolean hasForeignOrigin(HttpRequest request) {
-        String origin = valueOf(request, ORIGIN);
-        String host = valueOf(request, "Host");
-        return has(request, ORIGIN)
+        String origin = headerValue(request, ORIGIN);
+        String host = headerValue(request, "Host");
+        return hasHeader(request, ORIGIN)
                 && !origin.equalsIgnoreCase("http://" + host)
                 && !origin.equalsIgnoreCase("https://" + host);
     }
 
-    private static boolean has(HttpRequest request, String header) {
+    private static boolean hasHeader(HttpRequest request, String header) {
         return request.getHeader(header).isPresent();
     }
 
-    private static String valueOf(HttpRequest request, String header) {
+    private static String headerValue(HttpRequest request, String header) {
         return request.getHeader(header).map(HttpHeader::value).orElse("");
     }
 }

@@ -27,7 +27,7 @@ final class ConsensusExplanationReport {
     private final NodeView view;
     private final NodeView.Agreement agreement;
     private final Names names;
-    private final NodeView.ConsensusKey explained;
+    private final NodeView.ConsensusKey consensusKey;
     private final ShownKey report;
     private final Instant now;
     private final boolean isPaxos;
@@ -36,24 +36,24 @@ final class ConsensusExplanationReport {
     /// The row that a read would return, or null if the replies of the replicas do not determine it.
     private final @Nullable HeldRow currentRow;
 
-    private ConsensusExplanationReport(NodeView view, NodeView.Agreement agreement, NodeView.ConsensusKey explained) {
+    private ConsensusExplanationReport(NodeView view, NodeView.Agreement agreement, NodeView.ConsensusKey consensusKey) {
         this.view = view;
         this.agreement = agreement;
         this.names = new Names(view.members());
-        this.explained = explained;
-        this.report = explained.shown();
+        this.consensusKey = consensusKey;
+        this.report = consensusKey.shown();
         this.now = Instant.ofEpochMilli(view.wallMillis());
         this.isPaxos = agreement.namespaces().of(report.key()).isPaxos();
-        this.replicas = agreement.partitionMap().replicasOf(explained.partition());
+        this.replicas = agreement.partitionMap().replicasOf(consensusKey.partition());
         this.currentRow = isPaxos ? rowOfMajority(report, replicas) : rowOfLeader(report);
     }
 
     /// Returns the leader's row. If the leader did not reply, returns the newest row of any replica.
     private static @Nullable HeldRow rowOfLeader(ShownKey report) {
         NodeId leader = report.leader();
-        HeldRow ofLeader = leader == null ? null : report.held().get(leader);
-        return ofLeader != null
-                ? ofLeader
+        HeldRow leaderRow = leader == null ? null : report.held().get(leader);
+        return leaderRow != null
+                ? leaderRow
                 : report.held().values().stream()
                         .max(Comparator.comparingLong(HeldRow::index))
                         .orElse(null);
@@ -63,8 +63,8 @@ final class ConsensusExplanationReport {
     /// the wrong choice: Paxos may never choose it, and a deleted key reports no version.
     private static @Nullable HeldRow rowOfMajority(ShownKey report, List<NodeId> replicas) {
         List<HeldRow> rows = replicas.stream()
-                .filter(owner -> report.held().containsKey(owner))
-                .map(report::heldBy)
+                .filter(replicaId -> report.held().containsKey(replicaId))
+                .map(report::rowOf)
                 .toList();
         return rows.stream()
                 .filter(row -> rows.stream().filter(row::isSame).count() >= Quorums.majorityOf(replicas.size()))
@@ -72,8 +72,8 @@ final class ConsensusExplanationReport {
                 .orElse(null);
     }
 
-    static Explanation of(NodeView view, NodeView.Agreement agreement, NodeView.ConsensusKey explained) {
-        return new ConsensusExplanationReport(view, agreement, explained).build();
+    static Explanation of(NodeView view, NodeView.Agreement agreement, NodeView.ConsensusKey consensusKey) {
+        return new ConsensusExplanationReport(view, agreement, consensusKey).build();
     }
 
     private Explanation build() {
@@ -81,7 +81,7 @@ final class ConsensusExplanationReport {
         Namespace namespace = agreement.namespaces().of(key);
         NodeId leader = report.leader();
         // Clients see the current row only if the key exists and has not expired.
-        HeldRow shown = currentRow != null && currentRow.exists() && currentRow.expiresAt() > now.toEpochMilli()
+        HeldRow visibleRow = currentRow != null && currentRow.exists() && currentRow.expiresAt() > now.toEpochMilli()
                 ? currentRow
                 : null;
         return new Explanation(
@@ -92,7 +92,7 @@ final class ConsensusExplanationReport {
                 Preview.ofName(key),
                 key.database(),
                 key.slot(),
-                explained.partition(),
+                consensusKey.partition(),
                 new Explanation.NamespaceSettings(
                         namespace.name(),
                         agreement.partitionMap().replicationFactor(),
@@ -101,20 +101,20 @@ final class ConsensusExplanationReport {
                         isPaxos ? Explanation.BY_MAJORITY : "a leader decides"),
                 replicas.stream().map(names::of).toList(),
                 // The type: without a majority, it is unknown whether a `paxos` key exists.
-                shown != null ? shown.type() : isPaxos && currentRow == null ? Explanation.UNDECIDED : "nothing",
-                shown == null || !shown.type().equals("string")
+                visibleRow != null ? visibleRow.type() : isPaxos && currentRow == null ? Explanation.UNDECIDED : "nothing",
+                visibleRow == null || !visibleRow.type().equals("string")
                         ? null
-                        : Preview.of(shown.start().bytes()),
-                why(),
+                        : Preview.of(visibleRow.start().bytes()),
+                explainVisibleValue(),
                 // Only leaderless keys have versions, so none are listed and none are left out.
                 List.of(),
                 0,
                 replicas.stream()
-                        .filter(owner -> isIn(owner, REPLIED_STATES))
-                        .map(this::replica)
+                        .filter(replicaId -> hasStateIn(replicaId, REPLIED_STATES))
+                        .map(this::describeReplica)
                         .toList(),
                 replicas.stream()
-                        .filter(owner -> isIn(owner, List.of(State.SILENT)))
+                        .filter(replicaId -> hasStateIn(replicaId, List.of(State.SILENT)))
                         .map(names::of)
                         .toList(),
                 declined(),
@@ -122,26 +122,26 @@ final class ConsensusExplanationReport {
                         leader == null ? null : names.of(leader),
                         !report.isContradictory(),
                         report.held().keySet().stream()
-                                .filter(owner -> isIn(owner, REPLIED_STATES))
+                                .filter(replicaId -> hasStateIn(replicaId, REPLIED_STATES))
                                 .map(this::row)
                                 .sorted(Comparator.comparing(Explanation.Row::owner))
                                 .toList()));
     }
 
-    private boolean isIn(NodeId owner, List<State> states) {
-        return states.contains(report.stateOf(owner));
+    private boolean hasStateIn(NodeId replicaId, List<State> states) {
+        return states.contains(report.stateOf(replicaId));
     }
 
     /// Returns the replicas that replied but could not report the key, each with its reason.
     private Map<String, String> declined() {
         Map<String, String> declined = new TreeMap<>();
         replicas.stream()
-                .filter(owner -> isIn(owner, DECLINED_STATES))
-                .forEach(owner -> declined.put(names.of(owner), Names.words(report.stateOf(owner))));
+                .filter(replicaId -> hasStateIn(replicaId, DECLINED_STATES))
+                .forEach(replicaId -> declined.put(names.of(replicaId), Names.humanize(report.stateOf(replicaId))));
         return declined;
     }
 
-    private String why() {
+    private String explainVisibleValue() {
         if (currentRow == null) {
             return isPaxos
                     ? "no majority of the replicas has reported the same value"
@@ -161,7 +161,7 @@ final class ConsensusExplanationReport {
 
     /// Compares a replica's row with [#currentRow]. A row can be newer or older without any fault, because the replicas
     /// reply at different times while clients keep writing.
-    private String stateOf(HeldRow row) {
+    private String compareWithCurrent(HeldRow row) {
         if (isPaxos) {
             return currentRow != null && row.isSame(currentRow) ? "current" : "different";
         } else if (currentRow == null || row.isSame(currentRow)) {
@@ -170,26 +170,26 @@ final class ConsensusExplanationReport {
         return row.index() > currentRow.index() ? "newer" : row.index() < currentRow.index() ? "older" : "different";
     }
 
-    private Explanation.Replica replica(NodeId owner) {
-        HeldRow row = report.held().get(owner);
-        HeldRow existing = row != null && row.exists() ? row : null;
-        String state = row == null ? "unreadable" : existing == null ? "absent" : stateOf(existing);
+    private Explanation.Replica describeReplica(NodeId replicaId) {
+        HeldRow row = report.held().get(replicaId);
+        HeldRow existingRow = row != null && row.exists() ? row : null;
+        String state = row == null ? "unreadable" : existingRow == null ? "absent" : compareWithCurrent(existingRow);
         return new Explanation.Replica(
-                names.of(owner),
+                names.of(replicaId),
                 state,
-                existing == null ? "" : HexFormat.of().toHexDigits(existing.digest()),
-                existing == null ? 0 : (int) existing.bytes(),
+                existingRow == null ? "" : HexFormat.of().toHexDigits(existingRow.digest()),
+                existingRow == null ? 0 : (int) existingRow.bytes(),
                 Collections.emptyMap(),
                 List.of(),
-                report.appliedBy(owner),
+                report.appliedIndexOf(replicaId),
                 null,
                 null);
     }
 
-    private Explanation.Row row(NodeId owner) {
-        HeldRow row = report.heldBy(owner);
+    private Explanation.Row row(NodeId replicaId) {
+        HeldRow row = report.rowOf(replicaId);
         return new Explanation.Row(
-                names.of(owner),
+                names.of(replicaId),
                 row.index(),
                 row.exists() && row.expiresAt() != Long.MAX_VALUE
                         ? Instant.ofEpochMilli(row.expiresAt()).toString()

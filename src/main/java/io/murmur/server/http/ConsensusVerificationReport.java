@@ -24,77 +24,77 @@ final class ConsensusVerificationReport {
 
     /// Returns the verdict on one partition. Differing keys outrank unreadable rows, which outrank an unfinished
     /// comparison.
-    static Verdict verdictOf(ComparedReplicas found) {
-        if (!found.differing().isEmpty()) {
+    static Verdict verdictOf(ComparedReplicas comparison) {
+        if (!comparison.differing().isEmpty()) {
             return Verdict.DIFFERENT;
         }
-        List<State> states = found.replicas().values().stream()
+        List<State> states = comparison.replicas().values().stream()
                 .map(ComparedReplicas.Replica::state)
                 .toList();
         return states.contains(State.UNREADABLE)
                 ? Verdict.DAMAGED
-                : found.isFinished() && states.stream().allMatch(State.COMPARED::equals)
+                : comparison.isFinished() && states.stream().allMatch(State.COMPARED::equals)
                         ? Verdict.AGREED
                         : Verdict.INCOMPLETE;
     }
 
     /// Builds the section for one protocol. Returns null if no partition uses that protocol.
     ///
-    /// @param withAll whether to also list the partitions whose replicas agree
+    /// @param includeAgreed whether to also list the partitions whose replicas agree
     @Nullable
-    ConsensusVerification of(List<NodeView.ConsensusPartition> all, ReplicationProtocol protocol, boolean withAll) {
-        List<NodeView.ConsensusPartition> compared = all.stream()
-                .filter(each -> each.namespace().protocol() == protocol)
+    ConsensusVerification build(List<NodeView.ConsensusPartition> allPartitions, ReplicationProtocol protocol, boolean includeAgreed) {
+        List<NodeView.ConsensusPartition> compared = allPartitions.stream()
+                .filter(result -> result.namespace().protocol() == protocol)
                 .toList();
         if (compared.isEmpty()) {
             return null;
         }
-        Map<String, Integer> byVerdict = new TreeMap<>();
-        compared.forEach(each -> byVerdict.merge(text(verdictOf(each.found())), 1, Integer::sum));
+        Map<String, Integer> countsByVerdict = new TreeMap<>();
+        compared.forEach(result -> countsByVerdict.merge(verdictName(verdictOf(result.comparison())), 1, Integer::sum));
         return new ConsensusVerification(
-                compared.stream().mapToLong(each -> each.found().rows()).sum(),
-                byVerdict,
+                compared.stream().mapToLong(result -> result.comparison().rows()).sum(),
+                countsByVerdict,
                 compared.stream()
-                        .filter(each -> withAll || verdictOf(each.found()) != Verdict.AGREED)
-                        .sorted(Comparator.comparing((NodeView.ConsensusPartition each) ->
-                                        each.namespace().name())
+                        .filter(result -> includeAgreed || verdictOf(result.comparison()) != Verdict.AGREED)
+                        .sorted(Comparator.comparing((NodeView.ConsensusPartition result) ->
+                                        result.namespace().name())
                                 .thenComparingInt(NodeView.ConsensusPartition::partition))
-                        .map(this::partition)
+                        .map(this::describePartition)
                         .toList());
     }
 
-    private static String text(Verdict verdict) {
+    private static String verdictName(Verdict verdict) {
         return verdict.name().toLowerCase(Locale.ROOT);
     }
 
-    private ConsensusVerification.Partition partition(NodeView.ConsensusPartition compared) {
-        ComparedReplicas found = compared.found();
+    private ConsensusVerification.Partition describePartition(NodeView.ConsensusPartition compared) {
+        ComparedReplicas comparison = compared.comparison();
         return new ConsensusVerification.Partition(
                 compared.partition(),
                 compared.namespace().name(),
-                text(verdictOf(found)),
-                found.rows(),
-                found.isFinished(),
-                found.replicas().entrySet().stream()
+                verdictName(verdictOf(comparison)),
+                comparison.rows(),
+                comparison.isFinished(),
+                comparison.replicas().entrySet().stream()
                         .map(entry -> new ConsensusVerification.Replica(
                                 names.of(entry.getKey()),
-                                Names.words(entry.getValue().state()),
+                                Names.humanize(entry.getValue().state()),
                                 entry.getValue().applied()))
                         .sorted(Comparator.comparing(ConsensusVerification.Replica::name))
                         .toList(),
-                found.differing().stream().map(this::key).toList());
+                comparison.differing().stream().map(this::describeKey).toList());
     }
 
-    private ConsensusVerification.Key key(ComparedReplicas.DifferingKey differing) {
-        Map<String, ConsensusVerification.Row> held = new TreeMap<>();
+    private ConsensusVerification.Key describeKey(ComparedReplicas.DifferingKey differing) {
+        Map<String, ConsensusVerification.Row> rowsByReplica = new TreeMap<>();
         differing.held().forEach((replica, row) -> {
             if (row.exists()) {
-                held.put(
+                rowsByReplica.put(
                         names.of(replica),
                         new ConsensusVerification.Row(
                                 row.index(), HexFormat.of().toHexDigits(row.digest())));
             }
         });
-        return new ConsensusVerification.Key(Preview.of(differing.key()), held);
+        return new ConsensusVerification.Key(Preview.of(differing.key()), rowsByReplica);
     }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Serves the HTML page, scripts and style sheets of the dashboard from the jar.
 final class DashboardFiles {
 
-    static final String PAGE = "/";
-    private static final RawHeader POLICY = RawHeader.create("Content-Security-Policy", WebFile.POLICY);
+    static final String INDEX_PATH = "/";
+    private static final RawHeader SECURITY_POLICY_HEADER = RawHeader.create("Content-Security-Policy", WebFile.CONTENT_SECURITY_POLICY);
 
     private DashboardFiles() {}
 
@@ -19,7 +19,7 @@ final class DashboardFiles {
     static @Nullable HttpResponse find(String path) {
         // The HTML page is served only at `/`, not under the name of its file.
         boolean isAsset = path.startsWith("/dashboard/") && !path.endsWith(".html");
-        WebFile file = path.equals(PAGE)
+        WebFile file = path.equals(INDEX_PATH)
                 ? WebFile.find("dashboard/index.html")
                 : isAsset ? WebFile.find(path.substring(1)) : null;
         return file == null
@@ -28,6 +28,6 @@ final class DashboardFiles {
                         .withEntity(HttpEntities.create(
                                 ContentTypes.parse(file.mediaType()),
                                 file.text().getBytes(StandardCharsets.UTF_8)))
-                        .addHeader(POLICY);
+                        .addHeader(SECURITY_POLICY_HEADER);
     }
 }

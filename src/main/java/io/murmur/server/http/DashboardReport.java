@@ -28,26 +28,26 @@ final class DashboardReport {
                 activity.seconds(),
                 activity.hotKeys().stream().map(DashboardReport::describe).toList(),
                 activity.slowCommands().stream()
-                        .map(slow -> describe(slow, names))
+                        .map(slowCommand -> describe(slowCommand, names))
                         .toList());
     }
 
-    private static CommandsDocument.HotKey describe(Activity.HotKey hot) {
+    private static CommandsDocument.HotKey describe(Activity.HotKey hotKey) {
         return new CommandsDocument.HotKey(
-                Preview.ofName(hot.key()),
-                hot.key().database(),
-                hot.namespace(),
-                hot.readsPerSecond(),
-                hot.writesPerSecond());
+                Preview.ofName(hotKey.key()),
+                hotKey.key().database(),
+                hotKey.namespace(),
+                hotKey.readsPerSecond(),
+                hotKey.writesPerSecond());
     }
 
-    private static CommandsDocument.SlowCommand describe(Activity.SlowCommand slow, Names names) {
-        Span longest = slow.longest();
+    private static CommandsDocument.SlowCommand describe(Activity.SlowCommand slowCommand, Names names) {
+        Span longestSpan = slowCommand.longest();
         return new CommandsDocument.SlowCommand(
-                Instant.ofEpochMilli(slow.wallMillis()).toString(),
-                slow.words(),
-                slow.client(),
-                slow.delay(),
-                longest == null ? null : longest.stage().text() + " at " + names.of(longest.node()));
+                Instant.ofEpochMilli(slowCommand.wallMillis()).toString(),
+                slowCommand.words(),
+                slowCommand.client(),
+                slowCommand.delay(),
+                longestSpan == null ? null : longestSpan.stage().text() + " at " + names.of(longestSpan.node()));
     }
 }

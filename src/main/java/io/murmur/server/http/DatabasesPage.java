@@ -19,7 +19,7 @@ final class DatabasesPage {
         this.view = view;
     }
 
-    HttpResponse answer(HttpRequest request) {
+    HttpResponse handle(HttpRequest request) {
         NodeView.Agreement agreement = view.agreement();
         if (agreement == null) {
             return HttpRoutes.textResponse(
@@ -36,8 +36,8 @@ final class DatabasesPage {
                 .equals(agreement.cluster().toString())) {
             return HttpRoutes.textResponse(400, "The parameter cluster must be the id of this node's cluster.");
         }
-        return view.switchDatabasesOn()
-                ? HttpRoutes.json(200, "{\"on\":true}")
+        return view.enableDatabases()
+                ? HttpRoutes.jsonResponse(200, "{\"on\":true}")
                 : HttpRoutes.textResponse(
                         409, "Not done: not all nodes of the cluster support databases yet; upgrade the others first.");
     }

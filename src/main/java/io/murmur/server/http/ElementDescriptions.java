@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 final class ElementDescriptions {
 
     /// Whole scores below this magnitude (2^52) are printed without a decimal point or an exponent.
-    private static final double WHOLE_MAX = 0x1p52;
+    private static final double INTEGER_FORMAT_LIMIT = 0x1p52;
 
     private final StoredObject merged;
     private final long wallMillis;
     private final @Nullable KeyType type;
-    private final SortedMap<Value, Sibling> visible;
+    private final SortedMap<Value, Sibling> visibleElements;
 
     /// @param merged the result of merging the key's objects from all replicas
     ElementDescriptions(StoredObject merged, Namespace namespace, long wallMillis) {
         this.merged = merged;
         this.wallMillis = wallMillis;
         this.type = merged.typeAt(namespace.conflict(), wallMillis);
-        this.visible =
+        this.visibleElements =
                 type == null || type == KeyType.STRING ? new TreeMap<>() : CollectionView.of(merged, type, wallMillis);
     }
 
     /// Returns the type of the key as clients see it.
     String type() {
-        return type == null ? "nothing" : Names.words(type);
+        return type == null ? "nothing" : Names.humanize(type);
     }
 
     boolean isCollection() {
@@ -42,14 +42,14 @@ final class ElementDescriptions {
     }
 
     /// Explains why clients see these elements.
-    String why() {
-        int count = visible.size();
+    String explainVisibleElements() {
+        int count = visibleElements.size();
         String noun = (type == KeyType.HASH ? "field" : "member") + (count == 1 ? "" : "s");
         return "it is a " + type() + " of " + count + " " + noun + ", because the latest write determines the type";
     }
 
     /// Describes the element that an event belongs to.
-    static String kind(Element element) {
+    static String describeElement(Element element) {
         Value name = element.name();
         if (name == null) {
             return "removal of elements";
@@ -60,12 +60,12 @@ final class ElementDescriptions {
     /// Formats the value of an element, which is a score in a sorted set.
     static String valueText(Element element, Value value) {
         return element.type() == KeyType.SORTED_SET && value.length() == Double.BYTES
-                ? number(Double.longBitsToDouble(new BytesReader(value.bytes()).i64()))
+                ? formatScore(Double.longBitsToDouble(new BytesReader(value.bytes()).i64()))
                 : Preview.of(value.bytes());
     }
 
-    private static String number(double score) {
-        boolean isWhole = score == Math.rint(score) && Math.abs(score) < WHOLE_MAX;
+    private static String formatScore(double score) {
+        boolean isWhole = score == Math.rint(score) && Math.abs(score) < INTEGER_FORMAT_LIMIT;
         return isWhole ? Long.toString((long) score) : Double.toString(score);
     }
 
@@ -80,20 +80,20 @@ final class ElementDescriptions {
             return "expired";
         }
         if (element.type() != type) {
-            return hidden();
+            return describeHidden();
         }
-        Sibling last = visible.get(name);
+        Sibling visibleSibling = visibleElements.get(name);
         // Increments of an element all count. None of them replaces another.
-        if (sibling.amountInElement() != null) {
+        if (sibling.elementTotal() != null) {
             return "is counted";
         }
         // A member of a set has no value, so concurrent additions of it do not compete.
-        boolean isShown = type == KeyType.SET || (last != null && last.dot().equals(sibling.dot()));
+        boolean isShown = type == KeyType.SET || (visibleSibling != null && visibleSibling.dot().equals(sibling.dot()));
         return isShown ? "in place" : "a later write of it is in place";
     }
 
     /// Describes an event that clients do not see because it does not match the type of the key.
-    String hidden() {
+    String describeHidden() {
         return "hidden, the last writer took the key for a " + type();
     }
 }

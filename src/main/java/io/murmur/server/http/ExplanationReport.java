@@ -39,7 +39,7 @@ final class ExplanationReport {
     private final Namespace namespace;
     private final StoredObject merged;
     private final Instant now;
-    private final List<Sibling> visible;
+    private final List<Sibling> visibleSiblings;
     private final ElementDescriptions elements;
     /// All events that at least one replica holds as a current sibling.
     private final TreeMap<Dot, Sibling> liveEvents = new TreeMap<>();
@@ -52,16 +52,16 @@ final class ExplanationReport {
         this.now = Instant.ofEpochMilli(view.wallMillis());
         this.namespace = agreement.namespaces().of(report.key());
         ObjectMerge merge = new ObjectMerge(Safeguards.ALL);
-        StoredObject all = StoredObject.ABSENT;
+        StoredObject mergedSoFar = StoredObject.ABSENT;
         for (KeyReport.Shown shown : report.shown()) {
             StoredObject object = shown.object();
             if (object != null) {
-                all = merge.merge(all, object);
+                mergedSoFar = merge.merge(mergedSoFar, object);
                 object.siblings().forEach(sibling -> liveEvents.put(sibling.dot(), sibling));
             }
         }
-        this.merged = all;
-        this.visible = merged.visible(namespace.conflict(), now.toEpochMilli());
+        this.merged = mergedSoFar;
+        this.visibleSiblings = merged.visible(namespace.conflict(), now.toEpochMilli());
         this.elements = new ElementDescriptions(merged, namespace, now.toEpochMilli());
     }
 
@@ -71,10 +71,10 @@ final class ExplanationReport {
 
     private Explanation build() {
         Map<String, String> declined = new TreeMap<>();
-        report.declined().forEach((node, why) -> declined.put(names.of(node), Names.words(why)));
-        Value shown = visible.isEmpty() || elements.isCollection()
+        report.declined().forEach((node, why) -> declined.put(names.of(node), Names.humanize(why)));
+        Value shown = visibleSiblings.isEmpty() || elements.isCollection()
                 ? null
-                : visible.getFirst().value();
+                : visibleSiblings.getFirst().value();
         List<Sibling> listedEvents = listedEvents();
         return new Explanation(
                 Explanation.FORMAT,
@@ -90,16 +90,16 @@ final class ExplanationReport {
                         agreement.partitionMap().replicationFactor(),
                         namespace.writeQuorum(),
                         namespace.readQuorum(),
-                        Names.words(namespace.conflict())),
+                        Names.humanize(namespace.conflict())),
                 agreement.partitionMap().replicasOf(report.partition()).stream()
                         .map(names::of)
                         .toList(),
                 elements.type(),
                 shown == null ? null : Preview.of(shown.bytes()),
                 why(),
-                listedEvents.stream().map(this::version).toList(),
+                listedEvents.stream().map(this::describeVersion).toList(),
                 liveEvents.size() - listedEvents.size(),
-                report.shown().stream().map(this::replica).toList(),
+                report.shown().stream().map(this::describeReplica).toList(),
                 report.silent().stream().map(names::of).toList(),
                 declined,
                 null);
@@ -109,10 +109,10 @@ final class ExplanationReport {
     /// [#LISTED_ELEMENTS_MAX].
     private List<Sibling> listedEvents() {
         List<Sibling> listedEvents = new ArrayList<>();
-        int count = 0;
+        int elementCount = 0;
         for (Sibling sibling : liveEvents.values()) {
-            count += sibling.element() == null ? 0 : 1;
-            if (sibling.element() == null || count <= LISTED_ELEMENTS_MAX) {
+            elementCount += sibling.element() == null ? 0 : 1;
+            if (sibling.element() == null || elementCount <= LISTED_ELEMENTS_MAX) {
                 listedEvents.add(sibling);
             }
         }
@@ -122,7 +122,7 @@ final class ExplanationReport {
     /// Explains why clients see the value that they see, or why they see none.
     private String why() {
         if (elements.isCollection()) {
-            return elements.why();
+            return elements.explainVisibleElements();
         }
         if (!merged.isKnown()) {
             boolean isUnreadable = report.shown().stream().anyMatch(shown -> shown.object() == null);
@@ -130,25 +130,25 @@ final class ExplanationReport {
                     ? "no replica answered"
                     : isUnreadable ? "no copy of it can be read" : "no replica that answered has the key";
         }
-        if (visible.isEmpty() && merged.isAlive() && !merged.isAliveAt(now.toEpochMilli())) {
+        if (visibleSiblings.isEmpty() && merged.isAlive() && !merged.isAliveAt(now.toEpochMilli())) {
             return "it has expired";
         }
-        if (visible.isEmpty() && merged.siblings().stream().anyMatch(Sibling::isRemoval)) {
+        if (visibleSiblings.isEmpty() && merged.siblings().stream().anyMatch(Sibling::isRemoval)) {
             return "its elements were removed";
         }
-        if (visible.isEmpty()) {
+        if (visibleSiblings.isEmpty()) {
             return namespace.conflict() == ConflictRule.LAST_WRITER && merged.isAlive()
                     ? "the latest write deleted it, or its value has expired"
                     : "it is deleted";
         }
-        Part firstPart = visible.getFirst().part();
+        Part firstPart = visibleSiblings.getFirst().part();
         if (firstPart != null) {
-            return "it is " + firstPart.words().alone(countParts(firstPart.kind()));
+            return "it is " + firstPart.descriptions().alone(countParts(firstPart.kind()));
         }
         long versions = merged.siblings().stream()
                 .filter(sibling -> !sibling.isExpiry() && sibling.part() == null)
                 .count();
-        return (versions == 1 ? "it is the only version" : whyOf(versions)) + addedParts();
+        return (versions == 1 ? "it is the only version" : explainWinner(versions)) + addedParts();
     }
 
     /// Describes the parts that are added to the visible value. A part is a sibling that contributes to a value
@@ -157,13 +157,13 @@ final class ExplanationReport {
         TreeMap<Integer, Part> parts = new TreeMap<>();
         for (Sibling sibling : merged.siblings()) {
             Part part = sibling.part();
-            if (part != null && part.element() == null && isAdded(part)) {
+            if (part != null && part.element() == null && isPartOfVisibleValue(part)) {
                 parts.put(part.kind(), part);
             }
         }
         StringBuilder addedParts = new StringBuilder();
         parts.forEach(
-                (kind, part) -> addedParts.append(", with ").append(part.words().beside(countParts(kind))));
+                (kind, part) -> addedParts.append(", with ").append(part.descriptions().beside(countParts(kind))));
         return addedParts.toString();
     }
 
@@ -176,12 +176,12 @@ final class ExplanationReport {
     }
 
     /// Returns whether a visible value includes this part.
-    private boolean isAdded(Part part) {
-        return visible.stream().anyMatch(shown -> part.addedTo(shown.value(), merged, now.toEpochMilli()) != null);
+    private boolean isPartOfVisibleValue(Part part) {
+        return visibleSiblings.stream().anyMatch(shown -> part.combineWith(shown.value(), merged, now.toEpochMilli()) != null);
     }
 
     /// Explains why the visible value won against the other versions.
-    private String whyOf(long versions) {
+    private String explainWinner(long versions) {
         return namespace.conflict() == ConflictRule.LAST_WRITER
                 ? "it is the latest of " + versions + " versions"
                 : "of " + versions
@@ -189,7 +189,7 @@ final class ExplanationReport {
                         + " shows all versions";
     }
 
-    private Explanation.Version version(Sibling sibling) {
+    private Explanation.Version describeVersion(Sibling sibling) {
         RunningTotal amount = sibling.part() instanceof RunningTotal total ? total : null;
         Element element = sibling.element();
         Value value = amount == null ? sibling.value() : Value.of(Long.toString(amount.total()));
@@ -201,15 +201,15 @@ final class ExplanationReport {
             if (object != null) {
                 // A replica whose context covers the event has seen it. If it does not hold it, a later write
                 // superseded it.
-                List<String> list = object.holds(sibling.dot())
+                List<String> matchingList = object.holds(sibling.dot())
                         ? held
                         : object.context().covers(sibling.dot()) ? superseded : missing;
-                list.add(names.of(shown.replica()));
+                matchingList.add(names.of(shown.replica()));
             }
         }
         ActorId writer = sibling.dot().actor();
         return new Explanation.Version(
-                event(sibling.dot()),
+                formatEvent(sibling.dot()),
                 names.of(writer.node()),
                 HexFormat.of().toHexDigits(writer.incarnation()),
                 Instant.ofEpochMilli(HybridTime.millisOf(sibling.hybridTime())).toString(),
@@ -235,17 +235,17 @@ final class ExplanationReport {
                     : "expiry at " + Instant.ofEpochMilli(expiry.atMillis());
         }
         long expiresAt = sibling.isValue() && merged.holds(sibling.dot()) ? merged.expiryTimeOf(sibling) : Expiry.NEVER;
-        String until = expiresAt == Expiry.NEVER ? "" : " until " + Instant.ofEpochMilli(expiresAt);
-        return whatIsWritten(sibling) + until;
+        String expirySuffix = expiresAt == Expiry.NEVER ? "" : " until " + Instant.ofEpochMilli(expiresAt);
+        return describeWrite(sibling) + expirySuffix;
     }
 
-    private static String whatIsWritten(Sibling sibling) {
+    private static String describeWrite(Sibling sibling) {
         Element element = sibling.element();
         if (element != null) {
-            return ElementDescriptions.kind(element) + (sibling.amountInElement() == null ? "" : ", added in all");
+            return ElementDescriptions.describeElement(element) + (sibling.elementTotal() == null ? "" : ", added in all");
         }
         Part part = sibling.part();
-        return part != null ? part.words().written() : sibling.isDelete() ? "delete" : "value";
+        return part != null ? part.descriptions().written() : sibling.isDelete() ? "delete" : "value";
     }
 
     /// Describes the effect that an event has on what clients see.
@@ -264,56 +264,56 @@ final class ExplanationReport {
             return "expired";
         }
         if (sibling.isValue() && elements.isCollection()) {
-            return elements.hidden();
+            return elements.describeHidden();
         }
         Part part = sibling.part();
         if (part != null) {
-            return isAdded(part) ? part.words().shown() : part.words().hidden();
+            return isPartOfVisibleValue(part) ? part.descriptions().shown() : part.descriptions().hidden();
         }
-        if (!visible.isEmpty() && visible.getFirst().dot().equals(sibling.dot())) {
+        if (!visibleSiblings.isEmpty() && visibleSiblings.getFirst().dot().equals(sibling.dot())) {
             return "shown";
         }
         if (sibling.isDelete()) {
-            return !visible.isEmpty()
+            return !visibleSiblings.isEmpty()
                     ? "a delete beside a value"
                     : elements.isCollection() ? "a delete beside elements" : "deletes the key";
         }
-        boolean isVisible = visible.stream().anyMatch(other -> other.dot().equals(sibling.dot()));
+        boolean isVisible = visibleSiblings.stream().anyMatch(other -> other.dot().equals(sibling.dot()));
         if (isVisible) {
             return "a sibling";
         }
         return namespace.conflict() == ConflictRule.LAST_WRITER ? "lost to the last writer" : "repeats an operation";
     }
 
-    private Explanation.Replica replica(KeyReport.Shown shown) {
+    private Explanation.Replica describeReplica(KeyReport.Shown shown) {
         StoredObject object = shown.object();
         Map<String, Long> context = new TreeMap<>();
         List<String> lost = new ArrayList<>();
-        int lostMore = 0;
-        boolean behind = false;
+        int unlistedLostCount = 0;
+        boolean isBehind = false;
         if (object != null) {
             for (int i = 0; i < object.context().size(); i++) {
                 context.put(
                         writer(object.context().actorAt(i)), object.context().counterAt(i));
             }
             for (Dot dot : liveEvents.keySet()) {
-                boolean lacks = !object.context().covers(dot);
-                behind |= lacks;
+                boolean isMissing = !object.context().covers(dot);
+                isBehind |= isMissing;
                 // The partition clock says that the replica applied the event, but the object shows no trace of it.
-                boolean isLost = lacks && shown.clock().clock().covers(dot);
+                boolean isLost = isMissing && shown.clock().clock().covers(dot);
                 if (isLost && lost.size() < LISTED_ELEMENTS_MAX) {
-                    lost.add(event(dot));
+                    lost.add(formatEvent(dot));
                 } else {
-                    lostMore += isLost ? 1 : 0;
+                    unlistedLostCount += isLost ? 1 : 0;
                 }
             }
         }
-        if (lostMore > 0) {
-            lost.add(lostMore + " other events");
+        if (unlistedLostCount > 0) {
+            lost.add(unlistedLostCount + " other events");
         }
         String state = object == null
                 ? "unreadable"
-                : behind ? (object.isKnown() ? "behind" : "absent") : object.isKnown() ? "current" : "absent";
+                : isBehind ? (object.isKnown() ? "behind" : "absent") : object.isKnown() ? "current" : "absent";
         StoredObject held = object == null ? StoredObject.ABSENT : object;
         Provenance arrival = shown.arrival();
         return new Explanation.Replica(
@@ -324,26 +324,26 @@ final class ExplanationReport {
                 context,
                 lost,
                 shown.clock().clock().size(),
-                arrival == null ? null : Names.words(arrival.source()),
+                arrival == null ? null : Names.humanize(arrival.source()),
                 arrival == null
                         ? null
                         : Instant.ofEpochMilli(arrival.wallMillis()).toString());
     }
 
     /// Formats the id of an event, such as `murmur-1/57`.
-    private String event(Dot dot) {
+    private String formatEvent(Dot dot) {
         return writer(dot.actor()) + "/" + dot.counter();
     }
 
     /// Returns the name of a writer. A node that has lost data has several incarnations. If more than one of them
     /// wrote the key, the name includes the incarnation.
     private String writer(ActorId actor) {
-        boolean isOneOfMany = false;
+        boolean hasOtherIncarnation = false;
         for (int i = 0; i < merged.context().size(); i++) {
             ActorId other = merged.context().actorAt(i);
-            isOneOfMany |= other.node().equals(actor.node()) && !other.equals(actor);
+            hasOtherIncarnation |= other.node().equals(actor.node()) && !other.equals(actor);
         }
         String name = names.of(actor.node());
-        return isOneOfMany ? name + "~" + HexFormat.of().toHexDigits(actor.incarnation()) : name;
+        return hasOtherIncarnation ? name + "~" + HexFormat.of().toHexDigits(actor.incarnation()) : name;
     }
 }

@@ -23,14 +23,14 @@ final class HealthReport {
     private final NodeStatus.Cluster cluster;
     private final int availableNodes;
     /// The smallest number of available replicas that any partition has.
-    private final int availableReplicas;
+    private final int minAvailableReplicas;
 
     private HealthReport(NodeStatus status, NodeStatus.Cluster cluster, PartitionMap map, Set<NodeId> available) {
         this.status = status;
         this.cluster = cluster;
         this.availableNodes = available.size();
-        this.availableReplicas = map.replicaSets().stream()
-                .mapToInt(set -> availableIn(set, available))
+        this.minAvailableReplicas = map.replicaSets().stream()
+                .mapToInt(replicaSet -> countAvailable(replicaSet, available))
                 .min()
                 .orElseThrow();
     }
@@ -38,13 +38,13 @@ final class HealthReport {
     /// Returns the number of available replicas in a set. While a replica moves to another node, there is a joint
     /// stage in which a request needs a quorum of both the old and the new replicas. In that stage, the worse of
     /// the two counts.
-    private static int availableIn(PartitionMap.ReplicaSet set, Set<NodeId> available) {
-        int missing = missingIn(set.nodes(), available);
-        return set.nodes().size()
-                - (set.isIn(Move.Stage.JOINT) ? Math.max(missing, missingIn(set.after(), available)) : missing);
+    private static int countAvailable(PartitionMap.ReplicaSet replicaSet, Set<NodeId> available) {
+        int missing = countUnavailable(replicaSet.nodes(), available);
+        return replicaSet.nodes().size()
+                - (replicaSet.isInStage(Move.Stage.JOINT) ? Math.max(missing, countUnavailable(replicaSet.nodesAfterMove(), available)) : missing);
     }
 
-    private static int missingIn(List<NodeId> nodes, Set<NodeId> available) {
+    private static int countUnavailable(List<NodeId> nodes, Set<NodeId> available) {
         return (int) nodes.stream().filter(node -> !available.contains(node)).count();
     }
 
@@ -52,9 +52,9 @@ final class HealthReport {
         NodeStatus.Self node = status.node();
         NodeStatus.Cluster cluster = status.cluster();
         NodeView.Agreement agreement = view.agreement();
-        String stuck = view.stuckReason();
-        if (stuck != null) {
-            return new ClusterHealth(FAILING, "Stuck: restart " + node.name() + ".", stuck, warningsOf(status));
+        String stuckReason = view.stuckReason();
+        if (stuckReason != null) {
+            return new ClusterHealth(FAILING, "Stuck: restart " + node.name() + ".", stuckReason, warningsOf(status));
         }
         if (!node.isReady() || cluster == null || agreement == null) {
             String summary = "Not ready: " + node.name() + " is " + node.state() + ".";
@@ -66,24 +66,24 @@ final class HealthReport {
     private ClusterHealth assess() {
         List<String> warnings = warningsOf(status);
         // Zero further failures: these namespaces lack a quorum already.
-        if (!failingAfter(0).isEmpty()) {
+        if (!namespacesFailingAfter(0).isEmpty()) {
             return new ClusterHealth(
                     FAILING,
-                    "Unavailable: " + self() + " has too few replicas, so its requests can fail in "
-                            + namespaceList(failingAfter(0)) + ".",
+                    "Unavailable: " + nodeName() + " has too few replicas, so its requests can fail in "
+                            + namespaceList(namespacesFailingAfter(0)) + ".",
                     advice() + " The other nodes may still serve clients.",
                     warnings);
         }
         // `owners` is the replication factor.
-        if (availableNodes < status.members().size() || availableReplicas < cluster.owners() || isFetching()) {
-            return new ClusterHealth(WARNING, "Degraded: " + cause() + "; " + margin() + ".", advice(), warnings);
+        if (availableNodes < status.members().size() || minAvailableReplicas < cluster.owners() || isFetching()) {
+            return new ClusterHealth(WARNING, "Degraded: " + describeCause() + "; " + describeFaultTolerance() + ".", advice(), warnings);
         }
         return warnings.isEmpty()
-                ? new ClusterHealth(HEALTHY, "Healthy: " + margin() + ".", "", warnings)
-                : new ClusterHealth(WARNING, "Needs attention: see the warnings; " + margin() + ".", "", warnings);
+                ? new ClusterHealth(HEALTHY, "Healthy: " + describeFaultTolerance() + ".", "", warnings)
+                : new ClusterHealth(WARNING, "Needs attention: see the warnings; " + describeFaultTolerance() + ".", "", warnings);
     }
 
-    private String self() {
+    private String nodeName() {
         return status.node().name();
     }
 
@@ -92,62 +92,62 @@ final class HealthReport {
         return consensus != null && consensus.fetching() > 0;
     }
 
-    private List<String> members(Predicate<NodeStatus.Member> which) {
+    private List<String> memberNames(Predicate<NodeStatus.Member> filter) {
         return status.members().stream()
-                .filter(which)
+                .filter(filter)
                 .map(NodeStatus.Member::name)
                 .toList();
     }
 
-    private List<String> unreachable() {
-        return members(member -> !member.reachable());
+    private List<String> unreachableNodes() {
+        return memberNames(member -> !member.reachable());
     }
 
     /// Returns the reachable nodes whose replicas do not serve requests yet, for example after the loss of a disk.
-    private List<String> rebuilding() {
-        return members(member -> member.reachable() && (!member.answers() || (member.self() && isFetching())));
+    private List<String> rebuildingNodes() {
+        return memberNames(member -> member.reachable() && (!member.answers() || (member.self() && isFetching())));
     }
 
-    private String cause() {
-        if (!unreachable().isEmpty()) {
-            return self() + " cannot reach " + Texts.and(unreachable());
+    private String describeCause() {
+        if (!unreachableNodes().isEmpty()) {
+            return nodeName() + " cannot reach " + Texts.joinWithAnd(unreachableNodes());
         }
-        return rebuilding().isEmpty()
+        return rebuildingNodes().isEmpty()
                 ? "some partitions lack a replica"
-                : "the replicas on " + Texts.and(rebuilding()) + " are catching up";
+                : "the replicas on " + Texts.joinWithAnd(rebuildingNodes()) + " are catching up";
     }
 
     private String advice() {
-        if (!unreachable().isEmpty()) {
-            return "Check whether " + Texts.and(unreachable()) + (unreachable().size() == 1 ? " is" : " are")
-                    + " running, and the network from " + self() + ". bin/murmur status asks all nodes.";
+        if (!unreachableNodes().isEmpty()) {
+            return "Check whether " + Texts.joinWithAnd(unreachableNodes()) + (unreachableNodes().size() == 1 ? " is" : " are")
+                    + " running, and the network from " + nodeName() + ". bin/murmur status asks all nodes.";
         }
-        return rebuilding().isEmpty()
+        return rebuildingNodes().isEmpty()
                 ? "Run bin/murmur plan to see what the missing replicas wait for."
                 : "Restart no node until they have caught up. bin/murmur status shows what they wait for.";
     }
 
     /// Describes how many more nodes can fail before requests start to fail.
-    private String margin() {
-        int spare = 0;
-        while (failingAfter(spare + 1).isEmpty()) {
-            spare++;
+    private String describeFaultTolerance() {
+        int toleratedFailures = 0;
+        while (namespacesFailingAfter(toleratedFailures + 1).isEmpty()) {
+            toleratedFailures++;
         }
-        return switch (spare) {
+        return switch (toleratedFailures) {
             case 0 ->
                 "if one " + (availableNodes < status.members().size() ? "more " : "") + "node fails, requests fail in "
-                        + namespaceList(failingAfter(1));
+                        + namespaceList(namespacesFailingAfter(1));
             case 1 -> "the cluster can lose one node";
-            default -> "the cluster can lose " + spare + " nodes";
+            default -> "the cluster can lose " + toleratedFailures + " nodes";
         };
     }
 
     /// Returns the namespaces in which reads or writes can fail if `failures` more nodes fail.
-    private List<String> failingAfter(int failures) {
+    private List<String> namespacesFailingAfter(int failures) {
         return cluster.namespaces().stream()
                 .filter(namespace ->
                         // `writeOwners` and `readOwners` are the quorums W and R.
-                        availableTo(namespace) - failures < Math.max(namespace.writeOwners(), namespace.readOwners()))
+                        countAvailableFor(namespace) - failures < Math.max(namespace.writeOwners(), namespace.readOwners()))
                 .map(NodeStatus.Namespace::name)
                 .toList();
     }
@@ -155,15 +155,15 @@ final class HealthReport {
     /// Returns the number of nodes that can count towards a quorum of the namespace. With a sloppy quorum, any node
     /// can substitute for a replica. A `raft` or `paxos` replica on this node does not count while it is fetching
     /// rows.
-    private int availableTo(NodeStatus.Namespace namespace) {
+    private int countAvailableFor(NodeStatus.Namespace namespace) {
         return switch (namespace.protocol()) {
-            case "raft", "paxos" -> isFetching() ? availableReplicas - 1 : availableReplicas;
-            default -> namespace.sloppy() ? availableNodes : availableReplicas;
+            case "raft", "paxos" -> isFetching() ? minAvailableReplicas - 1 : minAvailableReplicas;
+            default -> namespace.sloppy() ? availableNodes : minAvailableReplicas;
         };
     }
 
     private static String namespaceList(List<String> namespaces) {
-        return (namespaces.size() == 1 ? "namespace " : "namespaces ") + Texts.and(namespaces);
+        return (namespaces.size() == 1 ? "namespace " : "namespaces ") + Texts.joinWithAnd(namespaces);
     }
 
     private static List<String> warningsOf(NodeStatus status) {

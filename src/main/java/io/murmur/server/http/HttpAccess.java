@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// bin/murmur" in `src/docs/security.md`.
 final class HttpAccess {
 
-    private static final String HEALTH = "/health/";
+    private static final String HEALTH_PATH_PREFIX = "/health/";
     private static final String AUTHORIZATION = "Authorization";
     private static final String SCHEME = "Basic ";
     private static final RawHeader CHALLENGE =
@@ -39,50 +39,50 @@ final class HttpAccess {
 
     private final Users users;
     private final NodeView view;
-    private final BrowserGuard browsers;
+    private final BrowserGuard browserGuard;
 
-    HttpAccess(Users users, NodeView view, BrowserGuard browsers) {
+    HttpAccess(Users users, NodeView view, BrowserGuard browserGuard) {
         this.users = users;
         this.view = view;
-        this.browsers = browsers;
+        this.browserGuard = browserGuard;
     }
 
-    /// Passes the request to `page` if its user has permission. Otherwise returns an error response.
-    CompletionStage<HttpResponse> answer(
-            HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> page) {
+    /// Passes the request to `handler` if its user has permission. Otherwise returns an error response.
+    CompletionStage<HttpResponse> handle(
+            HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
         User defaultUser = users.find(User.DEFAULT);
         // A request without credentials acts as the default user, if that user is enabled and needs no password.
-        User anonymous =
-                defaultUser != null && defaultUser.isOn() && defaultUser.needsNoPassword() ? defaultUser : null;
-        if (request.getUri().path().startsWith(HEALTH)) {
-            return page.apply(request).thenApply(this::withProcessHeader);
+        User anonymousUser =
+                defaultUser != null && defaultUser.isEnabled() && defaultUser.needsNoPassword() ? defaultUser : null;
+        if (request.getUri().path().startsWith(HEALTH_PATH_PREFIX)) {
+            return handler.apply(request).thenApply(this::withProcessHeader);
         }
-        HttpResponse foreign = browsers.rejection(request, anonymous != null);
-        if (foreign != null) {
-            return CompletableFuture.completedFuture(foreign);
+        HttpResponse browserRejection = browserGuard.rejection(request, anonymousUser != null);
+        if (browserRejection != null) {
+            return CompletableFuture.completedFuture(browserRejection);
         }
-        if (anonymous != null && anonymous.isUnlimited()) {
-            return page.apply(request);
+        if (anonymousUser != null && anonymousUser.isUnlimited()) {
+            return handler.apply(request);
         }
         String header = request.getHeader(AUTHORIZATION).map(HttpHeader::value).orElse(null);
         Login login = header == null ? null : parseLogin(header);
         // A malformed header is rejected. It does not fall back to the anonymous user.
-        CompletionStage<@Nullable User> found = login == null
-                ? CompletableFuture.completedFuture(header == null ? anonymous : null)
+        CompletionStage<@Nullable User> authenticatedUser = login == null
+                ? CompletableFuture.completedFuture(header == null ? anonymousUser : null)
                 : users.login(login.name(), login.password().getBytes(StandardCharsets.UTF_8));
-        return found.thenCompose(user -> {
+        return authenticatedUser.thenCompose(user -> {
                     HttpResponse refusal = user == null
                             ? unauthorized(request, header != null, login == null ? "" : login.name())
                             : refusal(request, user);
-                    return refusal == null ? page.apply(request) : CompletableFuture.completedFuture(refusal);
+                    return refusal == null ? handler.apply(request) : CompletableFuture.completedFuture(refusal);
                 })
                 .exceptionally(HttpAccess::errorResponse);
     }
 
-    /// Adds the header [HttpServer#PROCESS] to a health response.
+    /// Adds the header [HttpServer#PROCESS_HEADER] to a health response.
     private HttpResponse withProcessHeader(HttpResponse health) {
         NodeView.Identity self = view.identity();
-        return health.addHeader(RawHeader.create(HttpServer.PROCESS, HttpServer.processOf(self.id(), self.boot())));
+        return health.addHeader(RawHeader.create(HttpServer.PROCESS_HEADER, HttpServer.processHeaderValue(self.id(), self.boot())));
     }
 
     /// Parses an `Authorization` header. Returns null if it does not contain a user name and a password.
@@ -116,7 +116,7 @@ final class HttpAccess {
     private @Nullable HttpResponse refusal(HttpRequest request, User user) {
         Refusal refusal = switch (request.getUri().path()) {
             case HttpRoutes.METRICS -> users.refusal(user, "INFO");
-            case HttpRoutes.STATUS, HttpRoutes.CUTS, HttpRoutes.OVERVIEW, DashboardFiles.PAGE ->
+            case HttpRoutes.STATUS, HttpRoutes.CUTS, HttpRoutes.OVERVIEW, DashboardFiles.INDEX_PATH ->
                 users.refusal(user, "CLUSTER", "INFO");
             case HttpRoutes.COMMANDS -> users.refusal(user, "SLOWLOG", "GET");
             case PlanPage.PATH, TransactionsPage.PATH ->
@@ -124,7 +124,7 @@ final class HttpAccess {
                         ? users.refusal(user, "CLUSTER", "INFO")
                         : users.refusal(user, "SHUTDOWN");
             case HttpRoutes.EXPLAIN ->
-                users.refusal(user, "KV.GET", KeyQuery.of(request.getUri().query()));
+                users.refusal(user, "KV.GET", KeyQuery.parse(request.getUri().query()));
             case HttpRoutes.VERIFY, RecoverPage.PATH, DatabasesPage.PATH -> users.refusal(user, "SHUTDOWN");
             default -> null;
         };
@@ -140,11 +140,11 @@ final class HttpAccess {
     }
 
     private void auditRefusal(Audit.Reason reason, String name, HttpRequest request) {
-        RemoteAddress from = request.getAttribute(AttributeKeys.remoteAddress).orElse(null);
-        String address = from == null
+        RemoteAddress remoteAddress = request.getAttribute(AttributeKeys.remoteAddress).orElse(null);
+        String address = remoteAddress == null
                 ? ""
-                : from.getAddress().map(InetAddress::getHostAddress).orElse("") + ":" + from.getPort();
-        users.audit().refused(reason, name, address, request.getUri().path());
+                : remoteAddress.getAddress().map(InetAddress::getHostAddress).orElse("") + ":" + remoteAddress.getPort();
+        users.audit().recordDenial(reason, name, address, request.getUri().path());
     }
 
     private static HttpResponse errorResponse(Throwable failure) {
@@ -152,8 +152,8 @@ final class HttpAccess {
                 ? Objects.requireNonNullElse(failure.getCause(), failure)
                 : failure;
         return switch (cause) {
-            case RejectedExecutionException full ->
-                HttpRoutes.textResponse(503, "Not done: " + full.getMessage() + ".");
+            case RejectedExecutionException overloaded ->
+                HttpRoutes.textResponse(503, "Not done: " + overloaded.getMessage() + ".");
             case IllegalArgumentException invalid -> HttpRoutes.textResponse(400, String.valueOf(invalid.getMessage()));
             case Throwable unexpected -> throw new CompletionException(unexpected);
         };

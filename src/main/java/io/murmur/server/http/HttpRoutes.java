@@ -59,24 +59,24 @@ final class HttpRoutes {
                     OVERVIEW,
                     COMMANDS));
 
-    private static final String PARTITIONS = "partitions";
-    private static final ContentType PROMETHEUS = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
+    private static final String PARTITIONS_PARAMETER = "partitions";
+    private static final ContentType PROMETHEUS_CONTENT_TYPE = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
     private static final RawHeader NO_STORE = RawHeader.create("Cache-Control", "no-store");
     private static final RawHeader NO_SNIFF = RawHeader.create("X-Content-Type-Options", "nosniff");
 
     private final NodeView view;
     private final Supplier<String> metrics;
-    private final RecoverPage recover;
-    private final PlanPage plan;
+    private final RecoverPage recoverPage;
+    private final PlanPage planPage;
 
-    HttpRoutes(NodeView view, Supplier<String> metrics, RecoverPage recover, PlanPage plan) {
-        this.recover = recover;
-        this.plan = plan;
+    HttpRoutes(NodeView view, Supplier<String> metrics, RecoverPage recoverPage, PlanPage planPage) {
+        this.recoverPage = recoverPage;
+        this.planPage = planPage;
         this.view = view;
         this.metrics = metrics;
     }
 
-    CompletionStage<HttpResponse> answer(HttpRequest request) {
+    CompletionStage<HttpResponse> handle(HttpRequest request) {
         return route(request)
                 .exceptionally(failure -> {
                     LOG.error("GET {} failed", request.getUri().path(), failure);
@@ -89,25 +89,25 @@ final class HttpRoutes {
         try {
             // These four pages accept POST requests, and check the method themselves. All others are read-only.
             if (request.getUri().path().equals(RecoverPage.PATH)) {
-                return recover.answer(request);
+                return recoverPage.handle(request);
             } else if (request.getUri().path().equals(PlanPage.PATH)) {
-                return plan.answer(request);
+                return planPage.handle(request);
             } else if (request.getUri().path().equals(TransactionsPage.PATH)) {
-                return new TransactionsPage(view).answer(request);
+                return new TransactionsPage(view).handle(request);
             } else if (request.getUri().path().equals(DatabasesPage.PATH)) {
-                return CompletableFuture.completedFuture(new DatabasesPage(view).answer(request));
+                return CompletableFuture.completedFuture(new DatabasesPage(view).handle(request));
             }
-            HttpResponse refusal = refusalOf(request).orElse(null);
+            HttpResponse refusal = rejectUnlessPlainGet(request).orElse(null);
             if (refusal != null) {
                 return CompletableFuture.completedFuture(refusal);
             }
             return switch (request.getUri().path()) {
-                case VERIFY -> inCluster(agreement -> verification(request, agreement));
-                case EXPLAIN -> inCluster(agreement -> explanation(request, agreement));
+                case VERIFY -> withAgreement(agreement -> verification(request, agreement));
+                case EXPLAIN -> withAgreement(agreement -> explanation(request, agreement));
                 case CUTS ->
-                    inCluster(agreement -> view.outagesWithConflicts()
-                            .thenApply(cuts -> json(200, StatusJson.write(OutageReport.of(view, agreement, cuts)))));
-                default -> CompletableFuture.completedFuture(page(request));
+                    withAgreement(agreement -> view.outagesWithConflicts()
+                            .thenApply(outages -> jsonResponse(200, StatusJson.write(OutageReport.of(view, agreement, outages)))));
+                default -> CompletableFuture.completedFuture(routeInMemory(request));
             };
         } catch (RuntimeException failure) {
             return CompletableFuture.failedFuture(failure);
@@ -115,7 +115,7 @@ final class HttpRoutes {
     }
 
     /// Returns an error response unless the request is a GET without a body.
-    private static Optional<HttpResponse> refusalOf(HttpRequest request) {
+    private static Optional<HttpResponse> rejectUnlessPlainGet(HttpRequest request) {
         if (!request.method().equals(HttpMethods.GET)) {
             String method = request.method().value();
             HttpResponse refusal =
@@ -128,14 +128,14 @@ final class HttpRoutes {
     }
 
     /// Handles the paths whose responses are built from memory, without waiting.
-    private HttpResponse page(HttpRequest request) {
+    private HttpResponse routeInMemory(HttpRequest request) {
         return switch (request.getUri().path()) {
             case LIVE -> liveness();
             case READY -> readiness();
             case STATUS -> status(request);
-            case METRICS -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS, bytes(metrics.get())));
-            case OVERVIEW -> json(200, StatusJson.write(DashboardReport.overview(view)));
-            case COMMANDS -> json(200, StatusJson.write(DashboardReport.commands(view)));
+            case METRICS -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_CONTENT_TYPE, bytes(metrics.get())));
+            case OVERVIEW -> jsonResponse(200, StatusJson.write(DashboardReport.overview(view)));
+            case COMMANDS -> jsonResponse(200, StatusJson.write(DashboardReport.commands(view)));
             default ->
                 Objects.requireNonNullElseGet(
                         DashboardFiles.find(request.getUri().path()),
@@ -147,27 +147,27 @@ final class HttpRoutes {
     }
 
     private HttpResponse liveness() {
-        String stuck = view.stuckReason();
-        return json(stuck == null ? 200 : 503, StatusJson.write(new Liveness(stuck == null, stuck)));
+        String stuckReason = view.stuckReason();
+        return jsonResponse(stuckReason == null ? 200 : 503, StatusJson.write(new Liveness(stuckReason == null, stuckReason)));
     }
 
     private HttpResponse readiness() {
         NodeView.Readiness readiness = view.readiness();
-        return json(readiness.isReady() ? 200 : 503, StatusJson.write(StatusReport.health(readiness)));
+        return jsonResponse(readiness.isReady() ? 200 : 503, StatusJson.write(StatusReport.health(readiness)));
     }
 
     private HttpResponse status(HttpRequest request) {
-        String wanted = request.getUri().query().getOrElse(PARTITIONS, "false");
-        return switch (wanted) {
-            case "true" -> json(200, StatusJson.write(StatusReport.of(view, true)));
-            case "false" -> json(200, StatusJson.write(StatusReport.of(view, false)));
+        String parameter = request.getUri().query().getOrElse(PARTITIONS_PARAMETER, "false");
+        return switch (parameter) {
+            case "true" -> jsonResponse(200, StatusJson.write(StatusReport.of(view, true)));
+            case "false" -> jsonResponse(200, StatusJson.write(StatusReport.of(view, false)));
             default -> textResponse(400, "The parameter partitions must be true or false.");
         };
     }
 
     /// Runs a handler that needs the cluster's settings. Responds with 503 if this node is not in a cluster yet, and
     /// with 400 if the handler rejects a parameter.
-    private CompletionStage<HttpResponse> inCluster(
+    private CompletionStage<HttpResponse> withAgreement(
             Function<NodeView.Agreement, CompletionStage<HttpResponse>> handler) {
         NodeView.Agreement agreement = view.agreement();
         if (agreement == null) {
@@ -175,29 +175,29 @@ final class HttpRoutes {
                     textResponse(503, "This node belongs to no cluster yet; /health/ready says what it waits for."));
         }
         try {
-            return handler.apply(agreement).exceptionally(HttpRoutes::refused);
+            return handler.apply(agreement).exceptionally(HttpRoutes::auditRefusal);
         } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedFuture(textResponse(400, String.valueOf(invalid.getMessage())));
         }
     }
 
     /// Turns a refused audit into a 503 response. Rethrows any other failure.
-    private static HttpResponse refused(Throwable failure) {
+    private static HttpResponse auditRefusal(Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof AuditRefused refused) {
-            return textResponse(503, "Not done: " + refused.getMessage() + ".");
+        if (cause instanceof AuditRefused auditRefusal) {
+            return textResponse(503, "Not done: " + auditRefusal.getMessage() + ".");
         }
         throw new CompletionException(cause);
     }
 
     private CompletionStage<HttpResponse> verification(HttpRequest request, NodeView.Agreement agreement) {
-        VerifyQuery query = VerifyQuery.of(
+        VerifyQuery query = VerifyQuery.parse(
                 request.getUri().query(), agreement.partitionMap().partitions().count());
-        return view.verify(query.partitions(), query.reads(), query.ticket())
-                .thenApply(audited -> json(
+        return view.verify(query.partitions(), query.readRows(), query.ticket())
+                .thenApply(auditResult -> jsonResponse(
                         200,
                         StatusJson.write(
-                                new VerificationReport(view, agreement).of(audited, query.reads(), query.all()))));
+                                new VerificationReport(view, agreement).build(auditResult, query.readRows(), query.includeAgreed()))));
     }
 
     private CompletionStage<HttpResponse> explanation(HttpRequest request, NodeView.Agreement agreement) {
@@ -206,21 +206,21 @@ final class HttpRoutes {
             // nodes.
             return CompletableFuture.completedFuture(textResponse(503, "This node is not ready yet; ask another one."));
         }
-        Key key = KeyQuery.of(request.getUri().query());
-        boolean isLocal = VerifyQuery.flag("local", request.getUri().query().getOrElse("local", "false"));
-        return view.explain(key, isLocal).thenApply(found -> switch (found) {
+        Key key = KeyQuery.parse(request.getUri().query());
+        boolean isLocal = VerifyQuery.parseFlag("local", request.getUri().query().getOrElse("local", "false"));
+        return view.explain(key, isLocal).thenApply(keyState -> switch (keyState) {
             case NodeView.LeaderlessKey(var report) ->
-                json(200, StatusJson.write(ExplanationReport.of(view, agreement, report)));
+                jsonResponse(200, StatusJson.write(ExplanationReport.of(view, agreement, report)));
             case NodeView.ConsensusKey consensusKey ->
-                json(200, StatusJson.write(ConsensusExplanationReport.of(view, agreement, consensusKey)));
+                jsonResponse(200, StatusJson.write(ConsensusExplanationReport.of(view, agreement, consensusKey)));
         });
     }
 
-    static HttpResponse json(int code, String text) {
-        return json(code, bytes(text));
+    static HttpResponse jsonResponse(int code, String text) {
+        return jsonResponse(code, bytes(text));
     }
 
-    static HttpResponse json(int code, byte[] bytes) {
+    static HttpResponse jsonResponse(int code, byte[] bytes) {
         return HttpResponse.create()
                 .withStatus(StatusCodes.get(code))
                 .withEntity(HttpEntities.create(ContentTypes.APPLICATION_JSON, bytes));

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// [#start] and [#stop] block the calling thread. Everything else runs on the threads of the actor system.
 public final class HttpServer {
 
-    private static final long BIND_MILLIS_MAX = 30_000;
-    private static final long CLOSE_MILLIS = 2_000;
+    private static final long BIND_TIMEOUT_MILLIS = 30_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
 
     /// The Pekko HTTP settings that limit requests to this server. No request needs a body. A short body is read only
     /// so that the request can be rejected with an error message.
@@ -61,7 +61,7 @@ public final class HttpServer {
 
     /// The header of health responses that identifies the responding process. A node uses it to check whether the
     /// process that other nodes reach at its address is the node itself. Health requests need no login.
-    public static final String PROCESS = "Murmur-Process";
+    public static final String PROCESS_HEADER = "Murmur-Process";
 
     private final ServerBinding binding;
 
@@ -81,10 +81,10 @@ public final class HttpServer {
             Supplier<@Nullable PlanService> plans,
             Users users) {}
 
-    /// Returns the value of the header [#PROCESS].
+    /// Returns the value of the header [#PROCESS_HEADER].
     ///
     /// @param boot the number that identifies this start of the node
-    public static String processOf(NodeId node, long boot) {
+    public static String processHeaderValue(NodeId node, long boot) {
         return node + "-" + HexFormat.of().toHexDigits(boot);
     }
 
@@ -95,14 +95,14 @@ public final class HttpServer {
     public static HttpServer start(
             ClassicActorSystemProvider system, HttpServerSettings settings, @Nullable ServerTls tls, Sources sources)
             throws IOException {
-        HttpRoutes pages = new HttpRoutes(
+        HttpRoutes routes = new HttpRoutes(
                 sources.view(), sources.metrics(), new RecoverPage(sources.recovery()), new PlanPage(sources.plans()));
         HttpAccess access = new HttpAccess(sources.users(), sources.view(), new BrowserGuard(settings.browserHosts()));
         Flow<HttpRequest, HttpResponse, NotUsed> handler = Flow.<HttpRequest>create()
                 .mapAsync(1, request -> {
                     // No page reads a body, but Pekko HTTP stalls the connection until the body is consumed.
                     request.discardEntityBytes(system);
-                    return access.answer(request, pages::answer);
+                    return access.handle(request, routes::handle);
                 });
         ServerBuilder server = Http.get(system)
                 .newServerAt(settings.bindHost(), settings.port())
@@ -113,7 +113,7 @@ public final class HttpServer {
         CompletionStage<ServerBinding> bound = server.bindFlow(
                 tls == null ? handler : auditHandshakeFailures(sources.users().audit(), handler));
         try {
-            return new HttpServer(await(bound, BIND_MILLIS_MAX));
+            return new HttpServer(await(bound, BIND_TIMEOUT_MILLIS));
         } catch (ExecutionException | TimeoutException failed) {
             throw new IOException(
                     "the HTTP server cannot listen on " + settings.bindHost() + ":" + settings.port()
@@ -131,10 +131,10 @@ public final class HttpServer {
         return Flow.fromMaterializer((_, connection) -> {
             Optional<HttpAttributes.RemoteAddress> client = connection.getAttribute(HttpAttributes.RemoteAddress.class);
             return Flow.<HttpRequest>create()
-                    .watchTermination((_, end) -> end.whenComplete((_, failure) -> {
+                    .watchTermination((_, termination) -> termination.whenComplete((_, failure) -> {
                         String message = failure == null ? null : HandshakeFailure.describe(failure);
                         if (message != null && client.isPresent()) {
-                            audit.refusedHandshake(client.get().address(), message);
+                            audit.recordFailedHandshake(client.get().address(), message);
                         }
                     }))
                     .via(handler);
@@ -157,15 +157,15 @@ public final class HttpServer {
     /// connections.
     public void stop(long drainMillis) {
         try {
-            await(binding.terminate(Duration.ofMillis(Math.max(1, drainMillis))), drainMillis + CLOSE_MILLIS);
+            await(binding.terminate(Duration.ofMillis(Math.max(1, drainMillis))), drainMillis + CLOSE_TIMEOUT_MILLIS);
         } catch (ExecutionException | TimeoutException _) {
             // The actor system terminates next, and that closes any remaining connections.
         }
     }
 
-    private static <T> T await(CompletionStage<T> stage, long millis) throws ExecutionException, TimeoutException {
+    private static <T> T await(CompletionStage<T> stage, long timeoutMillis) throws ExecutionException, TimeoutException {
         try {
-            return stage.toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
+            return stage.toCompletableFuture().get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new ExecutionException("interrupted", interrupted);

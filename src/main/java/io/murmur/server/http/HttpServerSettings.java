@@ -12,8 +12,8 @@ import java.util.List;
 public record HttpServerSettings(
         String bindHost, int port, int connectionsMax, long idleMillis, List<String> browserHosts) {
 
-    private static final int CONNECTIONS_MAX = 256;
-    private static final long IDLE_MILLIS = 30_000;
+    private static final int DEFAULT_CONNECTIONS_MAX = 256;
+    private static final long DEFAULT_IDLE_MILLIS = 30_000;
 
     public HttpServerSettings {
         browserHosts = List.copyOf(browserHosts);
@@ -21,14 +21,14 @@ public record HttpServerSettings(
             throw new IllegalArgumentException(
                     "murmur.http.bind-host is empty; it must be a host name or an address, 0.0.0.0 for all");
         }
-        require(port, 0, 65_535, "port");
-        require(connectionsMax, 1, 65_535, "connections-max");
-        require(idleMillis, 1_000, 3_600_000, "idle-timeout");
+        requireInRange(port, 0, 65_535, "port");
+        requireInRange(connectionsMax, 1, 65_535, "connections-max");
+        requireInRange(idleMillis, 1_000, 3_600_000, "idle-timeout");
     }
 
     /// Creates settings with the default limits.
     public HttpServerSettings(String bindHost, int port) {
-        this(bindHost, port, CONNECTIONS_MAX, IDLE_MILLIS, List.of());
+        this(bindHost, port, DEFAULT_CONNECTIONS_MAX, DEFAULT_IDLE_MILLIS, List.of());
     }
 
     /// Returns settings for any free port on the loopback address.
@@ -36,7 +36,7 @@ public record HttpServerSettings(
         return new HttpServerSettings("127.0.0.1", 0);
     }
 
-    private static void require(long value, long min, long max, String name) {
+    private static void requireInRange(long value, long min, long max, String name) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
                     "murmur.http." + name + " is " + value + "; it must be from " + min + " to " + max);

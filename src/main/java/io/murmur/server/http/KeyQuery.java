@@ -14,7 +14,7 @@ final class KeyQuery {
     /// Returns the key that the parameters name.
     ///
     /// @throws IllegalArgumentException if a parameter is missing or invalid; the message is meant for the user
-    static Key of(Query query) {
+    static Key parse(Query query) {
         String text = query.getOrElse("key", "");
         String hex = query.getOrElse("keyhex", "");
         // Exactly one of the two parameters must be given.
@@ -22,18 +22,18 @@ final class KeyQuery {
             throw new IllegalArgumentException("Give the key with the parameter key, or in hexadecimal with keyhex.");
         }
         if (!text.isEmpty()) {
-            return Key.in(databaseOf(query), text.getBytes(StandardCharsets.UTF_8));
+            return Key.inDatabase(parseDatabase(query), text.getBytes(StandardCharsets.UTF_8));
         }
-        int database = databaseOf(query);
+        int database = parseDatabase(query);
         try {
-            return Key.in(database, HexFormat.of().parseHex(hex));
+            return Key.inDatabase(database, HexFormat.of().parseHex(hex));
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
                     "The parameter keyhex must be an even number of hexadecimal digits.", invalid);
         }
     }
 
-    private static int databaseOf(Query query) {
+    private static int parseDatabase(Query query) {
         String text = query.getOrElse("database", "0");
         // Comparing texts also rejects forms such as "+1" and "01", which `parseInt` would accept.
         for (int database = 0; database < Key.DATABASES; database++) {

@@ -13,12 +13,12 @@ final class LocalRequests {
     private LocalRequests() {}
 
     static boolean isFromLocalMachine(HttpRequest request) {
-        InetAddress from = request.getAttribute(AttributeKeys.remoteAddress)
+        InetAddress clientAddress = request.getAttribute(AttributeKeys.remoteAddress)
                 .flatMap(address -> address.getAddress())
                 .orElse(null);
         try {
             // An address belongs to this machine if one of its network interfaces has it.
-            return from != null && (from.isLoopbackAddress() || NetworkInterface.getByInetAddress(from) != null);
+            return clientAddress != null && (clientAddress.isLoopbackAddress() || NetworkInterface.getByInetAddress(clientAddress) != null);
         } catch (IOException unknown) {
             return false;
         }

@@ -25,7 +25,7 @@ final class Names {
     }
 
     /// Returns the name of a constant as lower-case words: `WITHOUT_LEADER` becomes "without leader".
-    static String words(Enum<?> constant) {
+    static String humanize(Enum<?> constant) {
         return String.join(" ", List.of(constant.name().toLowerCase(Locale.ROOT).split("_", -1)));
     }
 }

@@ -133,18 +133,18 @@ public interface NodeView {
     /// The result of comparing the replicas of one partition of a `raft` or `paxos` namespace.
     ///
     /// @param partition the partition in the partition map whose nodes hold the replicas
-    record ConsensusPartition(Namespace namespace, int partition, ComparedReplicas found) {}
+    record ConsensusPartition(Namespace namespace, int partition, ComparedReplicas comparison) {}
 
     /// Checks whether all replicas of some partitions hold the same data. This takes seconds, but the method does not
     /// block.
     ///
     /// @param partitions the numbers of the partitions to check
-    /// @param reads whether each replica also reads all its rows
+    /// @param readRows whether each replica also reads all its rows
     /// @param ticket 0, or a random number; repeating the call with the same number continues an unfinished
     ///     comparison
     /// @return the result, or a failure with [io.murmur.leaderless.audit.AuditRefused], whose message is meant for
     ///     users
-    CompletionStage<AuditResult> verify(List<Integer> partitions, boolean reads, long ticket);
+    CompletionStage<AuditResult> verify(List<Integer> partitions, boolean readRows, long ticket);
 
     /// Fetches the state of a key from all its replicas. This takes one round trip, but the method does not block.
     ///
@@ -230,7 +230,7 @@ public interface NodeView {
     /// Enables the numbered databases of the cluster. This cannot be undone.
     ///
     /// @return false if some nodes do not support them
-    boolean switchDatabasesOn();
+    boolean enableDatabases();
 
     /// Returns the service for blocked transactions, or null while this node is not in a cluster.
     @Nullable

@@ -28,7 +28,7 @@ final class OutageReport {
     }
 
     /// Describes the outages with their counters, but without listing the conflicting keys.
-    static List<OutageDocument.PeerOutage> counts(OutageHistory outages, Names names) {
+    static List<OutageDocument.PeerOutage> summarize(OutageHistory outages, Names names) {
         return outages.newestFirst().stream()
                 .map(outage -> seen(outage, names, List.of()))
                 .toList();
@@ -39,7 +39,7 @@ final class OutageReport {
         for (int i = 0; i < seen.conflictOutcomes().size(); i++) {
             keys.add(new OutageDocument.Conflict(
                     Preview.of(seen.outage().conflicts().get(i).key()),
-                    Names.words(seen.conflictOutcomes().get(i))));
+                    Names.humanize(seen.conflictOutcomes().get(i))));
         }
         return keys;
     }

@@ -24,14 +24,14 @@ final class PlanPage {
 
     static final String PATH = "/plan";
 
-    private final Supplier<@Nullable PlanService> plans;
+    private final Supplier<@Nullable PlanService> planService;
 
-    PlanPage(Supplier<@Nullable PlanService> plans) {
-        this.plans = plans;
+    PlanPage(Supplier<@Nullable PlanService> planService) {
+        this.planService = planService;
     }
 
-    CompletionStage<HttpResponse> answer(HttpRequest request) {
-        PlanService service = plans.get();
+    CompletionStage<HttpResponse> handle(HttpRequest request) {
+        PlanService service = planService.get();
         if (service == null) {
             return textResponse(
                     503,
@@ -39,7 +39,7 @@ final class PlanPage {
                             + " member.");
         } else if (request.method().equals(HttpMethods.GET)) {
             // Showing a draft recomputes its plan, which may be slow, so use another thread.
-            return CompletableFuture.supplyAsync(() -> page(service.show()), Thread::startVirtualThread);
+            return CompletableFuture.supplyAsync(() -> planResponse(service.currentPlan()), Thread::startVirtualThread);
         } else if (!request.method().equals(HttpMethods.POST)) {
             return textResponse(405, "Use GET to see the plan, POST to change it.");
         } else if (!LocalRequests.isFromLocalMachine(request)) {
@@ -51,18 +51,18 @@ final class PlanPage {
     private static CompletionStage<HttpResponse> executeAction(Query query, PlanService service) {
         String action = query.getOrElse("action", "");
         // The arguments of the action arrive as repeated parameters: `word=a&word=b`.
-        List<String> words = query.toList().stream()
+        List<String> arguments = query.toList().stream()
                 .filter(pair -> pair.first().equals("word"))
                 .map(pair -> pair.second())
                 .toList();
-        if (!query.getOrElse("cluster", "").equals(service.cluster())) {
+        if (!query.getOrElse("cluster", "").equals(service.clusterId())) {
             return textResponse(400, "The parameter cluster must be the id of this node's cluster.");
-        } else if (words.stream().anyMatch(word -> word.chars().anyMatch(Character::isISOControl))) {
+        } else if (arguments.stream().anyMatch(argument -> argument.chars().anyMatch(Character::isISOControl))) {
             return textResponse(400, "The parameter word must not have control characters.");
         } else if (action.equals("token")) {
             return textResponse(200, service.joinToken());
         }
-        return service.execute(action, words).thenApply(PlanPage::page).exceptionally(failure -> {
+        return service.execute(action, arguments).thenApply(PlanPage::planResponse).exceptionally(failure -> {
             if (failure.getCause() instanceof PlanRefused refused) {
                 return HttpRoutes.textResponse(409, "Not done: " + refused.getMessage() + ".");
             }
@@ -70,8 +70,8 @@ final class PlanPage {
         });
     }
 
-    private static HttpResponse page(PlanDocument plan) {
-        return HttpRoutes.json(200, StatusJson.write(plan));
+    private static HttpResponse planResponse(PlanDocument plan) {
+        return HttpRoutes.jsonResponse(200, StatusJson.write(plan));
     }
 
     private static CompletionStage<HttpResponse> textResponse(int code, String text) {

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletionStage;
 public interface PlanService {
 
     /// Returns the id of the cluster.
-    String cluster();
+    String clusterId();
 
-    PlanDocument show();
+    PlanDocument currentPlan();
 
     /// Returns the token that a new node must present for this node to admit it.
     String joinToken();
@@ -18,6 +18,6 @@ public interface PlanService {
     /// Executes an action of `murmur plan`. The result fails with [io.murmur.cluster.plan.PlanRefused] if the action
     /// is not possible.
     ///
-    /// @param words the arguments of the action
-    CompletionStage<PlanDocument> execute(String action, List<String> words);
+    /// @param arguments the arguments of the action
+    CompletionStage<PlanDocument> execute(String action, List<String> arguments);
 }

@@ -32,11 +32,11 @@ final class Preview {
     private static String text(byte[] bytes, int length) {
         StringBuilder text = new StringBuilder(length);
         for (int i = 0; i < length; i++) {
-            int next = bytes[i] & 0xFF;
-            if (next < PRINTABLE_FIRST || next > PRINTABLE_LAST || next == '\\') {
-                text.append("\\x").append(HexFormat.of().toHexDigits((byte) next));
+            int unsignedByte = bytes[i] & 0xFF;
+            if (unsignedByte < PRINTABLE_FIRST || unsignedByte > PRINTABLE_LAST || unsignedByte == '\\') {
+                text.append("\\x").append(HexFormat.of().toHexDigits((byte) unsignedByte));
             } else {
-                text.append((char) next);
+                text.append((char) unsignedByte);
             }
         }
         return text.toString();

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles `/recover`, which `murmur recover` uses after data directories were lost.
 ///
-/// A GET request returns what data this node has left. With the parameter `nodes`, it checks whether all nodes except
-/// the listed ones may be declared lost. A POST request declares them lost.
+/// A GET request returns what data this node has left. With the parameter `survivorNames`, it checks whether all nodes
+/// except the listed ones may be declared lost. A POST request declares them lost.
 ///
 /// A POST request must come from the node's own machine, because a user with access to that machine could also delete
 /// the data.
@@ -28,11 +28,11 @@ final class RecoverPage {
         this.recovery = recovery;
     }
 
-    CompletionStage<HttpResponse> answer(HttpRequest request) {
-        return CompletableFuture.supplyAsync(() -> blockingAnswer(request), Thread::startVirtualThread);
+    CompletionStage<HttpResponse> handle(HttpRequest request) {
+        return CompletableFuture.supplyAsync(() -> handleBlocking(request), Thread::startVirtualThread);
     }
 
-    private HttpResponse blockingAnswer(HttpRequest request) {
+    private HttpResponse handleBlocking(HttpRequest request) {
         RecoveryService recoveryService = recovery.get();
         boolean isPost = request.method().equals(HttpMethods.POST);
         if (recoveryService == null) {
@@ -46,22 +46,22 @@ final class RecoverPage {
                     "Data directories are declared lost only from the machine of a node: run murmur recover there.");
         }
         Query query = request.getUri().query();
-        String nodes = query.getOrElse("nodes", "");
-        if (nodes.isEmpty() && !isPost && query.getOrElse("progress", "").equals("true")) {
-            return HttpRoutes.json(200, StatusJson.write(recoveryService.progress()));
-        } else if (nodes.isEmpty()) {
+        String survivorNames = query.getOrElse("nodes", "");
+        if (survivorNames.isEmpty() && !isPost && query.getOrElse("progress", "").equals("true")) {
+            return HttpRoutes.jsonResponse(200, StatusJson.write(recoveryService.progress()));
+        } else if (survivorNames.isEmpty()) {
             return isPost
                     ? HttpRoutes.textResponse(400, "The parameter nodes must name the nodes that are left.")
-                    : HttpRoutes.json(200, StatusJson.write(recoveryService.remainingData()));
+                    : HttpRoutes.jsonResponse(200, StatusJson.write(recoveryService.remainingData()));
         } else if (isPost
                 && !query.getOrElse("cluster", "")
                         .equals(recoveryService.remainingData().cluster())) {
             return HttpRoutes.textResponse(400, "The parameter cluster must be the id of this node's cluster.");
         }
         // A GET request is a dry run. Only a POST request declares the other nodes lost.
-        String obstacle = recoveryService.declare(List.of(nodes.split(",")), isPost);
-        return obstacle == null
-                ? HttpRoutes.json(200, StatusJson.write(recoveryService.remainingData()))
-                : HttpRoutes.textResponse(409, "Not done: " + obstacle + ".");
+        String refusalReason = recoveryService.declareOthersLost(List.of(survivorNames.split(",")), isPost);
+        return refusalReason == null
+                ? HttpRoutes.jsonResponse(200, StatusJson.write(recoveryService.remainingData()))
+                : HttpRoutes.textResponse(409, "Not done: " + refusalReason + ".");
     }
 }

@@ -18,8 +18,8 @@ public interface RecoveryService {
     /// Checks whether all nodes except the given ones may be declared lost, and optionally declares them lost.
     ///
     /// @param survivors the names of the remaining nodes
-    /// @param applies true to declare the other nodes lost, false to only check
+    /// @param shouldApply true to declare the other nodes lost, false to only check
     /// @return null on success, or else a message that says what prevents it
     @Nullable
-    String declare(List<String> survivors, boolean applies);
+    String declareOthersLost(List<String> survivors, boolean shouldApply);
 }

@@ -46,13 +46,13 @@ final class StatusReport {
         NodeView.Agreement agreement = view.agreement();
         return new NodeStatus(
                 NodeStatus.FORMAT,
-                self(),
-                agreement == null ? null : cluster(agreement),
+                describeSelf(),
+                agreement == null ? null : describeCluster(agreement),
                 members.stream()
                         .map(this::member)
                         .sorted(Comparator.comparing(NodeStatus.Member::name))
                         .toList(),
-                agreement == null ? null : partitions(agreement.partitionMap(), withPartitions),
+                agreement == null ? null : describePartitions(agreement.partitionMap(), withPartitions),
                 view.keys(),
                 view.traffic(),
                 view.droppedFrames(),
@@ -71,30 +71,30 @@ final class StatusReport {
         return service == null || service.blocked().isEmpty() ? null : new TransactionReport(service).summary();
     }
 
-    private NodeStatus.Self self() {
+    private NodeStatus.Self describeSelf() {
         return new NodeStatus.Self(
                 identity.name(),
                 identity.id().toString(),
                 HexFormat.of().toHexDigits(identity.incarnation()),
                 HexFormat.of().toHexDigits(identity.boot()),
                 identity.version(),
-                text(readiness.state()),
+                stateName(readiness.state()),
                 readiness.detail(),
                 view.uptimeMillis() / MILLIS_PER_SECOND,
                 view.singlePort() == 0 ? null : view.singlePort());
     }
 
     static Health health(NodeView.Readiness readiness) {
-        return new Health(readiness.isReady(), text(readiness.state()), readiness.detail());
+        return new Health(readiness.isReady(), stateName(readiness.state()), readiness.detail());
     }
 
-    static String text(NodeView.State state) {
+    static String stateName(NodeView.State state) {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    private static NodeStatus.Cluster cluster(NodeView.Agreement agreement) {
+    private static NodeStatus.Cluster describeCluster(NodeView.Agreement agreement) {
         List<NodeStatus.Namespace> namespaces = new ArrayList<>();
-        namespaces.add(namespace(agreement.namespaces().fallback()));
+        namespaces.add(namespace(agreement.namespaces().defaultNamespace()));
         agreement.namespaces().named().forEach(named -> namespaces.add(namespace(named)));
         PartitionMap partitionMap = agreement.partitionMap();
         return new NodeStatus.Cluster(
@@ -116,7 +116,7 @@ final class StatusReport {
                 namespace.sloppy(),
                 namespace.commit() == CommitProtocol.OFF
                         ? null
-                        : namespace.commit().word());
+                        : namespace.commit().settingName());
     }
 
     private NodeStatus.Member member(NodeView.Member member) {
@@ -134,23 +134,23 @@ final class StatusReport {
                 member.lastReport());
     }
 
-    private NodeStatus.Partitions partitions(PartitionMap partitionMap, boolean withEach) {
+    private NodeStatus.Partitions describePartitions(PartitionMap partitionMap, boolean includeList) {
         Set<NodeId> available = availableNodes();
         Names names = new Names(members);
-        Map<Integer, Integer> byAvailable = new TreeMap<>();
-        List<NodeStatus.Partition> each = new ArrayList<>();
+        Map<Integer, Integer> countsByAvailableReplicas = new TreeMap<>();
+        List<NodeStatus.Partition> partitionList = new ArrayList<>();
         int owned = 0;
         int ownedFirst = 0;
         for (int partition = 0; partition < partitionMap.partitions().count(); partition++) {
             List<NodeId> replicas = partitionMap.replicasOf(partition);
             int availableReplicas =
                     (int) replicas.stream().filter(available::contains).count();
-            byAvailable.merge(availableReplicas, 1, Integer::sum);
+            countsByAvailableReplicas.merge(availableReplicas, 1, Integer::sum);
             owned += replicas.contains(identity.id()) ? 1 : 0;
             ownedFirst += replicas.getFirst().equals(identity.id()) ? 1 : 0;
-            if (withEach) {
+            if (includeList) {
                 List<String> replicaNames = replicas.stream().map(names::of).toList();
-                each.add(new NodeStatus.Partition(
+                partitionList.add(new NodeStatus.Partition(
                         partition, partitionMap.epochOf(partition), replicaNames, availableReplicas));
             }
         }
@@ -159,9 +159,9 @@ final class StatusReport {
                 .filter(Objects::nonNull)
                 .toList();
         // A replica on a node that is not a member is lost. That can be judged only if all members' ids are known.
-        int lacking = ids.size() < members.size() ? 0 : partitionMap.partitionsWithLostReplica(ids);
+        int withLostReplica = ids.size() < members.size() ? 0 : partitionMap.partitionsWithLostReplica(ids);
         return new NodeStatus.Partitions(
-                owned, ownedFirst, byAvailable, lacking == 0 ? null : lacking, withEach ? each : null);
+                owned, ownedFirst, countsByAvailableReplicas, withLostReplica == 0 ? null : withLostReplica, includeList ? partitionList : null);
     }
 
     /// Returns the nodes whose replicas are available to this node.

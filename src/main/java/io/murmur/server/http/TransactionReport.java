@@ -35,7 +35,7 @@ final class TransactionReport {
         this.names = service.names();
     }
 
-    TransactionsDocument listing() {
+    TransactionsDocument describeAll() {
         return new TransactionsDocument(
                 blocked.stream().map(transaction -> describe(transaction, null)).toList());
     }
@@ -65,17 +65,17 @@ final class TransactionReport {
 
     /// Describes the transactions in `outcomes`. Transactions that became blocked after this snapshot was taken come
     /// last, without a namespace or groups.
-    TransactionsDocument resolved(Map<TransactionId, Resolution> outcomes) {
-        Map<TransactionId, Resolution> rest = new LinkedHashMap<>(outcomes);
-        List<TransactionsDocument.Transaction> all = new ArrayList<>();
+    TransactionsDocument describeOutcomes(Map<TransactionId, Resolution> outcomes) {
+        Map<TransactionId, Resolution> remainingOutcomes = new LinkedHashMap<>(outcomes);
+        List<TransactionsDocument.Transaction> descriptions = new ArrayList<>();
         for (TransactionService.Blocked transaction : blocked) {
-            Resolution outcome = rest.remove(transaction.header().id());
+            Resolution outcome = remainingOutcomes.remove(transaction.header().id());
             if (outcome != null) {
-                all.add(describe(transaction, Names.words(outcome)));
+                descriptions.add(describe(transaction, Names.humanize(outcome)));
             }
         }
-        rest.forEach((id, outcome) -> all.add(describe(id, "", List.of(), 0, Names.words(outcome))));
-        return new TransactionsDocument(all);
+        remainingOutcomes.forEach((id, outcome) -> descriptions.add(describe(id, "", List.of(), 0, Names.humanize(outcome))));
+        return new TransactionsDocument(descriptions);
     }
 
     private TransactionsDocument.Transaction describe(

@@ -28,14 +28,14 @@ final class TransactionsPage {
         this.view = view;
     }
 
-    CompletionStage<HttpResponse> answer(HttpRequest request) {
+    CompletionStage<HttpResponse> handle(HttpRequest request) {
         NodeView.Agreement agreement = view.agreement();
         TransactionService service = view.transactions();
         Query query = request.getUri().query();
         if (agreement == null || service == null) {
             return errorResponse(503, "This node belongs to no cluster yet; /health/ready says what it waits for.");
         } else if (request.method().equals(HttpMethods.GET)) {
-            return CompletableFuture.completedFuture(json(new TransactionReport(service).listing()));
+            return CompletableFuture.completedFuture(jsonResponse(new TransactionReport(service).describeAll()));
         } else if (!request.method().equals(HttpMethods.POST)) {
             return errorResponse(405, "Use GET to list blocked transactions, POST to resolve them.");
         } else if (!LocalRequests.isFromLocalMachine(request)) {
@@ -55,8 +55,8 @@ final class TransactionsPage {
         // A name can match several nodes, because a replacement may have the name of the node that it replaced.
         return report.nodesNamed(nameOrId).stream()
                 .map(service::resolve)
-                .reduce((one, other) -> one.thenCombine(other, TransactionsPage::union))
-                .map(all -> all.thenApply(outcomes -> json(report.resolved(outcomes))))
+                .reduce((first, second) -> first.thenCombine(second, TransactionsPage::union))
+                .map(allOutcomes -> allOutcomes.thenApply(outcomes -> jsonResponse(report.describeOutcomes(outcomes))))
                 .orElseGet(() -> errorResponse(
                         409,
                         "Not done: no node with the name or id \"" + nameOrId
@@ -64,14 +64,14 @@ final class TransactionsPage {
     }
 
     private static Map<TransactionId, Resolution> union(
-            Map<TransactionId, Resolution> one, Map<TransactionId, Resolution> other) {
-        Map<TransactionId, Resolution> both = new LinkedHashMap<>(one);
-        both.putAll(other);
-        return both;
+            Map<TransactionId, Resolution> first, Map<TransactionId, Resolution> second) {
+        Map<TransactionId, Resolution> merged = new LinkedHashMap<>(first);
+        merged.putAll(second);
+        return merged;
     }
 
-    private static HttpResponse json(TransactionsDocument document) {
-        return HttpRoutes.json(200, StatusJson.write(document));
+    private static HttpResponse jsonResponse(TransactionsDocument document) {
+        return HttpRoutes.jsonResponse(200, StatusJson.write(document));
     }
 
     private static CompletionStage<HttpResponse> errorResponse(int code, String text) {

@@ -32,66 +32,66 @@ final class VerificationReport {
 
     /// Returns the document for an audit result.
     ///
-    /// @param reads whether the replicas read all their rows
-    /// @param withAll whether to also list the partitions whose replicas hold the same data
-    Verification of(NodeView.AuditResult audited, boolean reads, boolean withAll) {
-        AuditReport report = audited.report();
-        Map<String, Integer> byVerdict = new TreeMap<>();
-        report.partitions().forEach(each -> byVerdict.merge(text(each.verdict()), 1, Integer::sum));
+    /// @param readRows whether the replicas read all their rows
+    /// @param includeAgreed whether to also list the partitions whose replicas hold the same data
+    Verification build(NodeView.AuditResult auditResult, boolean readRows, boolean includeAgreed) {
+        AuditReport report = auditResult.report();
+        Map<String, Integer> countsByVerdict = new TreeMap<>();
+        report.partitions().forEach(result -> countsByVerdict.merge(verdictName(result.verdict()), 1, Integer::sum));
         Map<String, String> declined = new TreeMap<>();
-        report.declined().forEach((node, why) -> declined.put(names.of(node), Names.words(why)));
-        ConsensusVerificationReport groups = new ConsensusVerificationReport(names);
+        report.declined().forEach((node, reason) -> declined.put(names.of(node), Names.humanize(reason)));
+        ConsensusVerificationReport consensusReport = new ConsensusVerificationReport(names);
         return new Verification(
                 Verification.FORMAT,
                 view.identity().name(),
                 agreement.cluster().toString(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
-                audited.seconds(),
-                text(worst(audited)),
+                auditResult.seconds(),
+                verdictName(worstVerdict(auditResult)),
                 report.finished()
-                        && audited.consensusPartitions().stream()
-                                .allMatch(compared -> compared.found().isFinished()),
-                reads,
+                        && auditResult.consensusPartitions().stream()
+                                .allMatch(compared -> compared.comparison().isFinished()),
+                readRows,
                 report.partitions().stream()
                         .mapToLong(found -> found.counts().rows())
                         .sum(),
                 report.partitions().stream()
                         .mapToLong(found -> found.counts().bytes())
                         .sum(),
-                audited.agreementAgeSeconds(),
-                byVerdict,
+                auditResult.agreementAgeSeconds(),
+                countsByVerdict,
                 report.silent().stream().map(names::of).toList(),
                 declined,
                 report.partitions().stream()
-                        .filter(each -> withAll || each.verdict() != Verdict.AGREED)
-                        .map(this::partition)
+                        .filter(result -> includeAgreed || result.verdict() != Verdict.AGREED)
+                        .map(this::describePartition)
                         .toList(),
-                OutageReport.counts(view.outages(), names),
-                groups.of(audited.consensusPartitions(), ReplicationProtocol.RAFT, withAll),
-                groups.of(audited.consensusPartitions(), ReplicationProtocol.PAXOS, withAll));
+                OutageReport.summarize(view.outages(), names),
+                consensusReport.build(auditResult.consensusPartitions(), ReplicationProtocol.RAFT, includeAgreed),
+                consensusReport.build(auditResult.consensusPartitions(), ReplicationProtocol.PAXOS, includeAgreed));
     }
 
     /// Returns the worst verdict of all partitions. The constants of [Verdict] are ordered from best to worst.
-    private static Verdict worst(NodeView.AuditResult audited) {
-        return audited.consensusPartitions().stream()
-                .map(compared -> ConsensusVerificationReport.verdictOf(compared.found()))
-                .reduce(audited.report().verdict(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+    private static Verdict worstVerdict(NodeView.AuditResult auditResult) {
+        return auditResult.consensusPartitions().stream()
+                .map(compared -> ConsensusVerificationReport.verdictOf(compared.comparison()))
+                .reduce(auditResult.report().verdict(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
-    private Verification.Partition partition(AuditReport.Partition found) {
+    private Verification.Partition describePartition(AuditReport.Partition found) {
         Partitions partitions = agreement.partitionMap().partitions();
-        int first = partitions.firstSlotOf(found.partition());
+        int firstSlot = partitions.firstSlotOf(found.partition());
         return new Verification.Partition(
                 found.partition(),
-                first,
-                first + partitions.slotsPer() - 1,
-                text(found.verdict()),
+                firstSlot,
+                firstSlot + partitions.slotsPerPartition() - 1,
+                verdictName(found.verdict()),
                 found.statements().stream()
                         .map(this::replica)
                         .sorted(Comparator.comparing(Verification.ReplicaState::name))
                         .toList(),
                 found.keys().stream().map(this::key).toList(),
-                found.flaws().stream().map(this::damage).toList(),
+                found.flaws().stream().map(this::describeDamage).toList(),
                 found.counts().moreFlaws());
     }
 
@@ -111,17 +111,17 @@ final class VerificationReport {
         return new Verification.DifferingKey(Preview.of(differing.key()), digests);
     }
 
-    private Verification.Damage damage(AuditReport.Found found) {
+    private Verification.Damage describeDamage(AuditReport.Found found) {
         Flaw flaw = found.flaw();
         String key = flaw.key() == null ? null : Preview.of(flaw.key());
-        return new Verification.Damage(names.of(found.replica()), Names.words(flaw.kind()), flaw.segment(), key);
+        return new Verification.Damage(names.of(found.replica()), Names.humanize(flaw.kind()), flaw.segment(), key);
     }
 
     private static String hex(@Nullable Long number) {
         return number == null ? "" : HexFormat.of().toHexDigits(number);
     }
 
-    private static String text(Verdict verdict) {
+    private static String verdictName(Verdict verdict) {
         return verdict.name().toLowerCase(Locale.ROOT);
     }
 }

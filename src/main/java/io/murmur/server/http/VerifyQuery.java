@@ -9,10 +9,10 @@ import org.apache.pekko.http.javadsl.model.Query;
 /// The query parameters of `/verify`.
 ///
 /// @param partitions the partitions to verify
-/// @param reads whether each replica also reads all its rows
-/// @param all whether to also list the partitions whose replicas hold the same data
+/// @param readRows whether each replica also reads all its rows
+/// @param includeAgreed whether to also list the partitions whose replicas hold the same data
 /// @param ticket identifies an unfinished comparison to continue; see [NodeView#verify]
-record VerifyQuery(List<Integer> partitions, boolean reads, boolean all, long ticket) {
+record VerifyQuery(List<Integer> partitions, boolean readRows, boolean includeAgreed, long ticket) {
 
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
@@ -22,31 +22,31 @@ record VerifyQuery(List<Integer> partitions, boolean reads, boolean all, long ti
 
     /// Parses the parameters.
     ///
-    /// @param count the number of partitions in the cluster
-    static VerifyQuery of(Query query, int count) {
+    /// @param partitionCount the number of partitions in the cluster
+    static VerifyQuery parse(Query query, int partitionCount) {
         return new VerifyQuery(
-                range(query.getOrElse("partitions", "0-" + (count - 1)), count),
-                flag("read", query.getOrElse("read", "false")),
-                flag("all", query.getOrElse("all", "false")),
+                range(query.getOrElse("partitions", "0-" + (partitionCount - 1)), partitionCount),
+                parseFlag("read", query.getOrElse("read", "false")),
+                parseFlag("all", query.getOrElse("all", "false")),
                 ticket(query.getOrElse("ticket", "0")));
     }
 
     /// Parses one partition number, such as `7`, or an inclusive range, such as `0-15`.
-    private static List<Integer> range(String text, int count) {
+    private static List<Integer> range(String text, int partitionCount) {
         Matcher range = RANGE.matcher(text);
         if (range.matches()) {
             int from = Integer.parseInt(range.group(1));
             int to = range.group(2) == null ? from : Integer.parseInt(range.group(2));
-            if (from <= to && to < count) {
+            if (from <= to && to < partitionCount) {
                 return IntStream.rangeClosed(from, to).boxed().toList();
             }
         }
         throw new IllegalArgumentException(
-                "The parameter partitions must be a partition, or a range such as 0-15, from 0" + " to " + (count - 1)
+                "The parameter partitions must be a partition, or a range such as 0-15, from 0" + " to " + (partitionCount - 1)
                         + ".");
     }
 
-    static boolean flag(String name, String text) {
+    static boolean parseFlag(String name, String text) {
         return switch (text) {
             case "true" -> true;
             case "false" -> false;

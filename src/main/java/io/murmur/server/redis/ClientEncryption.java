@@ -21,7 +21,7 @@ import javax.net.ssl.SSLException;
 /// without TLS.
 final class ClientEncryption {
 
-    private static final int HANDSHAKE_RECORD = 0x16;
+    private static final int TLS_HANDSHAKE_FIRST_BYTE = 0x16;
 
     private final ServerTls tls;
     private final Audit audit;
@@ -38,13 +38,13 @@ final class ClientEncryption {
 
     /// Adds the TLS handlers to an empty pipeline.
     void addTo(ChannelPipeline pipeline) {
-        pipeline.addLast(isRequired() ? handler() : new TlsDetector());
+        pipeline.addLast(isRequired() ? newTlsHandler() : new TlsDetector());
         pipeline.addLast(new TlsEvents());
     }
 
     /// Creates the TLS handler. It computes handshakes on virtual threads, so that the event loop keeps serving the
     /// connected clients even if a thousand new clients connect at once.
-    private SslHandler handler() {
+    private SslHandler newTlsHandler() {
         return new SslHandler(tls.tlsEngine(), Thread::startVirtualThread);
     }
 
@@ -56,8 +56,8 @@ final class ClientEncryption {
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             ChannelPipeline pipeline = context.pipeline();
-            if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
-                pipeline.addAfter(context.name(), null, handler());
+            if (bytes.getByte(bytes.readerIndex()) == TLS_HANDSHAKE_FIRST_BYTE) {
+                pipeline.addAfter(context.name(), null, newTlsHandler());
             } else {
                 pipeline.remove(TlsEvents.class);
             }
@@ -75,18 +75,18 @@ final class ClientEncryption {
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             switch (event) {
                 // The connection need not know of a successful handshake, so the event is dropped.
-                case SslHandshakeCompletionEvent done when done.isSuccess() -> {}
-                case SslHandshakeCompletionEvent failed -> report(context, failed.cause());
+                case SslHandshakeCompletionEvent completion when completion.isSuccess() -> {}
+                case SslHandshakeCompletionEvent failed -> auditFailedHandshake(context, failed.cause());
                 // The client will send nothing more, but may still read replies.
                 case SslCloseCompletionEvent _ -> context.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
                 default -> context.fireUserEventTriggered(event);
             }
         }
 
-        private void report(ChannelHandlerContext context, Throwable cause) {
+        private void auditFailedHandshake(ChannelHandlerContext context, Throwable cause) {
             String reason = HandshakeFailure.describe(cause);
             if (reason != null && context.channel().remoteAddress() instanceof InetSocketAddress address) {
-                audit.refusedHandshake(address, reason);
+                audit.recordFailedHandshake(address, reason);
             }
         }
 

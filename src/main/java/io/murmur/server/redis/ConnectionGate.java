@@ -65,7 +65,7 @@ final class ConnectionGate {
             // Rejected connections are counted too, so every close decrements the counter.
             var _ = channel.closeFuture().addListener(_ -> openConnections.decrementAndGet());
             if (openConnections.incrementAndGet() > connectionsMax) {
-                dependencies.statistics().rejected().increment();
+                dependencies.statistics().rejectedConnections().increment();
                 channel.config().setAutoRead(false);
                 // A TLS client could not read an unencrypted error, so it is only disconnected.
                 boolean acceptsPlainText = encryption == null || !encryption.isRequired();
@@ -81,12 +81,12 @@ final class ConnectionGate {
         }
     }
 
-    /// Waits until all connections are closed, but no longer than `millis`.
-    void awaitEnd(long millis) {
-        channels.newCloseFuture().awaitUninterruptibly(millis, TimeUnit.MILLISECONDS);
+    /// Waits until all connections are closed, but no longer than `timeoutMillis`.
+    void awaitAllClosed(long timeoutMillis) {
+        channels.newCloseFuture().awaitUninterruptibly(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
-    void closeAll(long millis) {
-        channels.close().awaitUninterruptibly(millis, TimeUnit.MILLISECONDS);
+    void closeAll(long timeoutMillis) {
+        channels.close().awaitUninterruptibly(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 }

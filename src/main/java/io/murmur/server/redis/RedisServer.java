@@ -63,17 +63,17 @@ import org.slf4j.LoggerFactory;
 public final class RedisServer {
 
     private static final Logger LOG = LoggerFactory.getLogger(RedisServer.class);
-    private static final long CLOSE_MILLIS = 1_000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
     private final RedisServerSettings settings;
     private final ConnectionDependencies dependencies;
-    private final EventLoopGroup loops;
-    private final boolean ownsLoops;
+    private final EventLoopGroup eventLoops;
+    private final boolean ownsEventLoops;
     private final ConnectionGate gate;
-    private final ShownClusterCache slots;
+    private final ShownClusterCache clusterCache;
     private final Sentinel sentinel;
-    private final Channel listener;
-    private final @Nullable Channel single;
+    private final Channel clusterListener;
+    private final @Nullable Channel plainListener;
 
     /// The parts of the node that the server depends on.
     ///
@@ -85,7 +85,7 @@ public final class RedisServer {
     /// @param broker delivers published messages to subscribers
     /// @param tracking notifies clients when keys that they have cached change
     /// @param statistics the counters of the rest of the node, for `INFO`
-    /// @param backedUp called when a client reports that a backup is complete
+    /// @param onBackupComplete called when a client reports that a backup is complete
     /// @param tls null if connections are not encrypted
     /// @param raft null if the node cannot have `raft` or `paxos` namespaces
     public record Services(
@@ -97,7 +97,7 @@ public final class RedisServer {
             Broker broker,
             Tracking tracking,
             NodeStatistics statistics,
-            Runnable backedUp,
+            Runnable onBackupComplete,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft) {}
 
@@ -128,9 +128,9 @@ public final class RedisServer {
                         new ExpiryOptions(cluster)::now,
                         services.statistics().keys()),
                 new MemoryBudget(settings.totalBytesMax()),
-                LargeArguments.inHeapOf(
+                LargeArguments.forHeap(
                         Runtime.getRuntime().maxMemory(),
-                        () -> settings.value().isConfigured() || cluster.takesLargeValues()),
+                        () -> settings.value().isConfigured() || cluster.acceptsLargeValues()),
                 slowLog,
                 new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
                 new WrittenEvents(cluster.current().partitions(), services.namespaces()),
@@ -141,24 +141,24 @@ public final class RedisServer {
         this.sentinel =
                 new Sentinel(settings.sentinelNames(), services.topology(), services.broker(), dependencies.sessions());
         ServerCommands commands = new ServerCommands(settings, services, dependencies, sentinel, random.nextLong());
-        this.slots = new ShownClusterCache(cluster, ServerMode.CLUSTER);
-        CommandRegistry clusterCommands = commands.of(slots);
-        CommandRegistry plainCommands = commands.of(new ShownClusterCache(cluster, ServerMode.STANDALONE));
+        this.clusterCache = new ShownClusterCache(cluster, ServerMode.CLUSTER);
+        CommandRegistry clusterCommands = commands.buildRegistry(clusterCache);
+        CommandRegistry plainCommands = commands.buildRegistry(new ShownClusterCache(cluster, ServerMode.STANDALONE));
         ServerTls tls = services.tls();
         ClientEncryption encryption =
                 tls == null ? null : new ClientEncryption(tls, services.users().audit());
         RaftServices raft = services.raft();
         // A single-threaded server with Raft or Paxos groups borrows the shard's thread (see `RaftServices`).
-        this.ownsLoops = raft == null || raft.plan().get().isEmpty() || settings.threads() > 1;
-        this.loops = raft == null || ownsLoops
+        this.ownsEventLoops = raft == null || raft.plan().get().isEmpty() || settings.threads() > 1;
+        this.eventLoops = raft == null || ownsEventLoops
                 ? newEventLoops("redis-door")
-                : raft.thread().loops();
-        this.gate = new ConnectionGate(settings.connectionsMax(), dependencies, encryption, loops.next());
+                : raft.thread().eventLoopGroup();
+        this.gate = new ConnectionGate(settings.connectionsMax(), dependencies, encryption, eventLoops.next());
         try {
-            this.listener = listen(settings.port(), "murmur.ports.redis", clusterCommands);
-            this.single = listenOnPlainPort(plainCommands);
+            this.clusterListener = listen(settings.port(), "murmur.ports.redis", clusterCommands);
+            this.plainListener = listenOnPlainPort(plainCommands);
         } catch (IOException bindFailure) {
-            gate.closeAll(CLOSE_MILLIS);
+            gate.closeAll(CLOSE_TIMEOUT_MILLIS);
             shutDownLoops();
             throw bindFailure;
         }
@@ -179,10 +179,10 @@ public final class RedisServer {
         return new RedisServer(settings, services, random);
     }
 
-    private Channel listen(int port, String key, CommandRegistry registry) throws IOException {
+    private Channel listen(int port, String settingName, CommandRegistry registry) throws IOException {
         RedisServerSettings.Pipeline pipeline = settings.pipeline();
-        ChannelFuture bound = new ServerBootstrap()
-                .group(loops)
+        ChannelFuture bindFuture = new ServerBootstrap()
+                .group(eventLoops)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, settings.backlog())
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -201,14 +201,14 @@ public final class RedisServer {
                 .childHandler(gate.initializer(registry))
                 .bind(settings.bindHost(), port)
                 .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+        if (!bindFuture.isSuccess()) {
             throw new IOException(
                     "the Redis server cannot listen on"
-                            + " " + settings.bindHost() + ":" + port + " (murmur.node.bind, " + key
-                            + "): " + bound.cause().getMessage(),
-                    bound.cause());
+                            + " " + settings.bindHost() + ":" + port + " (murmur.node.bind, " + settingName
+                            + "): " + bindFuture.cause().getMessage(),
+                    bindFuture.cause());
         }
-        return bound.channel();
+        return bindFuture.channel();
     }
 
     /// Binds the plain port. If the port is in use, startup fails only if the operator has configured it explicitly.
@@ -231,21 +231,21 @@ public final class RedisServer {
 
     /// Starts serving clients.
     public void open() {
-        slots.open();
-        listener.config().setAutoRead(true);
-        if (single != null) {
-            single.config().setAutoRead(true);
+        clusterCache.open();
+        clusterListener.config().setAutoRead(true);
+        if (plainListener != null) {
+            plainListener.config().setAutoRead(true);
         }
     }
 
     /// Returns the number of the cluster port.
     public int port() {
-        return portOf(listener);
+        return portOf(clusterListener);
     }
 
     /// Returns the number of the plain port, or 0 if the node has none.
     public int singlePort() {
-        return single == null ? 0 : portOf(single);
+        return plainListener == null ? 0 : portOf(plainListener);
     }
 
     private static int portOf(Channel channel) {
@@ -265,7 +265,7 @@ public final class RedisServer {
     /// Returns a summary of recent client commands. Calling this method starts the sampling of commands, or keeps it
     /// running.
     public Activity activity() {
-        return dependencies.sampler().read(System.nanoTime());
+        return dependencies.sampler().readActivity(System.nanoTime());
     }
 
     /// Returns the number of open connections.
@@ -274,12 +274,12 @@ public final class RedisServer {
     }
 
     /// Registers an action that runs when the server stops listening or one of its threads ends, for any reason.
-    public void whenBroken(Runnable action) {
-        listener.closeFuture().addListener(_ -> action.run());
-        if (single != null) {
-            single.closeFuture().addListener(_ -> action.run());
+    public void onTermination(Runnable action) {
+        clusterListener.closeFuture().addListener(_ -> action.run());
+        if (plainListener != null) {
+            plainListener.closeFuture().addListener(_ -> action.run());
         }
-        for (EventLoopGroup group : List.of(loops, dependencies.subscriberLoops())) {
+        for (EventLoopGroup group : List.of(eventLoops, dependencies.subscriberLoops())) {
             group.forEach(loop -> loop.terminationFuture().addListener(_ -> action.run()));
         }
     }
@@ -288,26 +288,26 @@ public final class RedisServer {
     /// the commands already received, and then closes all connections. A client that got no reply cannot know
     /// whether its command was executed.
     public void stop(long drainMillis) {
-        listener.close().awaitUninterruptibly();
-        if (single != null) {
-            single.close().awaitUninterruptibly();
+        clusterListener.close().awaitUninterruptibly();
+        if (plainListener != null) {
+            plainListener.close().awaitUninterruptibly();
         }
         for (Session session : dependencies.sessions().all()) {
             session.link().drain();
         }
-        gate.awaitEnd(drainMillis);
-        gate.closeAll(CLOSE_MILLIS);
+        gate.awaitAllClosed(drainMillis);
+        gate.closeAll(CLOSE_TIMEOUT_MILLIS);
         shutDownLoops();
     }
 
     private void shutDownLoops() {
         shutDown(dependencies.subscriberLoops());
-        if (ownsLoops) {
-            shutDown(loops);
+        if (ownsEventLoops) {
+            shutDown(eventLoops);
         }
     }
 
     private static void shutDown(EventLoopGroup group) {
-        group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+        group.shutdownGracefully(0, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
 }

@@ -55,7 +55,7 @@ public record RedisServerSettings(
         public static final SinglePort ANY = new SinglePort(0, true);
 
         public SinglePort {
-            require(number, 0, 65_535, "single port");
+            requireInRange(number, 0, 65_535, "single port");
         }
     }
 
@@ -69,13 +69,13 @@ public record RedisServerSettings(
         /// The default limit is the heap size divided by this number. It is 45 instead of 48, because the JVM
         /// reports slightly less than the configured heap size. A heap of 192 MiB thus still allows values of 4
         /// MiB.
-        private static final int HEAP_PER_BYTE = 45;
+        private static final int HEAP_BYTES_PER_VALUE_BYTE = 45;
 
         /// Returns the default limit for a heap size, rounded down to whole MiB.
         ///
         /// @param upperBoundBytes a further upper bound that other limits impose
-        public static ValueLimit inHeapOf(long heapBytes, long upperBoundBytes) {
-            long bytes = Math.min(Math.min(heapBytes / HEAP_PER_BYTE, upperBoundBytes), DEFAULT_BYTES_MAX);
+        public static ValueLimit defaultForHeap(long heapBytes, long upperBoundBytes) {
+            long bytes = Math.min(Math.min(heapBytes / HEAP_BYTES_PER_VALUE_BYTE, upperBoundBytes), DEFAULT_BYTES_MAX);
             return new ValueLimit((int) Math.max(bytes >> 20, 1) << 20, false);
         }
     }
@@ -86,22 +86,22 @@ public record RedisServerSettings(
 
     /// The maximum number of arguments of a command, including its name.
     ///
-    /// @param ofRaft the limit for commands on keys of `raft` and `paxos` namespaces
-    /// @param ofOthers the limit for all other commands; at most `ofRaft`
-    public record ArgumentLimit(int ofRaft, int ofOthers) {
+    /// @param consensusMax the limit for commands on keys of `raft` and `paxos` namespaces
+    /// @param othersMax the limit for all other commands; at most `consensusMax`
+    public record ArgumentLimit(int consensusMax, int othersMax) {
         private static final int UPPER_BOUND = 1 << 20;
 
-        /// The default for `ofOthers`. A leaderless command needs one operation for each key, and many more
+        /// The default for `othersMax`. A leaderless command needs one operation for each key, and many more
         /// operations could not finish within the command's timeout.
-        private static final int OF_OTHERS = 1 << 16;
+        private static final int DEFAULT_OTHERS_MAX = 1 << 16;
 
         /// The bytes of heap that the default limit allows for each argument. The leader needs a few hundred bytes
         /// for each key or element that a command changes.
-        private static final int HEAP_PER_ARGUMENT = 720;
+        private static final int HEAP_BYTES_PER_ARGUMENT = 720;
 
         public ArgumentLimit {
-            require(ofRaft, 16, UPPER_BOUND, "arguments-max");
-            require(ofOthers, 16, ofRaft, "arguments-max");
+            requireInRange(consensusMax, 16, UPPER_BOUND, "arguments-max");
+            requireInRange(othersMax, 16, consensusMax, "arguments-max");
         }
 
         /// Returns a limit that is the same for all commands.
@@ -110,15 +110,15 @@ public record RedisServerSettings(
         }
 
         /// Returns the default limit for a maximum heap size.
-        public static ArgumentLimit inHeapOf(long heapBytes) {
+        public static ArgumentLimit defaultForHeap(long heapBytes) {
             // Rounds down to a multiple of 65,536.
-            long arguments = heapBytes / HEAP_PER_ARGUMENT / OF_OTHERS * OF_OTHERS;
-            return new ArgumentLimit(Math.clamp(arguments, OF_OTHERS, UPPER_BOUND), OF_OTHERS);
+            long arguments = heapBytes / HEAP_BYTES_PER_ARGUMENT / DEFAULT_OTHERS_MAX * DEFAULT_OTHERS_MAX;
+            return new ArgumentLimit(Math.clamp(arguments, DEFAULT_OTHERS_MAX, UPPER_BOUND), DEFAULT_OTHERS_MAX);
         }
     }
 
     /// Returns the default for `totalBytesMax`: a third of the heap, but at least 64 MiB.
-    public static long totalBytesInHeapOf(long heapBytes) {
+    public static long defaultTotalBytesForHeap(long heapBytes) {
         return Math.max(64L << 20, heapBytes / 3);
     }
 
@@ -142,12 +142,12 @@ public record RedisServerSettings(
         public static final Pipeline DEFAULT = new Pipeline(1024, 256, 8L << 20, 64L << 20, 256 * 1024, 1024 * 1024);
 
         public Pipeline {
-            require(unansweredMax, 1, 1 << 20, "pipeline.unanswered-max");
-            require(operationsInFlightMax, 1, 1 << 16, "pipeline.operations-in-flight-max");
-            require(bytesSoft, 64 * 1024, 1L << 40, "pipeline.bytes-soft");
-            require(bytesHard, bytesSoft, 1L << 40, "pipeline.bytes-hard");
-            require(outputLowBytes, 1024, 1 << 30, "pipeline.output-low-bytes");
-            require(outputHighBytes, outputLowBytes, 1 << 30, "pipeline.output-high-bytes");
+            requireInRange(unansweredMax, 1, 1 << 20, "pipeline.unanswered-max");
+            requireInRange(operationsInFlightMax, 1, 1 << 16, "pipeline.operations-in-flight-max");
+            requireInRange(bytesSoft, 64 * 1024, 1L << 40, "pipeline.bytes-soft");
+            requireInRange(bytesHard, bytesSoft, 1L << 40, "pipeline.bytes-hard");
+            requireInRange(outputLowBytes, 1024, 1 << 30, "pipeline.output-low-bytes");
+            requireInRange(outputHighBytes, outputLowBytes, 1 << 30, "pipeline.output-high-bytes");
         }
     }
 
@@ -155,18 +155,18 @@ public record RedisServerSettings(
 
     public RedisServerSettings {
         sentinelNames = List.copyOf(sentinelNames);
-        require(port, 0, 65_535, "port");
-        require(threads, 1, 256, "threads");
-        require(connectionsMax, 1, 1_000_000, "connections-max");
-        require(backlog, 1, 65_535, "backlog");
-        require(keyBytesMax, 64, 64 * 1024, "key-bytes-max");
-        require(value.bytesMax(), keyBytesMax, 512 << 20, "value-bytes-max");
-        require(requestBytesMax, value.bytesMax() + (long) keyBytesMax, 1 << 30, "request-bytes-max");
-        require(pipeline.bytesHard(), requestBytesMax, 1L << 40, "pipeline.bytes-hard");
-        require(totalBytesMax, pipeline.bytesHard(), 1L << 42, "total-bytes-max");
-        require(commandTimeoutMillis, 1, 600_000, "command-timeout");
-        require(stallMillis, 100, 86_400_000, "stall-timeout");
-        require(slowMillis, 0, 600_000, "slow-threshold");
+        requireInRange(port, 0, 65_535, "port");
+        requireInRange(threads, 1, 256, "threads");
+        requireInRange(connectionsMax, 1, 1_000_000, "connections-max");
+        requireInRange(backlog, 1, 65_535, "backlog");
+        requireInRange(keyBytesMax, 64, 64 * 1024, "key-bytes-max");
+        requireInRange(value.bytesMax(), keyBytesMax, 512 << 20, "value-bytes-max");
+        requireInRange(requestBytesMax, value.bytesMax() + (long) keyBytesMax, 1 << 30, "request-bytes-max");
+        requireInRange(pipeline.bytesHard(), requestBytesMax, 1L << 40, "pipeline.bytes-hard");
+        requireInRange(totalBytesMax, pipeline.bytesHard(), 1L << 42, "total-bytes-max");
+        requireInRange(commandTimeoutMillis, 1, 600_000, "command-timeout");
+        requireInRange(stallMillis, 100, 86_400_000, "stall-timeout");
+        requireInRange(slowMillis, 0, 600_000, "slow-threshold");
     }
 
     /// Returns the defaults of `reference.conf`, with free ports on the loopback address.
@@ -180,11 +180,11 @@ public record RedisServerSettings(
                 10_000,
                 1024,
                 4096,
-                ValueLimit.inHeapOf(Runtime.getRuntime().maxMemory(), 16L << 20),
+                ValueLimit.defaultForHeap(Runtime.getRuntime().maxMemory(), 16L << 20),
                 20L << 20,
-                ArgumentLimit.inHeapOf(Runtime.getRuntime().maxMemory()),
+                ArgumentLimit.defaultForHeap(Runtime.getRuntime().maxMemory()),
                 Pipeline.DEFAULT,
-                totalBytesInHeapOf(Runtime.getRuntime().maxMemory()),
+                defaultTotalBytesForHeap(Runtime.getRuntime().maxMemory()),
                 5_000,
                 30_000,
                 100,
@@ -217,7 +217,7 @@ public record RedisServerSettings(
 
     ConnectionLimits connectionLimits() {
         return new ConnectionLimits(
-                new RequestLimits(requestBytesMax, value.bytesMax(), arguments.ofRaft(), INLINE_BYTES_MAX),
+                new RequestLimits(requestBytesMax, value.bytesMax(), arguments.consensusMax(), INLINE_BYTES_MAX),
                 pipeline.unansweredMax(),
                 pipeline.operationsInFlightMax(),
                 pipeline.bytesSoft(),
@@ -226,7 +226,7 @@ public record RedisServerSettings(
                 commandTimeoutMillis);
     }
 
-    private static void require(long value, long min, long max, String name) {
+    private static void requireInRange(long value, long min, long max, String name) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
                     "murmur.redis." + name + " is " + value + "; it must be from " + min + " to " + max);

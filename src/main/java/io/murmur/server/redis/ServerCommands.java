@@ -39,88 +39,88 @@ final class ServerCommands {
 
     private final RedisServerSettings settings;
     private final RedisServer.Services services;
-    private final ConnectionDependencies connections;
-    private final DataDependencies keys;
+    private final ConnectionDependencies connectionDependencies;
+    private final DataDependencies dataDependencies;
     private final AccessLog accessLog;
     private final Sentinel sentinel;
 
-    /// @param origin the prefix of this run's operation ids, chosen at random at each start
+    /// @param operationIdPrefix the prefix of this run's operation ids, chosen at random at each start
     ServerCommands(
             RedisServerSettings settings,
             RedisServer.Services services,
-            ConnectionDependencies connections,
+            ConnectionDependencies connectionDependencies,
             Sentinel sentinel,
-            long origin) {
+            long operationIdPrefix) {
         this.settings = settings;
         this.services = services;
         this.sentinel = sentinel;
-        this.connections = connections;
-        this.keys = new DataDependencies(
+        this.connectionDependencies = connectionDependencies;
+        this.dataDependencies = new DataDependencies(
                 services.namespaces(),
-                new OperationIds(origin, connections.wallClock()),
+                new OperationIds(operationIdPrefix, connectionDependencies.wallClock()),
                 new Arguments(settings.keyBytesMax()),
                 new ExpiryOptions(services.cluster()));
-        this.accessLog = new AccessLog(services.users().audit(), connections.wallClock());
+        this.accessLog = new AccessLog(services.users().audit(), connectionDependencies.wallClock());
     }
 
     /// Builds the registry for the port whose clients see this view of the cluster.
-    CommandRegistry of(ShownClusterCache cluster) {
+    CommandRegistry buildRegistry(ShownClusterCache cluster) {
         CommandTable table = services.users().commands();
         ServerMode mode = cluster.mode();
         CommandRegistry registry =
-                new CommandRegistry(table, accessLog, settings.arguments().ofOthers());
-        new DataCommands(keys, cluster, connections.written()).registerIn(registry);
+                new CommandRegistry(table, accessLog, settings.arguments().othersMax());
+        new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents()).registerIn(registry);
         RedisServer.RaftServices groupServices = services.raft();
         new KeyspaceCommands(
-                        keys,
+                        dataDependencies,
                         cluster,
                         services.tracking(),
                         groupServices == null
                                 ? null
                                 : new KeyspaceCommands.Groups(groupServices.plan(), groupServices.commands(), (int)
                                         settings.connectionLimits().commandTimeoutMillis()))
-                .writeInto(registry);
-        new CopyCommands(keys, cluster, settings.valueBytesMax()).registerIn(registry);
-        new CollectionCommands(keys).registerIn(registry);
-        new SortedSetCommands(keys).registerIn(registry);
-        ServerFacts server = new ServerFacts(
+                .registerIn(registry);
+        new CopyCommands(dataDependencies, cluster, settings.valueBytesMax()).registerIn(registry);
+        new CollectionCommands(dataDependencies).registerIn(registry);
+        new SortedSetCommands(dataDependencies).registerIn(registry);
+        ServerFacts serverFacts = new ServerFacts(
                 version(),
-                connections.wallClock().millis(),
+                connectionDependencies.wallClock().millis(),
                 settings.connectionsMax(),
                 settings.valueBytesMax(),
                 settings.threads(),
                 cluster,
                 services.topology(),
-                connections.sessions(),
-                connections.statistics(),
+                connectionDependencies.sessions(),
+                connectionDependencies.statistics(),
                 services.statistics(),
                 services.users().audit(),
                 services.broker(),
                 services.tracking(),
-                connections.wallClock());
-        new AdminCommands(server, table, new KeyspaceLines(keys, cluster)::find).registerIn(registry);
-        new UserCommands(server, services.users(), accessLog, table).registerIn(registry);
-        new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).writeInto(registry);
-        new SentinelCommands(sentinel, cluster).writeInto(registry);
-        new TrackingCommands(services.tracking(), connections.sessions()).registerIn(registry);
-        new TraceCommands(cluster, connections.slowLog()).registerIn(registry);
+                connectionDependencies.wallClock());
+        new AdminCommands(serverFacts, table, new KeyspaceLines(dataDependencies, cluster)::build).registerIn(registry);
+        new UserCommands(serverFacts, services.users(), accessLog, table).registerIn(registry);
+        new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).registerIn(registry);
+        new SentinelCommands(sentinel, cluster).registerIn(registry);
+        new TrackingCommands(services.tracking(), connectionDependencies.sessions()).registerIn(registry);
+        new TraceCommands(cluster, connectionDependencies.slowLog()).registerIn(registry);
         RedisServer.RaftServices raft = services.raft();
         GroupTransactions transactions = null;
         if (raft != null) {
             var sender = new GroupSender(
                     raft.plan(), raft.commands(), raft.meter(), cluster, (int) settings.commandTimeoutMillis());
-            transactions = new GroupTransactions(sender, keys.arguments());
+            transactions = new GroupTransactions(sender, dataDependencies.arguments());
             // The router sends commands on `raft` and `paxos` keys to their groups, bypassing the handlers above.
-            registry.route(new GroupRouter(sender, transactions, keys.arguments(), cluster));
+            registry.route(new GroupRouter(sender, transactions, dataDependencies.arguments(), cluster));
         }
-        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), keys.arguments()).register();
-        new TransactionCommands(transactions).writeInto(registry);
+        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments()).register();
+        new TransactionCommands(transactions).registerIn(registry);
         GroupQueries queries = raft == null
                 ? null
                 : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
-        new BackupCommands(keys, server, queries, services.backedUp()).writeInto(registry);
+        new BackupCommands(dataDependencies, serverFacts, queries, services.onBackupComplete()).registerIn(registry);
         // Commands that are left without a handler work only in consensus groups. On other keys they get this error.
-        return registry.complete((facts, call) -> NamespaceErrors.needsLeader(facts, call, keys));
+        return registry.finishRegistration((facts, call) -> NamespaceErrors.needsLeader(facts, call, dataDependencies));
     }
 
     private static String version() {

@@ -9,12 +9,12 @@ public interface ShardClients {
     Reply DISK_FULL =
             new Reply.Failure("DISKFULL", "too few replicas of the key have disk space for a write; not executed");
 
-    void answered(long id, Reply reply, Served served);
+    void onReply(long id, Reply reply, Served served);
 
     /// Reports that a request has ended without a reply, because it timed out or no majority was reachable.
     ///
     /// @param mayHaveRun whether the commands may have taken effect or may still take effect
-    void gaveUp(long id, boolean mayHaveRun);
+    void onNoReply(long id, boolean mayHaveRun);
 
     /// Returns whether the client of a blocking command is still waiting.
     default boolean isAwaited(long id) {

@@ -14,7 +14,7 @@ public interface ShardContext {
     Engine.Extension extension();
 
     /// Returns the environment in which the commands of a group run.
-    CommandEnvironment surroundingsOf(GroupId group);
+    CommandEnvironment environmentOf(GroupId group);
 
     /// Returns all nodes of the cluster. Published messages go to all of them, because any node may have subscribers.
     List<NodeId> nodes();

@@ -28,8 +28,8 @@ public record ShardDirectory(Path path) implements ShardDisk {
     }
 
     @Override
-    public Log openLog(LogSettings settings, long known, Log.Reader reader, Log.Listener listener) throws IOException {
-        return Log.open(log(), settings, known, reader, listener);
+    public Log openLog(LogSettings settings, long knownRecordNumber, Log.Reader reader, Log.Listener listener) throws IOException {
+        return Log.open(log(), settings, knownRecordNumber, reader, listener);
     }
 
     @Override
@@ -39,6 +39,6 @@ public record ShardDirectory(Path path) implements ShardDisk {
 
     @Override
     public boolean hasSetAside() {
-        return Files.exists(RowFiles.asideOf(path));
+        return Files.exists(RowFiles.setAsidePath(path));
     }
 }

@@ -25,7 +25,7 @@ public final class CatchUp {
     ///
     /// @param available the replicas whose disks allow them to take part. It includes this node's replica only if
     ///     that replica can vote
-    public record Behind(GroupId group, List<NodeId> available) {}
+    public record LaggingReplica(GroupId group, List<NodeId> available) {}
 
     /// A group is no longer reported as behind after it has been unable to serve for this number of ticks, although a
     /// majority was reachable.
@@ -33,27 +33,27 @@ public final class CatchUp {
 
     private final Peers peers;
     private final Map<GroupId, GroupHost> hosted;
-    private final Runnable whenDone;
+    private final Runnable onCaughtUp;
 
     /// The groups that have not caught up. Each value is the number of ticks for which the group had a majority but
     /// could not serve.
-    private final SortedMap<GroupId, Integer> waiting = new TreeMap<>();
+    private final SortedMap<GroupId, Integer> stalledTicksByGroup = new TreeMap<>();
 
     private long ticks;
-    private volatile List<Behind> behind = List.of();
+    private volatile List<LaggingReplica> behind = List.of();
     private volatile boolean isRebuilt;
 
     /// Creates the tracker for the replicas in `hosted`.
     ///
-    /// @param whenDone runs just before the last replica is reported as caught up
-    public CatchUp(Peers peers, Map<GroupId, GroupHost> hosted, Runnable whenDone) {
+    /// @param onCaughtUp runs just before the last replica is reported as caught up
+    public CatchUp(Peers peers, Map<GroupId, GroupHost> hosted, Runnable onCaughtUp) {
         this.peers = peers;
         this.hosted = hosted;
-        this.whenDone = whenDone;
+        this.onCaughtUp = onCaughtUp;
     }
 
     /// Returns the replicas that have not caught up since the node started, and that are still expected to.
-    public List<Behind> behind() {
+    public List<LaggingReplica> behind() {
         return behind;
     }
 
@@ -65,7 +65,7 @@ public final class CatchUp {
 
     /// Makes the existing replicas start asking for what they have missed.
     public void begin() {
-        hosted.keySet().forEach(group -> waiting.put(group, 0));
+        hosted.keySet().forEach(group -> stalledTicksByGroup.put(group, 0));
         behind = hosted.values().stream()
                 .map(host -> behind(host, peers.replicasOf(host.id())))
                 .toList();
@@ -76,44 +76,44 @@ public final class CatchUp {
         if (!isRebuilt) {
             checkVoters();
         }
-        if (waiting.isEmpty()) {
+        if (stalledTicksByGroup.isEmpty()) {
             return;
         }
-        List<Behind> found = new ArrayList<>();
-        for (GroupId group : List.copyOf(waiting.keySet())) {
+        List<LaggingReplica> laggingReplicas = new ArrayList<>();
+        for (GroupId group : List.copyOf(stalledTicksByGroup.keySet())) {
             GroupHost host = hosted.get(group);
             // Stop waiting if the replica is gone, is no longer a voter, or has caught up.
             if (host == null
                     || !peers.votersOf(group).contains(peers.self())
                     || host.group().isUpToDate()) {
-                waiting.remove(group);
-            } else if (peers.takesPart() && ask(host, peers.replicasOf(group))) {
-                found.add(behind(host, peers.replicasOf(group)));
+                stalledTicksByGroup.remove(group);
+            } else if (peers.takesPart() && requestMissedWrites(host, peers.replicasOf(group))) {
+                laggingReplicas.add(behind(host, peers.replicasOf(group)));
             }
         }
-        if (waiting.isEmpty()) {
+        if (stalledTicksByGroup.isEmpty()) {
             // Refresh the statistics first: a node that reports ready must not show an outdated number of learners.
-            whenDone.run();
+            onCaughtUp.run();
         }
-        behind = List.copyOf(found);
+        behind = List.copyOf(laggingReplicas);
     }
 
-    private Behind behind(GroupHost host, Replicas replicas) {
-        boolean counts = host.group().isVoter() || host.group().isSoleAndRestored(replicas);
+    private LaggingReplica behind(GroupHost host, Replicas replicas) {
+        boolean isSelfAvailable = host.group().isVoter() || host.group().isSoleAndRestored(replicas);
         List<NodeId> available = replicas.all().stream()
-                .filter(node -> node.equals(peers.self()) ? counts : peers.takesPart(node))
+                .filter(node -> node.equals(peers.self()) ? isSelfAvailable : peers.takesPart(node))
                 .toList();
-        return new Behind(host.id(), available);
+        return new LaggingReplica(host.id(), available);
     }
 
     /// Finds the replicas that should vote but cannot, and waits for them too. It is also called when the partition
     /// map changes, because a node that has lost data may be assigned further groups.
     public void checkVoters() {
-        List<GroupId> lacking = peers.groups().stream()
+        List<GroupId> groupsWithoutVoter = peers.groups().stream()
                 .filter(group -> peers.votersOf(group).contains(peers.self()) && !isVoter(hosted.get(group)))
                 .toList();
-        lacking.forEach(group -> waiting.putIfAbsent(group, 0));
-        isRebuilt = lacking.isEmpty();
+        groupsWithoutVoter.forEach(group -> stalledTicksByGroup.putIfAbsent(group, 0));
+        isRebuilt = groupsWithoutVoter.isEmpty();
     }
 
     private static boolean isVoter(@Nullable GroupHost host) {
@@ -123,11 +123,11 @@ public final class CatchUp {
     /// Makes a replica ask for what it has missed, if a majority is reachable.
     ///
     /// @return whether the replica is still expected to catch up
-    private boolean ask(GroupHost host, Replicas replicas) {
-        int stalled = replicas.isMajority(peers::isReachable)
-                ? host.group().catchUp(replicas, ticks, waiting.getOrDefault(host.id(), 0))
+    private boolean requestMissedWrites(GroupHost host, Replicas replicas) {
+        int stalledTicks = replicas.isMajority(peers::isReachable)
+                ? host.group().catchUp(replicas, ticks, stalledTicksByGroup.getOrDefault(host.id(), 0))
                 : 0;
-        waiting.put(host.id(), stalled);
-        return stalled < GIVE_UP_TICKS;
+        stalledTicksByGroup.put(host.id(), stalledTicks);
+        return stalledTicks < GIVE_UP_TICKS;
     }
 }

@@ -61,21 +61,21 @@ public final class DamageRepair {
         this.retryNanos = thread.now().nanos();
     }
 
-    private SortedMap<GroupId, List<NodeId>> hosted() {
-        SortedMap<GroupId, List<NodeId>> hosted = new TreeMap<>();
-        peers.groups().forEach(group -> hosted.put(group, peers.votersOf(group)));
-        hosted.values().removeIf(members -> !members.contains(peers.self()));
-        return hosted;
+    private SortedMap<GroupId, List<NodeId>> votersByHostedGroup() {
+        SortedMap<GroupId, List<NodeId>> votersByHostedGroup = new TreeMap<>();
+        peers.groups().forEach(group -> votersByHostedGroup.put(group, peers.votersOf(group)));
+        votersByHostedGroup.values().removeIf(members -> !members.contains(peers.self()));
+        return votersByHostedGroup;
     }
 
     /// Returns whether every group has enough replicas to form a majority without this node.
     public boolean isPossible() {
-        return hosted().values().stream().allMatch(members -> hasMajority(members, _ -> true));
+        return votersByHostedGroup().values().stream().allMatch(members -> hasMajority(members, _ -> true));
     }
 
-    private boolean hasMajority(Collection<NodeId> members, Predicate<NodeId> counts) {
+    private boolean hasMajority(Collection<NodeId> members, Predicate<NodeId> isUsable) {
         return members.stream()
-                        .filter(node -> !node.equals(peers.self()) && counts.test(node))
+                        .filter(node -> !node.equals(peers.self()) && isUsable.test(node))
                         .count()
                 >= Quorums.majorityOf(members.size());
     }
@@ -88,7 +88,7 @@ public final class DamageRepair {
                 isComparing = true;
                 // First compare all rows (`true`). That takes a long time, so a second comparison of only the log
                 // positions (`false`) checks that the replicas are still available.
-                compare(true, () -> compare(false, replaceFiles));
+                compareReplicas(true, () -> compareReplicas(false, replaceFiles));
             } else {
                 postpone(obstacle, PAUSE_MILLIS);
             }
@@ -100,25 +100,25 @@ public final class DamageRepair {
             return "the repair needs at least three replicas. Restore a backup";
         }
         if (files.disk().hasSetAside()) {
-            return RowFiles.asideOf(files.disk().path())
+            return RowFiles.setAsidePath(files.disk().path())
                     + " is left from earlier damage. Replace the disk, or move that directory away";
         }
         if (!files.hasSpaceForCopy()) {
             return "the disk has no space for a second copy of the rows. Free disk space";
         }
         boolean hasMajorities =
-                hosted().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
+                votersByHostedGroup().values().stream().allMatch(members -> hasMajority(members, peers::isReachable));
         return hasMajorities ? null : "too few other replicas are available. Start or reconnect their nodes";
     }
 
-    private void compare(boolean comparesRows, Runnable then) {
-        CompletableFuture<List<ComparedReplicas>> done = new CompletableFuture<>();
+    private void compareReplicas(boolean comparesRows, Runnable onIntact) {
+        CompletableFuture<List<ComparedReplicas>> future = new CompletableFuture<>();
         auditor.accept(
                 // The comparison has no ticket (0) and no time limit.
-                audits -> audits.compare(List.copyOf(hosted().keySet()), comparesRows, 0, Integer.MAX_VALUE, done));
-        var _ = done.whenComplete((found, refused) -> thread.runLater(() -> {
-            if (refused == null && found.stream().allMatch(this::isIntactElsewhere)) {
-                then.run();
+                audits -> audits.compare(List.copyOf(votersByHostedGroup().keySet()), comparesRows, 0, Integer.MAX_VALUE, future));
+        var _ = future.whenComplete((result, failure) -> thread.runLater(() -> {
+            if (failure == null && result.stream().allMatch(this::isIntactElsewhere)) {
+                onIntact.run();
             } else {
                 postpone("too few other replicas are known to be intact. Run bin/murmur verify", pauseMillis);
                 pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
@@ -126,11 +126,11 @@ public final class DamageRepair {
         }));
     }
 
-    private boolean isIntactElsewhere(ComparedReplicas found) {
-        return found.isFinished()
-                && found.differing().isEmpty()
+    private boolean isIntactElsewhere(ComparedReplicas result) {
+        return result.isFinished()
+                && result.differing().isEmpty()
                 && hasMajority(
-                        found.replicas().keySet(), node -> found.stateOf(node) == ComparedReplicas.State.COMPARED);
+                        result.replicas().keySet(), node -> result.stateOf(node) == ComparedReplicas.State.COMPARED);
     }
 
     private void postpone(String obstacle, int millis) {

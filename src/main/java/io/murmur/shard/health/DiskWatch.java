@@ -41,8 +41,8 @@ public final class DiskWatch {
     private final Peers peers;
     private final DiskStates states;
     private final ShardFiles files;
-    private final Supplier<DamageRepair> repairs;
-    private final ProblemLogLimiter shortage = new ProblemLogLimiter();
+    private final Supplier<DamageRepair> repairFactory;
+    private final ProblemLogLimiter shortageLogLimiter = new ProblemLogLimiter();
     private Predicate<Request> isWrite = _ -> true;
     private @Nullable RowScrub scrub;
     /// The pending repair. It is not null while the rows are known to be corrupt.
@@ -52,30 +52,30 @@ public final class DiskWatch {
     /// able to.
     private volatile @Nullable String startObstacle = "prepares its log";
 
-    public DiskWatch(ShardLoop loop, Peers peers, ShardFiles files, Supplier<DamageRepair> repairs) {
+    public DiskWatch(ShardLoop loop, Peers peers, ShardFiles files, Supplier<DamageRepair> repairFactory) {
         this.loop = loop;
         this.peers = peers;
         this.states = peers.disks;
         this.files = files;
-        this.repairs = repairs;
+        this.repairFactory = repairFactory;
     }
 
     /// Starts the scrub, which reads all rows in the background to find corruption.
     ///
-    /// @param writes tests whether a command is a write, which is rejected while the disks are full
-    public void begin(RowScrub reading, Predicate<Request> writes) {
-        isWrite = writes;
-        scrub = reading;
+    /// @param isWriteCommand tests whether a command is a write, which is rejected while the disks are full
+    public void startScrub(RowScrub rowScrub, Predicate<Request> isWriteCommand) {
+        isWrite = isWriteCommand;
+        scrub = rowScrub;
         scrubPage(files.stored());
     }
 
     private void scrubPage(StoredRows stored) {
-        RowScrub reading = scrub;
-        if (reading != null && repair == null && files.uses(stored)) {
+        RowScrub rowScrub = scrub;
+        if (rowScrub != null && repair == null && files.uses(stored)) {
             files.readInBackground(() -> {
-                Long pause = stored.whileOpen(() -> reading.readPage(stored));
-                if (pause != null) {
-                    loop.schedule(() -> scrubPage(stored), pause);
+                Long pauseMillis = stored.whileOpen(() -> rowScrub.readPage(stored));
+                if (pauseMillis != null) {
+                    loop.schedule(() -> scrubPage(stored), pauseMillis);
                 }
             });
         }
@@ -92,18 +92,18 @@ public final class DiskWatch {
         // disk.
         boolean isSequenced = operation.commands().stream().anyMatch(command -> command.is(0, Sequenced.RUN));
         return operation.commands().stream()
-                .filter(command -> !Sequenced.opens(command))
+                .filter(command -> !Sequenced.isOpeningCommand(command))
                 .map(Sequenced::unwrap)
                 .filter(command -> isSequenced || isWrite.test(command))
-                .anyMatch(write -> !Removals.include(write) || states.lacksDiskSpace(members, true));
+                .anyMatch(write -> !Removals.isRemoval(write) || states.lacksDiskSpace(members, true));
     }
 
     public void tick() {
-        states.announce(files.isInUse() ? stateWith(files.log()) : DiskStates.State.DAMAGED, peers.now());
+        states.announce(files.isInUse() ? currentDiskState(files.log()) : DiskStates.State.DAMAGED, peers.now());
         if (startObstacle != null && scrub != null) {
-            if (states.of(peers.self()) == DiskStates.State.FULL) {
+            if (states.stateOf(peers.self()) == DiskStates.State.FULL) {
                 startObstacle = "waits for free disk space";
-            } else if (!files.isInUse() || files.log().hasRoom()) {
+            } else if (!files.isInUse() || files.log().hasSpace()) {
                 startObstacle = null;
             }
         }
@@ -118,14 +118,14 @@ public final class DiskWatch {
         return startObstacle;
     }
 
-    private DiskStates.State stateWith(Log log) {
-        FreeSpace left = files.room();
-        IOException logShortage = log.shortage();
+    private DiskStates.State currentDiskState(Log log) {
+        FreeSpace freeSpace = files.currentFreeSpace();
+        IOException logShortage = log.spaceError();
         if (logShortage != null) {
-            log.makeRoom();
+            log.prepareSegments();
         }
-        boolean isFull = left == FreeSpace.NONE || logShortage != null;
-        switch (shortage.note(isFull, peers.now().nanos())) {
+        boolean isFull = freeSpace == FreeSpace.NONE || logShortage != null;
+        switch (shortageLogLimiter.update(isFull, peers.now().nanos())) {
             case NONE -> {}
             case BEGAN, LASTS ->
                 LOG.warn(
@@ -138,16 +138,16 @@ public final class DiskWatch {
         }
         return isFull
                 ? DiskStates.State.FULL
-                : left == FreeSpace.RESERVE ? DiskStates.State.NEARLY_FULL : DiskStates.State.FINE;
+                : freeSpace == FreeSpace.RESERVE ? DiskStates.State.NEARLY_FULL : DiskStates.State.FINE;
     }
 
     /// Records that corrupt rows were found, and returns the pending repair.
     public DamageRepair reportDamage(String damage) {
         if (repair == null) {
             LOG.error("Rows of {} namespaces are corrupt: {}", files.protocolNames(), damage);
-            repair = repairs.get();
+            repair = repairFactory.get();
             if (scrub != null) {
-                scrub.noteFlaw();
+                scrub.recordDamage();
             }
         }
         return repair;
@@ -165,7 +165,7 @@ public final class DiskWatch {
 
     /// Ends the repair after the corrupt files have been moved aside and the shard has opened empty ones.
     public void onFilesReplaced() {
-        Path aside = RowFiles.asideOf(files.disk().path());
+        Path aside = RowFiles.setAsidePath(files.disk().path());
         LOG.warn("The corrupt files were moved to {}; this node fetches their rows from the other replicas", aside);
         repair = null;
         endScrub();

@@ -14,7 +14,7 @@ final class Removals {
 
     private Removals() {}
 
-    static boolean include(Request command) {
+    static boolean isRemoval(Request command) {
         return NAMES.stream().anyMatch(name -> command.is(0, name));
     }
 }

@@ -23,7 +23,7 @@ public final class Arrivals {
     ///
     /// @param bytes an estimate of the bytes that handling the message adds to the log
     /// @param nanos the time at which the message reached this node
-    public record Addressed(NodeId from, GroupId group, Message message, long bytes, long nanos) {
+    public record AddressedMessage(NodeId from, GroupId group, Message message, long bytes, long nanos) {
 
         public boolean isCommand() {
             return message instanceof GroupMessage.Submit;
@@ -32,11 +32,11 @@ public final class Arrivals {
 
     private record Source(NodeId from, GroupId group) {}
 
-    private final ArrayDeque<Addressed> arrived = new ArrayDeque<>();
-    private final LinkedHashMap<Source, ArrayDeque<Addressed>> deferred = new LinkedHashMap<>();
+    private final ArrayDeque<AddressedMessage> arrived = new ArrayDeque<>();
+    private final LinkedHashMap<Source, ArrayDeque<AddressedMessage>> deferred = new LinkedHashMap<>();
 
-    public void add(Addressed next) {
-        arrived.add(next);
+    public void add(AddressedMessage message) {
+        arrived.add(message);
     }
 
     public boolean isEmpty() {
@@ -46,24 +46,24 @@ public final class Arrivals {
     /// Removes and returns the next message, or returns null if no message can be handled now.
     ///
     /// @param acceptsCommands false if the batch has no time left for commands, which are then deferred
-    public @Nullable Addressed poll(boolean acceptsCommands) {
-        for (Addressed next = arrived.poll(); next != null; next = arrived.poll()) {
+    public @Nullable AddressedMessage poll(boolean acceptsCommands) {
+        for (AddressedMessage message = arrived.poll(); message != null; message = arrived.poll()) {
             // While any command is deferred, a new command must queue too, so that it cannot overtake.
-            if (!next.isCommand() || (acceptsCommands && deferred.isEmpty())) {
-                return next;
+            if (!message.isCommand() || (acceptsCommands && deferred.isEmpty())) {
+                return message;
             }
-            deferred.computeIfAbsent(new Source(next.from(), next.group()), _ -> new ArrayDeque<>())
-                    .add(next);
+            deferred.computeIfAbsent(new Source(message.from(), message.group()), _ -> new ArrayDeque<>())
+                    .add(message);
         }
         if (!acceptsCommands || deferred.isEmpty()) {
             return null;
         }
-        Map.Entry<Source, ArrayDeque<Addressed>> first = deferred.pollFirstEntry();
-        Addressed next = first.getValue().remove();
-        if (!first.getValue().isEmpty()) {
+        Map.Entry<Source, ArrayDeque<AddressedMessage>> oldestSource = deferred.pollFirstEntry();
+        AddressedMessage message = oldestSource.getValue().remove();
+        if (!oldestSource.getValue().isEmpty()) {
             // Adding the source again moves it to the end, which makes the order round-robin.
-            deferred.put(first.getKey(), first.getValue());
+            deferred.put(oldestSource.getKey(), oldestSource.getValue());
         }
-        return next;
+        return message;
     }
 }

@@ -35,29 +35,29 @@ final class AuditedReplica {
     }
 
     void serve(NodeId from, AskDigests request) {
-        ReplicaStatus before = standing();
-        if (before.condition() != Condition.WHOLE) {
-            host.send(from, new Digests(request.requestId(), before, List.of(), null));
+        ReplicaStatus initialStatus = status();
+        if (initialStatus.condition() != Condition.WHOLE) {
+            host.send(from, new Digests(request.requestId(), initialStatus, List.of(), null));
             return;
         }
         DetachedPage page = rows.detach(request.after(), PAGE_ROWS);
-        AtomicReference<@Nullable Digests> read = new AtomicReference<>();
+        AtomicReference<@Nullable Digests> result = new AtomicReference<>();
         // The first task reads on a background thread. The second one then replies on the shard's thread.
         files.read(
                 () -> {
                     try {
                         DetachedPage.Content content = page.read();
                         if (content != null) {
-                            read.set(RowSummaries.digests(request.requestId(), before, content.rows(), content.upTo()));
+                            result.set(RowSummaries.digests(request.requestId(), initialStatus, content.rows(), content.upTo()));
                         }
                     } catch (UncheckedIOException damaged) {
-                        read.set(new Digests(request.requestId(), unreadable(before), List.of(), null));
+                        result.set(new Digests(request.requestId(), asUnreadable(initialStatus), List.of(), null));
                         // Rethrow, so that the shard learns of the corruption.
                         throw damaged;
                     }
                 },
                 () -> {
-                    Digests digests = read.get();
+                    Digests digests = result.get();
                     if (digests != null) {
                         host.send(from, digests);
                     }
@@ -66,15 +66,15 @@ final class AuditedReplica {
 
     void serve(NodeId from, AskHeld request) {
         files.read(() -> request.keys().forEach(rows::load), () -> {
-            ReplicaStatus standing = standing();
+            ReplicaStatus status = status();
             Held held;
             try {
-                held = standing.condition() == Condition.WHOLE
+                held = status.condition() == Condition.WHOLE
                         ? RowSummaries.held(
-                                request, standing, rows, host.group().contents(rows))
-                        : new Held(request.requestId(), standing, List.of());
+                                request, status, rows, host.group().contents(rows))
+                        : new Held(request.requestId(), status, List.of());
             } catch (UncheckedIOException damaged) {
-                held = new Held(request.requestId(), unreadable(standing), List.of());
+                held = new Held(request.requestId(), asUnreadable(status), List.of());
             }
             host.send(from, held);
         });
@@ -82,13 +82,13 @@ final class AuditedReplica {
 
     /// Returns the status that this replica reports. A node that knows of corrupt rows reports all its replicas as
     /// unreadable. It may soon discard them, so `DamageRepair` on other nodes must not rely on them.
-    private ReplicaStatus standing() {
+    private ReplicaStatus status() {
         return isDamaged.getAsBoolean()
-                ? unreadable(host.group().standing())
-                : host.group().standing();
+                ? asUnreadable(host.group().status())
+                : host.group().status();
     }
 
-    private static ReplicaStatus unreadable(ReplicaStatus standing) {
-        return new ReplicaStatus(standing.applied(), Condition.UNREADABLE, standing.leader());
+    private static ReplicaStatus asUnreadable(ReplicaStatus status) {
+        return new ReplicaStatus(status.applied(), Condition.UNREADABLE, status.leader());
     }
 }

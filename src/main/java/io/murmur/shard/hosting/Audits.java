@@ -35,7 +35,7 @@ public final class Audits implements Ticking {
     /// The number of groups that one audit examines at the same time.
     private static final int CONCURRENT_GROUPS_MAX = 4;
     /// The time after which an audit reports, even if it is unfinished. Idle HTTP connections are closed after 30 s.
-    private static final int MILLIS_MAX = 25_000;
+    private static final int REPORT_TIMEOUT_MILLIS = 25_000;
 
     /// How long a comparison keeps running after a partial report, while it waits for another call with its ticket.
     private static final int UNCLAIMED_MILLIS = 15_000;
@@ -58,7 +58,7 @@ public final class Audits implements Ticking {
         this.hasLog = hasLog;
         this.peers = peers;
         this.batch = batch;
-        this.dialogues = new DialogueTable(DialogueTable.askerOf(nanos, 0));
+        this.dialogues = new DialogueTable(DialogueTable.requesterOf(nanos, 0));
     }
 
     /// Creates the inquiry for each group of an audit.
@@ -68,62 +68,62 @@ public final class Audits implements Ticking {
     private interface InquiryFactory<R> {
         /// Returns a new inquiry for `group`.
         ///
-        /// @param earlier the reports of the inquiries that have already finished
-        Inquiry<R> at(GroupId group, List<R> earlier);
+        /// @param earlierReports the reports of the inquiries that have already finished
+        Inquiry<R> create(GroupId group, List<R> earlierReports);
     }
 
     /// One audit. It runs an inquiry for each of its groups, a few groups at a time.
     private final class Audit<R> {
 
-        private final ArrayDeque<GroupId> waiting;
+        private final ArrayDeque<GroupId> pendingGroups;
         private final InquiryFactory<R> inquiries;
         private final SortedMap<GroupId, Inquiry<R>> running = new TreeMap<>();
         private final List<R> reports = new ArrayList<>();
         private long deadlineNanos;
         /// The future for the next report. It is null from one report until the next report is requested.
-        private @Nullable CompletableFuture<List<R>> done;
+        private @Nullable CompletableFuture<List<R>> future;
         private boolean hasTicket;
 
         private Audit(Collection<GroupId> groups, InquiryFactory<R> inquiries) {
-            this.waiting = new ArrayDeque<>(groups);
+            this.pendingGroups = new ArrayDeque<>(groups);
             this.inquiries = inquiries;
         }
 
-        private void reportTo(CompletableFuture<List<R>> next, int millis) {
+        private void reportTo(CompletableFuture<List<R>> next, int timeoutMillis) {
             report();
-            done = next;
-            deadlineNanos = peers.now().nanosAfterMillis(millis);
+            future = next;
+            deadlineNanos = peers.now().nanosAfterMillis(timeoutMillis);
         }
 
-        private Outputs<Void> to(GroupId group) {
+        private Outputs<Void> outputsFor(GroupId group) {
             return (node, message, _) -> batch.send(group, node, (GroupMessage) message);
         }
 
         private void receive(GroupId group, NodeId from, ToAuditor answer) {
-            Inquiry<R> asked = running.get(group);
-            if (asked != null) {
-                asked.answered(from, answer, peers.now(), to(group));
+            Inquiry<R> inquiry = running.get(group);
+            if (inquiry != null) {
+                inquiry.onReply(from, answer, peers.now(), outputsFor(group));
             }
         }
 
         private void tick() {
-            running.forEach((group, inquiry) -> inquiry.tick(peers.now(), to(group)));
+            running.forEach((group, inquiry) -> inquiry.tick(peers.now(), outputsFor(group)));
         }
 
         /// Starts inquiries for the waiting groups, and reports when all have finished or the deadline has passed.
         ///
         /// @return whether the audit is over and can be removed
         private boolean advance() {
-            collect();
-            while (running.size() < CONCURRENT_GROUPS_MAX && !waiting.isEmpty()) {
-                GroupId group = waiting.remove();
-                Inquiry<R> next = inquiries.at(group, reports);
+            collectFinished();
+            while (running.size() < CONCURRENT_GROUPS_MAX && !pendingGroups.isEmpty()) {
+                GroupId group = pendingGroups.remove();
+                Inquiry<R> next = inquiries.create(group, reports);
                 running.put(group, next);
-                next.begin(peers.now(), to(group));
-                collect();
+                next.begin(peers.now(), outputsFor(group));
+                collectFinished();
             }
             boolean isLate = peers.now().hasReached(deadlineNanos);
-            if (done == null) {
+            if (future == null) {
                 // No report is requested at the moment. Drop the audit if it stays unclaimed until the deadline.
                 return isLate;
             }
@@ -137,17 +137,17 @@ public final class Audits implements Ticking {
 
         /// Completes the pending future, if there is one, with the results so far.
         private void report() {
-            if (done != null) {
-                List<R> found = new ArrayList<>(reports);
-                running.values().forEach(inquiry -> found.add(inquiry.report()));
-                waiting.forEach(group -> found.add(inquiries.at(group, reports).report()));
+            if (future != null) {
+                List<R> results = new ArrayList<>(reports);
+                running.values().forEach(inquiry -> results.add(inquiry.report()));
+                pendingGroups.forEach(group -> results.add(inquiries.create(group, reports).report()));
                 // Completes on another thread, because the receiver turns the results into a long document.
-                done.completeAsync(() -> found);
-                done = null;
+                future.completeAsync(() -> results);
+                future = null;
             }
         }
 
-        private void collect() {
+        private void collectFinished() {
             running.values().stream().filter(Inquiry::isDone).forEach(inquiry -> reports.add(inquiry.report()));
             running.values().removeIf(Inquiry::isDone);
         }
@@ -160,54 +160,54 @@ public final class Audits implements Ticking {
     ///     running after its time limit. Another call with the same arguments then reports everything found since
     ///     the first call
     public void compare(
-            List<GroupId> groups, boolean comparesRows, long ticket, CompletableFuture<List<ComparedReplicas>> done) {
-        compare(groups, comparesRows, ticket, MILLIS_MAX, done);
+            List<GroupId> groups, boolean comparesRows, long ticket, CompletableFuture<List<ComparedReplicas>> future) {
+        compare(groups, comparesRows, ticket, REPORT_TIMEOUT_MILLIS, future);
     }
 
     /// Compares the replicas of each of the given groups, with a custom time limit.
     ///
-    /// @param millis the time after which the comparison reports, even if it is unfinished
+    /// @param timeoutMillis the time after which the comparison reports, even if it is unfinished
     public void compare(
             List<GroupId> groups,
             boolean comparesRows,
             long ticket,
-            int millis,
-            CompletableFuture<List<ComparedReplicas>> done) {
+            int timeoutMillis,
+            CompletableFuture<List<ComparedReplicas>> future) {
         // Forget the tickets of audits that have ended.
         tickets.values().retainAll(audits);
-        Ticket name = new Ticket(ticket, List.copyOf(groups), comparesRows);
-        Audit<ComparedReplicas> audit = tickets.get(name);
+        Ticket ticketKey = new Ticket(ticket, List.copyOf(groups), comparesRows);
+        Audit<ComparedReplicas> audit = tickets.get(ticketKey);
         if (audit == null) {
-            audit = new Audit<>(groups, (group, earlier) -> comparison(group, comparesRows, earlier));
+            audit = new Audit<>(groups, (group, earlierReports) -> newComparison(group, comparesRows, earlierReports));
         }
         if (ticket != 0) {
             audit.hasTicket = true;
-            tickets.put(name, audit);
+            tickets.put(ticketKey, audit);
         }
         // A resumed audit is added again by `begin`, and must not count twice against the limit.
         audits.remove(audit);
-        begin(audit, millis, done);
+        begin(audit, timeoutMillis, future);
     }
 
-    private ReplicaComparison comparison(GroupId group, boolean comparesRows, List<ComparedReplicas> earlier) {
+    private ReplicaComparison newComparison(GroupId group, boolean comparesRows, List<ComparedReplicas> earlierReports) {
         List<NodeId> replicas = replicasOf(group);
         Set<NodeId> skipped = unreachableAmong(replicas);
         // Skip the nodes that did not reply for an earlier group, so that the audit waits for each of them only once.
-        earlier.forEach(report -> skipped.addAll(report.silent()));
+        earlierReports.forEach(report -> skipped.addAll(report.silentReplicas()));
         return new ReplicaComparison(group, hasLog.test(group), replicas, comparesRows, skipped, dialogues.open());
     }
 
     /// Asks each replica of a group what it stores for `key`.
     ///
     /// @param isLocal whether to ask only this node's replica, which then replies even if the group has no leader
-    public void explain(GroupId group, Key key, boolean isLocal, CompletableFuture<List<ShownKey>> done) {
+    public void explain(GroupId group, Key key, boolean isLocal, CompletableFuture<List<ShownKey>> future) {
         List<NodeId> replicas = replicasOf(group);
         Set<NodeId> skipped = isLocal ? new TreeSet<>(replicas) : unreachableAmong(replicas);
         skipped.remove(peers.self());
         boolean needsLeader = hasLog.test(group) && !isLocal;
         InquiryFactory<ShownKey> inquiry =
                 (_, _) -> new KeyInquiry(group, needsLeader, key, replicas, skipped, dialogues.open());
-        begin(new Audit<>(List.of(group), inquiry), MILLIS_MAX, done);
+        begin(new Audit<>(List.of(group), inquiry), REPORT_TIMEOUT_MILLIS, future);
     }
 
     /// Returns the nodes to ask about a group. The group may have been dropped while it was queued. In that case this
@@ -223,10 +223,10 @@ public final class Audits implements Ticking {
         return skipped;
     }
 
-    private <R> void begin(Audit<R> audit, int millis, CompletableFuture<List<R>> done) {
-        audit.reportTo(done, millis);
+    private <R> void begin(Audit<R> audit, int timeoutMillis, CompletableFuture<List<R>> future) {
+        audit.reportTo(future, timeoutMillis);
         if (audits.size() >= AUDITS_MAX) {
-            done.completeExceptionally(new RejectedExecutionException(
+            future.completeExceptionally(new RejectedExecutionException(
                     "this node is already serving " + AUDITS_MAX + " requests of this kind; try again later"));
         } else if (!audit.advance()) {
             audits.add(audit);

@@ -23,7 +23,7 @@ public final class Batch {
 
     /// The time that a batch may spend on commands. After that, the thread reads its sockets before it runs another
     /// command.
-    private static final long WORK_NANOS = 20_000_000;
+    private static final long WORK_BUDGET_NANOS = 20_000_000;
 
     public final Arrivals arrived = new Arrivals();
 
@@ -42,12 +42,12 @@ public final class Batch {
     /// The estimated size that the record will have when all groups have ended their batches.
     private long expectedBytes;
 
-    private long dueNanos;
+    private long workDeadlineNanos;
 
     // These fields are used for latency tracing.
-    private Arrivals.@Nullable Addressed currentMessage;
+    private Arrivals.@Nullable AddressedMessage currentMessage;
     private long workEndedNanos;
-    private long lastWorkNanos;
+    private long lastWorkDurationNanos;
     private long lastSyncNanos;
     private boolean isBusy;
 
@@ -65,7 +65,7 @@ public final class Batch {
     void send(GroupId group, NodeId to, GroupMessage message) {
         if (to.equals(self)) {
             arrived.add(
-                    new Arrivals.Addressed(to, group, message, 0, thread.now().nanos()));
+                    new Arrivals.AddressedMessage(to, group, message, 0, thread.now().nanos()));
         } else {
             outgoing.add(to, group, message);
         }
@@ -75,7 +75,7 @@ public final class Batch {
     /// acceptor replies to its own node after a sync, when the cached time of the batch is outdated.
     void send(GroupId group, NodeId to, Message message, GroupProtocol protocol) {
         if (to.equals(self)) {
-            arrived.add(new Arrivals.Addressed(to, group, message, 0, thread.nanos()));
+            arrived.add(new Arrivals.AddressedMessage(to, group, message, 0, thread.nanos()));
         } else {
             outgoing.add(to, group, message, protocol);
         }
@@ -83,7 +83,7 @@ public final class Batch {
 
     /// Sends the queued messages, in one frame for each destination node.
     public void sendAll() {
-        departure.leave(thread.nanos());
+        departure.markSent(thread.nanos());
         departure = new Departure();
         outgoing.sendAll();
     }
@@ -132,14 +132,14 @@ public final class Batch {
 
     /// Starts the time budget for the commands of this batch.
     public void beginWork() {
-        dueNanos = thread.now().nanos() + WORK_NANOS;
+        workDeadlineNanos = thread.now().nanos() + WORK_BUDGET_NANOS;
     }
 
     /// Records that all messages of this batch have been handled.
     public void endWork() {
         workEndedNanos = thread.nanos();
         // The deadline minus the budget is the time at which the work began.
-        lastWorkNanos = workEndedNanos - (dueNanos - WORK_NANOS);
+        lastWorkDurationNanos = workEndedNanos - (workDeadlineNanos - WORK_BUDGET_NANOS);
     }
 
     /// Records how long the sync of the log blocked the thread.
@@ -164,13 +164,13 @@ public final class Batch {
     public long frameArrivedNanos() {
         long nanos = thread.nanos();
         if (isBusy) {
-            return workEndedNanos - lastWorkNanos;
+            return workEndedNanos - lastWorkDurationNanos;
         }
-        return nanos - workEndedNanos < WORK_NANOS ? nanos - lastWorkNanos : nanos;
+        return nanos - workEndedNanos < WORK_BUDGET_NANOS ? nanos - lastWorkDurationNanos : nanos;
     }
 
     /// Sets the message that is being handled, or null between messages.
-    public void setCurrentMessage(Arrivals.@Nullable Addressed message) {
+    public void setCurrentMessage(Arrivals.@Nullable AddressedMessage message) {
         currentMessage = message;
     }
 
@@ -182,12 +182,12 @@ public final class Batch {
 
     /// Returns whether the commands of this batch have used up their time budget.
     public boolean isOverTimeBudget() {
-        return thread.nanos() - dueNanos > 0;
+        return thread.nanos() - workDeadlineNanos > 0;
     }
 
     /// Returns whether a command that has waited for the disk may run in this batch. Such commands get a second time
     /// budget of the same length as the budget of new commands.
     boolean hasCapacity() {
-        return hasRecordSpace() && thread.nanos() - dueNanos < WORK_NANOS;
+        return hasRecordSpace() && thread.nanos() - workDeadlineNanos < WORK_BUDGET_NANOS;
     }
 }

@@ -57,13 +57,13 @@ public final class CalledGroup implements CallerStep, Ticking {
         caller.submit(call, timeoutMillis, this);
     }
 
-    void follow(List<NodeId> next) {
-        voters = next;
-        caller.follow(next, this);
+    void updateVoters(List<NodeId> newVoters) {
+        voters = newVoters;
+        caller.updateVoters(newVoters, this);
     }
 
     void drop() {
-        caller.drop();
+        caller.onGroupDropped();
     }
 
     void receive(NodeId from, GroupMessage.ToCaller answer) {
@@ -112,12 +112,12 @@ public final class CalledGroup implements CallerStep, Ticking {
 
     @Override
     public void answer(long id, Reply reply, Served served) {
-        clients.answered(id, reply, served);
+        clients.onReply(id, reply, served);
     }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
-        clients.gaveUp(id, mayHaveRun);
+        clients.onNoReply(id, mayHaveRun);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class Checkpointer {
 
     /// The longest time between two flushes. Even a few rows are flushed after this time, because a restart must
     /// replay the log from the last flush.
-    private static final int FLUSH_MILLIS = 60_000;
+    private static final int FLUSH_INTERVAL_MILLIS = 60_000;
 
     /// A checkpoint begins when the log has grown by this number of bytes per group, within the two limits below.
     /// Rare checkpoints keep rows in memory, where every garbage collection copies them. Frequent checkpoints write
@@ -33,9 +33,9 @@ final class Checkpointer {
 
     /// A flush in progress, and the part of the log that can be released when it ends.
     ///
-    /// @param needed the first log record that is still needed after the flush
+    /// @param firstNeededRecord the first log record that is still needed after the flush
     /// @param replayedBytes the number of bytes that a restart no longer has to replay after the flush
-    private record Flush(long needed, long replayedBytes) {}
+    private record Flush(long firstNeededRecord, long replayedBytes) {}
 
     private final ShardThread thread;
     private final ShardFiles files;
@@ -55,7 +55,7 @@ final class Checkpointer {
     /// The number of log bytes that a restart would read into memory. This needs a limit of its own, because a few
     /// rows that change constantly never fill RocksDB's write buffer.
     private long replayedBytes;
-    private long flushNanos;
+    private long nextFlushNanos;
 
     /// The last log record at the time of the previous flush.
     private long flushedRecord;
@@ -71,17 +71,17 @@ final class Checkpointer {
         this.stored = files.stored();
         this.log = files.log();
         this.dirtyBytesMax = files.settings().dirtyBytesMax();
-        this.flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
+        this.nextFlushNanos = thread.now().nanosAfterMillis(FLUSH_INTERVAL_MILLIS);
     }
 
     /// Records that rows of about this size are going to change.
-    void noteChanged(long bytes) {
+    void addChangedBytes(long bytes) {
         dirtyBytes += bytes;
     }
 
     /// Records that a record of this size is being appended to the log. Its bytes also count as changed rows.
-    void noteLogged(long bytes) {
-        noteChanged(bytes);
+    void addLoggedBytes(long bytes) {
+        addChangedBytes(bytes);
         loggedBytes += bytes;
         replayedBytes += bytes;
     }
@@ -106,7 +106,7 @@ final class Checkpointer {
     void begin() {
         // Wait for the next call if some changes are not in the log yet, unless the log needs this checkpoint to free
         // space.
-        boolean isEarly = batch.hasRecord() && log.hasRoom();
+        boolean isEarly = batch.hasRecord() && log.hasSpace();
         if (isRunning || isEarly || !files.uses(stored)) {
             return;
         }
@@ -116,15 +116,15 @@ final class Checkpointer {
         if (!hasChanges && !isUnflushed) {
             return;
         }
-        FreeSpace room = files.room();
+        FreeSpace freeSpace = files.currentFreeSpace();
         // When disk space is low, the log must reuse its files instead of growing.
         boolean isFlushDue = included.stream().anyMatch(host -> host.group().needsFlush())
-                || thread.now().hasReached(flushNanos)
+                || thread.now().hasReached(nextFlushNanos)
                 || replayedBytes > 2 * dirtyBytesMax
-                || room != FreeSpace.ENOUGH
-                || log.shortage() != null;
+                || freeSpace != FreeSpace.ENOUGH
+                || log.spaceError() != null;
         // A flush that runs out of disk space would stop the node.
-        if (room != FreeSpace.NONE && (hasChanges || isFlushDue)) {
+        if (freeSpace != FreeSpace.NONE && (hasChanges || isFlushDue)) {
             write(included, isFlushDue);
         }
     }
@@ -132,8 +132,8 @@ final class Checkpointer {
     private void write(List<GroupHost> included, boolean isFlushDue) {
         isRunning = true;
         long bytes = dirtyBytes;
-        long last = log.last();
-        Invariant.check(files.progress().isSynced(last), "a checkpoint must not be ahead of the synced log");
+        long lastRecord = log.lastRecord();
+        Invariant.check(files.progress().isSynced(lastRecord), "a checkpoint must not be ahead of the synced log");
         List<StoredRows.Changes> changes = new ArrayList<>();
         included.forEach(host -> changes.add(host.beginCheckpoint()));
         if (files.decisions().needsCheckpoint()) {
@@ -142,73 +142,73 @@ final class Checkpointer {
         }
         background.execute(() -> {
             try {
-                stored.write(changes, last);
-                boolean flushes = isFlushDue || stored.isFull();
+                stored.write(changes, lastRecord);
+                boolean startsFlush = isFlushDue || stored.isFlushDue();
                 // A second full write buffer waits for the flush of the first one. This limits the memory of the
                 // buffers.
-                if (isFlushDue || (flushes && stored.isFlushing())) {
+                if (isFlushDue || (startsFlush && stored.isFlushing())) {
                     stored.flush();
-                } else if (flushes) {
+                } else if (startsFlush) {
                     // Flush without waiting, so that checkpoints continue. Rows that waited for the flush would move
                     // to the old generation of the heap.
                     stored.beginFlush();
                 }
                 boolean isFlushing = stored.isFlushing();
-                end(() -> onWritten(included, bytes, last, flushes, isFlushing));
-            } catch (IOException failed) {
-                end(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
+                finishOnShardThread(() -> onWritten(included, bytes, lastRecord, startsFlush, isFlushing));
+            } catch (IOException failure) {
+                finishOnShardThread(() -> thread.interrupted(String.valueOf(failure.getMessage()), failure));
             }
         });
     }
 
-    private void end(Runnable then) {
+    private void finishOnShardThread(Runnable action) {
         thread.runLater(() -> {
             isRunning = false;
             if (files.uses(stored)) {
-                then.run();
+                action.run();
             }
         });
     }
 
     /// Completes a checkpoint whose rows have been written, and releases the log if a flush has ended.
     ///
-    /// @param last the last log record at the time when the checkpoint began
-    /// @param flushes whether a flush has begun that includes this checkpoint
+    /// @param lastRecord the last log record at the time when the checkpoint began
+    /// @param startsFlush whether a flush has begun that includes this checkpoint
     /// @param isFlushing whether that flush, or an earlier one, is still running
-    private void onWritten(List<GroupHost> included, long bytes, long last, boolean flushes, boolean isFlushing) {
-        isUnflushed = !flushes || isFlushing;
+    private void onWritten(List<GroupHost> included, long bytes, long lastRecord, boolean startsFlush, boolean isFlushing) {
+        isUnflushed = !startsFlush || isFlushing;
         Invariant.check(bytes <= dirtyBytes, "a checkpoint cannot write more than has changed");
         dirtyBytes -= bytes;
         included.forEach(GroupHost::endCheckpoint);
-        if (flushes) {
-            flush = new Flush(firstNeeded(last), replayedBytes - dirtyBytes);
+        if (startsFlush) {
+            flush = new Flush(firstNeeded(lastRecord), replayedBytes - dirtyBytes);
         }
-        boolean waits = isFlushing && files.settings().safeguards().has(Safeguard.RELEASE_AFTER_FLUSH);
-        if (flush != null && !waits) {
-            flushNanos = thread.now().nanosAfterMillis(FLUSH_MILLIS);
+        boolean mustWaitForFlush = isFlushing && files.settings().safeguards().has(Safeguard.RELEASE_AFTER_FLUSH);
+        if (flush != null && !mustWaitForFlush) {
+            nextFlushNanos = thread.now().nanosAfterMillis(FLUSH_INTERVAL_MILLIS);
             replayedBytes -= flush.replayedBytes();
-            log.release(flush.needed());
+            log.release(flush.firstNeededRecord());
             flush = null;
         }
     }
 
-    /// Returns the first log record that any group still needs once the checkpoint at record `last` is on disk.
+    /// Returns the first log record that any group still needs once the checkpoint at record `lastRecord` is on disk.
     ///
     /// A group without a leader or a majority cannot commit its last entries. Those entries would keep the shared
     /// log from being released for all groups, so this method has them written again at the end of the log.
-    private long firstNeeded(long last) {
-        long needed = last + 1;
+    private long firstNeeded(long lastRecord) {
+        long firstNeededRecord = lastRecord + 1;
         // A record is stale if it precedes both the previous flush and the current log segment.
-        long stale = Math.min(flushedRecord + 1, log.firstOfSegment());
-        boolean rewrites = files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
+        long staleBeforeRecord = Math.min(flushedRecord + 1, log.firstRecordOfSegment());
+        boolean mayRewrite = files.settings().safeguards().has(Safeguard.RELEASE_IDLE_LOG);
         for (GroupHost host : owner.hosted()) {
-            long first = host.group().neededFrom(last);
-            needed = Math.min(needed, first);
-            if (first < stale && rewrites && files.mayWrite()) {
+            long firstOfGroup = host.group().firstNeededRecord(lastRecord);
+            firstNeededRecord = Math.min(firstNeededRecord, firstOfGroup);
+            if (firstOfGroup < staleBeforeRecord && mayRewrite && files.mayWrite()) {
                 host.touch().rewrite(log.recordBytesMax() / 2);
             }
         }
-        flushedRecord = last;
-        return needed;
+        flushedRecord = lastRecord;
+        return firstNeededRecord;
     }
 }

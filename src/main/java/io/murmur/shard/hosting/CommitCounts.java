@@ -19,18 +19,18 @@ public final class CommitCounts implements CommitMeter {
         counts.computeIfAbsent(event, _ -> new LongAdder()).increment();
     }
 
-    public long of(Event event) {
+    public long countOf(Event event) {
         LongAdder count = counts.get(event);
         return count == null ? 0 : count.sum();
     }
 
-    /// Returns the blocked transactions that were last passed to [#show].
+    /// Returns the blocked transactions that were last passed to [#publishBlocked].
     public List<BlockedTransaction> blocked() {
         return blocked;
     }
 
     @Override
-    public void show(List<BlockedTransaction> current) {
-        blocked = List.copyOf(current);
+    public void publishBlocked(List<BlockedTransaction> transactions) {
+        blocked = List.copyOf(transactions);
     }
 }

@@ -29,7 +29,7 @@ public final class GroupHost {
 
     /// The parts of the shard that all its replicas share.
     ///
-    /// @param copying limits the rate at which snapshots are copied to this node
+    /// @param copyBudget limits the rate at which snapshots are copied to this node
     public record Shared(
             ShardThread thread,
             Peers peers,
@@ -37,7 +37,7 @@ public final class GroupHost {
             ShardFiles files,
             ShardContext context,
             Engine engine,
-            Budget copying,
+            Budget copyBudget,
             SplittableRandom random) {}
 
     private final GroupId id;
@@ -79,8 +79,8 @@ public final class GroupHost {
         return shared.engine();
     }
 
-    public CommandEnvironment surroundings() {
-        return shared.context().surroundingsOf(id);
+    public CommandEnvironment environment() {
+        return shared.context().environmentOf(id);
     }
 
     /// Returns a new source of random numbers.
@@ -113,8 +113,8 @@ public final class GroupHost {
 
     /// Queues a message. It is sent when the batch ends, before the log is synced.
     public void send(NodeId to, Message message) {
-        if (message instanceof GroupMessage common) {
-            shared.batch().send(id, to, common);
+        if (message instanceof GroupMessage groupMessage) {
+            shared.batch().send(id, to, groupMessage);
         } else {
             shared.batch().send(id, to, message, protocol);
         }
@@ -133,16 +133,16 @@ public final class GroupHost {
 
     /// Returns the number of the log record that will contain the data that is written now.
     public long nextRecord() {
-        return shared.files().log().last() + 1;
+        return shared.files().log().lastRecord() + 1;
     }
 
     /// Announces that the replica will write about this number of additional bytes when its batch ends.
-    public void grew(long bytes) {
+    public void expectBytes(long bytes) {
         shared.batch().expectBytes(bytes);
     }
 
     /// Returns whether a command that has waited for the disk may run in this batch.
-    public boolean hasRoom() {
+    public boolean hasBatchCapacity() {
         return shared.batch().hasCapacity();
     }
 
@@ -164,14 +164,14 @@ public final class GroupHost {
 
     /// Reads rows from disk on a background thread.
     ///
-    /// @param then runs in a batch of this replica when the rows are in memory
-    public void load(WantedRows wanted, Runnable then) {
+    /// @param onLoaded runs in a batch of this replica when the rows are in memory
+    public void load(WantedRows wanted, Runnable onLoaded) {
         if (loading.add(wanted)) {
-            RecentRows.BackgroundRead reading = rows.read(wanted);
-            shared.files().read(reading, () -> {
+            RecentRows.BackgroundRead backgroundRead = rows.read(wanted);
+            shared.files().read(backgroundRead, () -> {
                 loading.remove(wanted);
-                rows.loaded(reading);
-                then.run();
+                rows.onLoaded(backgroundRead);
+                onLoaded.run();
                 touch();
             });
         }
@@ -194,12 +194,12 @@ public final class GroupHost {
 
     /// Returns whether the rate limit allows another page of a snapshot.
     public boolean mayCopy() {
-        return shared.copying().mayProceed(shared.thread().now());
+        return shared.copyBudget().mayProceed(shared.thread().now());
     }
 
     /// Counts a received page of a snapshot against the rate limit.
-    public void copied(long bytes) {
-        shared.copying().spend(bytes);
+    public void recordCopiedBytes(long bytes) {
+        shared.copyBudget().spend(bytes);
     }
 
     // Methods for the shard.

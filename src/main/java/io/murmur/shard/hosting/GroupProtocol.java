@@ -41,13 +41,13 @@ public interface GroupProtocol {
     ///
     /// @param isVoter whether the replica may vote at once. This is true if the group is as new as the replica,
     ///     because the replica then cannot have forgotten anything
-    StoredRows.State blank(boolean isVoter);
+    StoredRows.State blankCheckpoint(boolean isVoter);
 
     /// Restores a replica from its checkpoint. May be called from any thread.
     StoredGroup restore(BytesReader checkpoint, ShardSettings settings);
 
     /// Creates the object that sends the commands of this node's clients to the replicas of a group.
-    default Requester requester(Caller self, List<NodeId> voters, CallerSettings settings) {
+    default Requester createRequester(Caller self, List<NodeId> voters, CallerSettings settings) {
         return new GroupCaller(self, voters, settings);
     }
 

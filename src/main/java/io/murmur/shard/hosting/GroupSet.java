@@ -31,10 +31,10 @@ public final class GroupSet {
     }
 
     /// Empties the set, and returns the groups that it contained.
-    public List<GroupHost> clear() {
-        List<GroupHost> taken = groups;
-        groups = new ArrayList<>(2 * taken.size());
+    public List<GroupHost> drain() {
+        List<GroupHost> removedGroups = groups;
+        groups = new ArrayList<>(2 * removedGroups.size());
         numbers.clear();
-        return taken;
+        return removedGroups;
     }
 }

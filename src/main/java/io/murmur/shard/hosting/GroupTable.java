@@ -50,10 +50,10 @@ public final class GroupTable {
     private final Map<GroupId, CalledGroup> called = new LinkedHashMap<>();
 
     /// For each moving group in which this node has caught up, the epoch in which it caught up.
-    private final Map<GroupId, Long> caughtUp = new ConcurrentHashMap<>();
+    private final Map<GroupId, Long> caughtUpEpochs = new ConcurrentHashMap<>();
 
     /// Notifies a replica of the last recovery. It is kept so that replicas that are created later are notified too.
-    private Consumer<HostedGroup> recovery = _ -> {};
+    private Consumer<HostedGroup> recoveryNotification = _ -> {};
 
     /// The callers, the audits and the transaction coordinator, for as long as they need ticks.
     private final Set<Ticking> ticking = new LinkedHashSet<>();
@@ -99,22 +99,22 @@ public final class GroupTable {
     /// Starts the replicas that were found on disk. It skips any group that was dropped while the files were being
     /// opened.
     public void startStoredReplicas() {
-        SortedMap<GroupId, StoredGroup> found = shared.files().takeStoredGroups();
-        found.keySet().retainAll(peers.groups());
-        found.forEach(this::start);
+        SortedMap<GroupId, StoredGroup> storedGroups = shared.files().takeStoredGroups();
+        storedGroups.keySet().retainAll(peers.groups());
+        storedGroups.forEach(this::start);
     }
 
     /// Starts a new replica whose blank checkpoint is on disk.
-    public void startBlank(GroupId group, StoredRows.State blank) {
+    public void startBlank(GroupId group, StoredRows.State blankState) {
         // The cache may still hold rows of an earlier replica of this group.
         shared.files().cache().clear();
-        start(group, protocols.restore(group, blank, shared.files().settings())).touch();
+        start(group, protocols.restore(group, blankState, shared.files().settings())).touch();
     }
 
     private GroupHost start(GroupId group, StoredGroup stored) {
         Invariant.check(!hosted.containsKey(group), "a node must have only one replica of a group");
         GroupHost host = new GroupHost(group, protocols.of(group), stored, shared);
-        recovery.accept(host.group());
+        recoveryNotification.accept(host.group());
         hosted.put(group, host);
         return host;
     }
@@ -122,7 +122,7 @@ public final class GroupTable {
     /// Drops all replicas from memory. For the other nodes, the effect is the same as if this process had exited.
     public void stopReplicas() {
         hosted.clear();
-        active.clear();
+        active.drain();
         ticking.clear();
         ticking.addAll(called.values());
         ticking.add(audits);
@@ -136,12 +136,12 @@ public final class GroupTable {
     ///
     /// @param hasLostData whether the node may once have had replicas that its files do not mention. New replicas
     ///     then start as learners
-    public void follow(SortedMap<GroupId, Replicas> next, boolean hasLostData) {
-        SortedMap<GroupId, Replicas> before = peers.replicas();
-        peers.follow(next);
-        before.keySet().stream().filter(group -> !next.containsKey(group)).forEach(this::drop);
-        next.forEach((group, replicas) -> {
-            if (!replicas.equals(before.get(group))) {
+    public void updatePartitionMap(SortedMap<GroupId, Replicas> replicasByGroup, boolean hasLostData) {
+        SortedMap<GroupId, Replicas> previous = peers.replicas();
+        peers.updatePartitionMap(replicasByGroup);
+        previous.keySet().stream().filter(group -> !replicasByGroup.containsKey(group)).forEach(this::drop);
+        replicasByGroup.forEach((group, replicas) -> {
+            if (!replicas.equals(previous.get(group))) {
                 updateCaller(group, replicas);
                 updateReplica(group, replicas, hasLostData);
             }
@@ -149,30 +149,30 @@ public final class GroupTable {
     }
 
     private void updateCaller(GroupId group, Replicas replicas) {
-        CalledGroup known = called.get(group);
-        if (known == null) {
-            Requester fresh = protocols
+        CalledGroup existing = called.get(group);
+        if (existing == null) {
+            Requester requester = protocols
                     .of(group)
-                    .requester(
+                    .createRequester(
                             caller, replicas.voters(), shared.files().settings().caller());
             called.put(
                     group,
                     new CalledGroup(
-                            group, replicas.voters(), fresh, peers, shared.batch(), replies, dependencies.context()));
+                            group, replicas.voters(), requester, peers, shared.batch(), replies, dependencies.context()));
         } else {
-            known.follow(replicas.voters());
+            existing.updateVoters(replicas.voters());
         }
     }
 
     /// Creates, updates or drops this node's replica of a group, as `replicas` requires.
     public void updateReplica(GroupId group, Replicas replicas, boolean hasLostData) {
         GroupHost host = hosted.get(group);
-        if (!replicas.has(dependencies.self())) {
+        if (!replicas.includes(dependencies.self())) {
             dropReplica(group);
         } else if (host == null) {
             shared.files().hosting().add(group, protocols.blank(group, dependencies.self(), replicas, !hasLostData));
         } else {
-            host.touch().follow(replicas);
+            host.touch().updateReplicas(replicas);
         }
     }
 
@@ -180,7 +180,7 @@ public final class GroupTable {
     private void drop(GroupId group) {
         dropReplica(group);
         Objects.requireNonNull(called.remove(group)).drop();
-        caughtUp.remove(group);
+        caughtUpEpochs.remove(group);
     }
 
     private void dropReplica(GroupId group) {
@@ -196,18 +196,18 @@ public final class GroupTable {
     public void catchUp(GroupId group) {
         GroupHost host = hosted.get(group);
         if (host != null && peers.takesPart() && host.touch().hasCaughtUp()) {
-            caughtUp.put(group, peers.replicasOf(group).epoch());
+            caughtUpEpochs.put(group, peers.replicasOf(group).epoch());
         }
     }
 
     /// Returns whether [#catchUp] has found the replica ready in the given epoch. May be called from any thread.
     public boolean hasCaughtUp(GroupId group, long epoch) {
-        return Long.valueOf(epoch).equals(caughtUp.get(group));
+        return Long.valueOf(epoch).equals(caughtUpEpochs.get(group));
     }
 
     /// Notifies all replicas of a recovery, including replicas that are created later.
-    public void followRecovery(Consumer<HostedGroup> notification) {
-        recovery = notification;
+    public void notifyRecovery(Consumer<HostedGroup> notification) {
+        recoveryNotification = notification;
         hosted.values().forEach(host -> notification.accept(host.touch()));
     }
 
@@ -222,7 +222,7 @@ public final class GroupTable {
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
         CalledGroup target = called.get(group);
         if (target == null) {
-            replies.gaveUp(request.id(), false);
+            replies.onNoReply(request.id(), false);
         } else {
             target.call(request, timeoutMillis);
             keepTicking(target);
@@ -230,22 +230,22 @@ public final class GroupTable {
     }
 
     /// Delivers a message to the caller, the audits, the transaction coordinator or the replica that it is meant for.
-    public void deliver(Arrivals.Addressed one) {
-        switch (one.message()) {
+    public void deliver(Arrivals.AddressedMessage item) {
+        switch (item.message()) {
             case GroupMessage.ToCaller reply -> {
-                CalledGroup calledGroup = called.get(one.group());
+                CalledGroup calledGroup = called.get(item.group());
                 if (calledGroup != null) {
-                    calledGroup.receive(one.from(), reply);
+                    calledGroup.receive(item.from(), reply);
                 }
             }
-            case GroupMessage.ToAuditor reply -> audits.receive(one.group(), one.from(), reply);
+            case GroupMessage.ToAuditor reply -> audits.receive(item.group(), item.from(), reply);
             case GroupMessage.InDoubt doubt -> transactions.touch().receive(doubt);
             case Message other -> {
-                GroupHost host = hosted.get(one.group());
+                GroupHost host = hosted.get(item.group());
                 if (host != null) {
-                    deliver(host, one.from(), other);
+                    deliver(host, item.from(), other);
                 } else if (other instanceof GroupMessage.Submit submit) {
-                    shared.batch().send(one.group(), one.from(), GroupReplica.notHere(submit));
+                    shared.batch().send(item.group(), item.from(), GroupReplica.declineAsNonReplica(submit));
                 }
             }
         }
@@ -254,8 +254,8 @@ public final class GroupTable {
     private void deliver(GroupHost host, NodeId from, Message message) {
         HostedGroup replica = host.touch();
         switch (message) {
-            case GroupMessage.AskDigests ask -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, ask);
-            case GroupMessage.AskHeld ask -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, ask);
+            case GroupMessage.AskDigests request -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, request);
+            case GroupMessage.AskHeld request -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, request);
             case Message other -> replica.receive(from, other);
         }
     }
@@ -307,19 +307,19 @@ public final class GroupTable {
     private void tick() {
         isTickDue = false;
         if (++ticks % REPLICA_TICKS == 0 && peers.takesPart()) {
-            for (GroupHost host : active.clear()) {
+            for (GroupHost host : active.drain()) {
                 if (host.group().needsTicks()) {
                     // `touch` leads to `endBatch`, which marks the replica as active again.
                     host.touch().tick();
                 }
             }
         }
-        List<Ticking> due = List.copyOf(ticking);
+        List<Ticking> dueForTick = List.copyOf(ticking);
         ticking.clear();
-        for (Ticking one : due) {
-            one.tick();
-            if (one.needsTicks()) {
-                ticking.add(one);
+        for (Ticking item : dueForTick) {
+            item.tick();
+            if (item.needsTicks()) {
+                ticking.add(item);
             }
         }
     }

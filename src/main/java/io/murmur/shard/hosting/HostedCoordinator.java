@@ -74,12 +74,12 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
     ///
     /// @return whether any replies were queued
     public boolean deliverReplies() {
-        boolean hadAny = !replies.isEmpty();
+        boolean hadReplies = !replies.isEmpty();
         for (Runnable reply = replies.poll(); reply != null; reply = replies.poll()) {
             groups.keepTicking(this);
             reply.run();
         }
-        return hadAny;
+        return hadReplies;
     }
 
     @Override
@@ -95,13 +95,13 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
     // Replies to the coordinator's own requests, passed on by the ReplyRouter.
 
     @Override
-    public void answered(long id, Reply reply, Served served) {
-        replies.add(() -> coordinator.answered(id, reply, served));
+    public void onReply(long id, Reply reply, Served served) {
+        replies.add(() -> coordinator.onReply(id, reply, served));
     }
 
     @Override
-    public void gaveUp(long id, boolean mayHaveRun) {
-        replies.add(() -> coordinator.gaveUp(id, mayHaveRun));
+    public void onNoReply(long id, boolean mayHaveRun) {
+        replies.add(() -> coordinator.onNoReply(id, mayHaveRun));
     }
 
     @Override
@@ -113,12 +113,12 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
 
     @Override
     public void answer(long id, Reply reply, Served served) {
-        dependencies.clients().answered(id, reply, served);
+        dependencies.clients().onReply(id, reply, served);
     }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
-        dependencies.clients().gaveUp(id, mayHaveRun);
+        dependencies.clients().onNoReply(id, mayHaveRun);
     }
 
     @Override
@@ -149,8 +149,8 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
     }
 
     @Override
-    public CommandEnvironment surroundingsOf(GroupId group) {
-        return shared.context().surroundingsOf(group);
+    public CommandEnvironment environmentOf(GroupId group) {
+        return shared.context().environmentOf(group);
     }
 
     @Override

@@ -54,7 +54,7 @@ public interface HostedGroup {
     /// Returns the first log record that the replica still needs once its last checkpoint is on disk.
     ///
     /// @param synced the last log record that is on disk
-    long neededFrom(long synced);
+    long firstNeededRecord(long synced);
 
     /// Appends the log entries that the replica still needs to the log again, so that their old records can be
     /// released. Does nothing if the entries are larger than `bytesMax`.
@@ -63,7 +63,7 @@ public interface HostedGroup {
     // Moves and recovery.
 
     /// Applies a new partition map in which this node still has a replica of the group.
-    void follow(Replicas replicas);
+    void updateReplicas(Replicas replicas);
 
     /// Notifies the replica that the partition map has removed it from this node. The replica must abandon any work
     /// in progress.
@@ -83,9 +83,9 @@ public interface HostedGroup {
     /// majority is reachable, until the replica is up to date.
     ///
     /// @param ticks a counter that grows by one between two such calls
-    /// @param stalled the result of the previous call
+    /// @param stalledTicks the result of the previous call
     /// @return the number of consecutive calls for which the group has been unable to serve
-    int catchUp(Replicas replicas, long ticks, int stalled);
+    int catchUp(Replicas replicas, long ticks, int stalledTicks);
 
     /// Returns whether the replica was restored from a backup and is the only replica of its group.
     boolean isSoleAndRestored(Replicas replicas);
@@ -101,11 +101,11 @@ public interface HostedGroup {
 
     /// Returns the replica's log position, condition and leader, which an audit compares with those of other
     /// replicas.
-    GroupMessage.ReplicaStatus standing();
+    GroupMessage.ReplicaStatus status();
 
     /// Returns the decoder that a report uses to read the replica's rows.
     default RowSummaries.Contents contents(Rows rows) {
-        return RowSummaries.plain(rows);
+        return RowSummaries.plainContents(rows);
     }
 
     boolean isLeader();

@@ -36,11 +36,11 @@ final class Hosting {
     }
 
     /// Schedules the creation of a replica that the shard does not have.
-    void add(GroupId group, StoredRows.State blank) {
+    void add(GroupId group, StoredRows.State blankState) {
         // A pending change overrides one that is being written.
         boolean isScheduled = pending.containsKey(group) ? pending.get(group) != null : writing.get(group) != null;
         if (!isScheduled) {
-            pending.put(group, blank);
+            pending.put(group, blankState);
         }
     }
 
@@ -56,7 +56,7 @@ final class Hosting {
     /// Starts writing the pending changes, if there are any. Must be called only when all records that the replicas
     /// have written are in the log.
     void write(StoredRows stored, long nextRecord) {
-        if (pending.isEmpty() || !writing.isEmpty() || files.room() == FreeSpace.NONE || !files.uses(stored)) {
+        if (pending.isEmpty() || !writing.isEmpty() || files.currentFreeSpace() == FreeSpace.NONE || !files.uses(stored)) {
             return;
         }
         SortedMap<GroupId, StoredRows.@Nullable State> states = pending;
@@ -66,8 +66,8 @@ final class Hosting {
             try {
                 stored.reset(states, nextRecord);
                 thread.runLater(() -> onWritten(stored, states));
-            } catch (IOException | UncheckedIOException failed) {
-                thread.runLater(() -> thread.interrupted(String.valueOf(failed.getMessage()), failed));
+            } catch (IOException | UncheckedIOException failure) {
+                thread.runLater(() -> thread.interrupted(String.valueOf(failure.getMessage()), failure));
             }
         });
     }
@@ -75,10 +75,10 @@ final class Hosting {
     private void onWritten(StoredRows stored, SortedMap<GroupId, StoredRows.@Nullable State> states) {
         if (files.uses(stored)) {
             writing = new TreeMap<>();
-            states.forEach((group, blank) -> {
+            states.forEach((group, blankState) -> {
                 // Do not start a replica that has been changed again while its checkpoint was being written.
-                if (blank != null && !pending.containsKey(group)) {
-                    owner.created(group, blank);
+                if (blankState != null && !pending.containsKey(group)) {
+                    owner.created(group, blankState);
                 }
             });
         }

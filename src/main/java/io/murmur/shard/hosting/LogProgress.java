@@ -11,18 +11,18 @@ import io.murmur.storage.rows.StoredRows;
 /// logs had, so the count never decreases.
 public final class LogProgress {
 
-    private final long opened;
-    private long earlier;
+    private final long countAtOpen;
+    private long earlierRecords;
     private volatile long synced;
 
     LogProgress(StoredRows rows, Log log) {
         continueIn(rows, log);
-        this.opened = synced;
+        this.countAtOpen = synced;
     }
 
     /// Returns the count at the time when this process opened the files.
-    public long opened() {
-        return opened;
+    public long countAtOpen() {
+        return countAtOpen;
     }
 
     /// Returns the current count.
@@ -32,17 +32,17 @@ public final class LogProgress {
 
     /// Continues counting in the files that the shard has just opened.
     void continueIn(StoredRows rows, Log log) {
-        earlier = rows.earlierRecords();
-        noteSynced(log.last());
+        earlierRecords = rows.earlierRecords();
+        onSynced(log.lastRecord());
     }
 
     /// Returns whether a record of the current log is on disk.
     boolean isSynced(long record) {
-        return earlier + record <= synced;
+        return earlierRecords + record <= synced;
     }
 
-    void noteSynced(long record) {
-        Invariant.check(earlier + record >= synced, "the number of synced records must never decrease");
-        synced = earlier + record;
+    void onSynced(long record) {
+        Invariant.check(earlierRecords + record >= synced, "the number of synced records must never decrease");
+        synced = earlierRecords + record;
     }
 }

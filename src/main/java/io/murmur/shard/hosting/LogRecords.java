@@ -22,7 +22,7 @@ final class LogRecords {
 
         /// Reads or skips one record, and returns whether it has read the record. To skip a record, it must read no
         /// bytes.
-        boolean take(GroupId group, int kind, BytesReader record);
+        boolean accept(GroupId group, int kind, BytesReader record);
     }
 
     private static final int BODY_BYTES = 256;
@@ -46,8 +46,8 @@ final class LogRecords {
             GroupId group = GroupId.readFrom(in);
             // Peek at the next byte, which is either a kind or the first byte of a Raft record.
             if (!in.isAtEnd() && Byte.toUnsignedInt(bytes[bytes.length - in.remaining()]) >= GroupProtocol.KIND_MIN) {
-                var _ = receiver.take(group, in.u8(), new BytesReader(in.bytes()));
-            } else if (!receiver.take(group, GroupProtocol.RAFT, in)) {
+                var _ = receiver.accept(group, in.u8(), new BytesReader(in.bytes()));
+            } else if (!receiver.accept(group, GroupProtocol.RAFT, in)) {
                 // A Raft record has no length, so the only way to skip it is to decode it.
                 var _ = RaftFormat.readRecord(in);
             }

@@ -36,15 +36,15 @@ public final class Outgoing {
     }
 
     void add(NodeId to, GroupId group, GroupMessage message) {
-        GroupFormat.write(message, begin(to, group, GROUP_MESSAGE_KIND));
+        GroupFormat.write(message, beginMessage(to, group, GROUP_MESSAGE_KIND));
     }
 
     void add(NodeId to, GroupId group, Message message, GroupProtocol protocol) {
-        protocol.write(message, begin(to, group, protocol.kind()));
+        protocol.write(message, beginMessage(to, group, protocol.kind()));
     }
 
     /// Writes the group and the kind of a message to the frame for a node, and returns the writer for the content.
-    private BytesWriter begin(NodeId to, GroupId group, int kind) {
+    private BytesWriter beginMessage(NodeId to, GroupId group, int kind) {
         BytesWriter frame = frames.computeIfAbsent(to, _ -> new BytesWriter(1 << 12));
         if (frame.size() > FRAME_BYTES) {
             links.send(to, frame.toByteArray());
@@ -71,7 +71,7 @@ public final class Outgoing {
                     group,
                     kind == GROUP_MESSAGE_KIND
                             ? GroupFormat.read(in)
-                            : protocols.ofKind(kind).read(in));
+                            : protocols.protocolOfKind(kind).read(in));
         }
     }
 }

@@ -27,7 +27,7 @@ public final class Peers implements ShardView {
 
     private final ShardDependencies dependencies;
     private final ShardThread thread;
-    private final long beganNanos;
+    private final long startNanos;
     private final Map<NodeId, Long> heard = new TreeMap<>();
     private SortedMap<GroupId, Replicas> groups;
 
@@ -35,16 +35,16 @@ public final class Peers implements ShardView {
         this.dependencies = dependencies;
         this.thread = thread;
         this.groups = dependencies.groups();
-        this.beganNanos = thread.nanos();
+        this.startNanos = thread.nanos();
         this.links = new Detours(dependencies.self(), nodes(), dependencies.links());
         this.disks = new DiskStates(dependencies.self(), this::nodes, links);
         this.busy = new BusyNodes(dependencies.self(), this::nodes, links, thread.now());
     }
 
     /// Applies a new partition map.
-    void follow(SortedMap<GroupId, Replicas> next) {
-        groups = next;
-        links.follow(nodes());
+    void updatePartitionMap(SortedMap<GroupId, Replicas> replicasByGroup) {
+        groups = replicasByGroup;
+        links.updateNodes(nodes());
     }
 
     /// Records that a frame has arrived from a node.
@@ -54,7 +54,7 @@ public final class Peers implements ShardView {
 
     @Override
     public long lastHeardNanos(NodeId node) {
-        return heard.getOrDefault(node, beganNanos);
+        return heard.getOrDefault(node, startNanos);
     }
 
     /// Returns the replicas of each group. The returned map never changes.
@@ -69,7 +69,7 @@ public final class Peers implements ShardView {
     /// Returns all nodes of the cluster.
     Set<NodeId> nodes() {
         Set<NodeId> nodes = new TreeSet<>(dependencies.context().nodes());
-        groups.values().forEach(one -> nodes.addAll(one.all()));
+        groups.values().forEach(replicas -> nodes.addAll(replicas.all()));
         return nodes;
     }
 
@@ -101,7 +101,7 @@ public final class Peers implements ShardView {
 
     @Override
     public boolean takesPart(NodeId node) {
-        return disks.of(node).takesPart();
+        return disks.stateOf(node).takesPart();
     }
 
     /// Returns whether this node's replicas are handling messages. They do not while the disk is full or damaged.
@@ -116,7 +116,7 @@ public final class Peers implements ShardView {
 
     @Override
     public boolean isBusy(NodeId node) {
-        return busy.isDelayed(node);
+        return busy.isBusy(node);
     }
 
     @Override
@@ -125,11 +125,11 @@ public final class Peers implements ShardView {
     }
 
     public boolean reachesMajority(List<NodeId> voters) {
-        int reached = 0;
+        int reachableCount = 0;
         for (NodeId voter : voters) {
-            reached += isReachable(voter) ? 1 : 0;
+            reachableCount += isReachable(voter) ? 1 : 0;
         }
-        return reached >= Quorums.majorityOf(voters.size());
+        return reachableCount >= Quorums.majorityOf(voters.size());
     }
 
     @Override

@@ -42,7 +42,7 @@ public record Protocols(List<GroupProtocol> all) {
     /// Returns the protocol whose messages have the given kind.
     ///
     /// @throws MalformedBytes if this version has no such protocol
-    GroupProtocol ofKind(int kind) {
+    GroupProtocol protocolOfKind(int kind) {
         for (GroupProtocol protocol : all) {
             if (protocol.kind() == kind) {
                 return protocol;
@@ -53,7 +53,7 @@ public record Protocols(List<GroupProtocol> all) {
 
     /// Returns the checkpoint of an empty replica. The replica may vote at once only if its group is new too.
     StoredRows.State blank(GroupId group, NodeId self, Replicas replicas, boolean hasForgottenNothing) {
-        return of(group).blank(hasForgottenNothing && replicas.voters().contains(self));
+        return of(group).blankCheckpoint(hasForgottenNothing && replicas.voters().contains(self));
     }
 
     /// Restores a replica from a checkpoint that [#blank] has returned.

@@ -13,13 +13,13 @@ import io.murmur.shard.context.ShardClients;
 record ReplyRouter(ShardClients clients, ShardClients transactions) implements ShardClients {
 
     @Override
-    public void answered(long id, Reply reply, Served served) {
-        senderOf(id).answered(id, reply, served);
+    public void onReply(long id, Reply reply, Served served) {
+        senderOf(id).onReply(id, reply, served);
     }
 
     @Override
-    public void gaveUp(long id, boolean mayHaveRun) {
-        senderOf(id).gaveUp(id, mayHaveRun);
+    public void onNoReply(long id, boolean mayHaveRun) {
+        senderOf(id).onNoReply(id, mayHaveRun);
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class ShardFiles {
     private final Owner owner;
     private final LogProgress progress;
     private ShardSettings settings;
-    private Supplier<FreeSpace> room = () -> FreeSpace.ENOUGH;
+    private Supplier<FreeSpace> currentFreeSpace = () -> FreeSpace.ENOUGH;
 
     /// The open files. The future is incomplete while corrupt files are being replaced.
     private CompletableFuture<StoredShard> opened;
@@ -95,7 +95,7 @@ public final class ShardFiles {
         StoredShard found = open(settings, peers.replicas(), dependencies.disk());
         this.opened = CompletableFuture.completedFuture(found);
         this.progress = new LogProgress(found.rows, found.log);
-        use(found);
+        switchTo(found);
     }
 
     private StoredShard open(ShardSettings shardSettings, SortedMap<GroupId, Replicas> groups, NodeDisk nodeDisk)
@@ -104,7 +104,7 @@ public final class ShardFiles {
                 disk, shardSettings, protocols, dependencies.self(), groups, nodeDisk, new Log.Listener() {
                     @Override
                     public void synced(long number) {
-                        noteSynced(number);
+                        onLogSynced(number);
                     }
 
                     @Override
@@ -114,7 +114,7 @@ public final class ShardFiles {
                 });
     }
 
-    private void use(StoredShard found) {
+    private void switchTo(StoredShard found) {
         stored = found.rows;
         log = found.log;
         decisions = found.decisions;
@@ -129,9 +129,9 @@ public final class ShardFiles {
     /// Returns the replicas that were found in the files, and drops this object's references to them.
     SortedMap<GroupId, StoredGroup> takeStoredGroups() {
         SortedMap<GroupId, StoredGroup> found = opened.join().groups;
-        SortedMap<GroupId, StoredGroup> taken = new TreeMap<>(found);
+        SortedMap<GroupId, StoredGroup> copy = new TreeMap<>(found);
         found.clear();
-        return taken;
+        return copy;
     }
 
     public ShardDisk disk() {
@@ -143,8 +143,8 @@ public final class ShardFiles {
     }
 
     /// Sets the settings for replicas that are created from now on.
-    public void follow(ShardSettings changed) {
-        settings = changed;
+    public void updateSettings(ShardSettings newSettings) {
+        settings = newSettings;
     }
 
     /// Returns the row store. May be called from any thread.
@@ -191,28 +191,28 @@ public final class ShardFiles {
     // Disk space.
 
     public void watchFreeSpace(Supplier<FreeSpace> freeSpace) {
-        room = freeSpace;
+        currentFreeSpace = freeSpace;
     }
 
-    public FreeSpace room() {
-        return room.get();
+    public FreeSpace currentFreeSpace() {
+        return currentFreeSpace.get();
     }
 
     /// Returns whether the log has space for a record, and the checkpoints are keeping up with the changes.
     public boolean canAppend() {
-        return log.hasRoom() && !checkpointer.isFull();
+        return log.hasSpace() && !checkpointer.isFull();
     }
 
     /// Returns whether a replica may start a write of its own accord, for example to delete expired keys.
     boolean mayWrite() {
-        return peers.takesPart() && log.hasRoom() && batch.hasRecordSpace();
+        return peers.takesPart() && log.hasSpace() && batch.hasRecordSpace();
     }
 
     /// Returns whether the disk has space for a second copy of the rows and for a new log.
     public boolean hasSpaceForCopy() {
         LogSettings logSettings = settings.log();
-        return room() == FreeSpace.ENOUGH
-                && logSettings.hasRoomFor().test(stored.fileBytes() + 2 * logSettings.segmentBytes());
+        return currentFreeSpace() == FreeSpace.ENOUGH
+                && logSettings.hasSpaceFor().test(stored.fileBytes() + 2 * logSettings.segmentBytes());
     }
 
     // Writing.
@@ -226,7 +226,7 @@ public final class ShardFiles {
             ByteBuffer record = batch.takeRecord();
             batch.writing.forEach(host -> host.group().appended());
             decisions.appended();
-            checkpointer.noteLogged(record.remaining());
+            checkpointer.addLoggedBytes(record.remaining());
             syncingBytes = record.remaining();
             syncingSinceNanos = thread.nanos();
             log.append(record);
@@ -237,26 +237,26 @@ public final class ShardFiles {
     }
 
     /// Notifies the replicas and the commit decisions that their records are on disk. A sync while the files are
-    /// being opened is ignored here, and [#use] counts its records.
-    private void noteSynced(long number) {
+    /// being opened is ignored here, and [#switchTo] counts its records.
+    private void onLogSynced(long number) {
         if (isInUse) {
-            Invariant.check(number == log.last(), "replicas are notified only when all their records are on disk");
+            Invariant.check(number == log.lastRecord(), "replicas are notified only when all their records are on disk");
             dependencies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
-            progress.noteSynced(number);
-            batch.writing.clear().forEach(host -> host.touch().synced());
-            decisions.synced();
+            progress.onSynced(number);
+            batch.writing.drain().forEach(host -> host.touch().synced());
+            decisions.onSynced();
         }
     }
 
     /// Records that rows of about this size are going to change without a log record.
-    public void noteChanged(long bytes) {
-        checkpointer.noteChanged(bytes);
+    public void addChangedBytes(long bytes) {
+        checkpointer.addChangedBytes(bytes);
     }
 
     /// Starts the background writes that are due. Must be called only when all records that the replicas have written
     /// are in the log.
     public void writeInBackground() {
-        hosting.write(stored, log.last() + 1);
+        hosting.write(stored, log.lastRecord() + 1);
         checkpointer.beginIfLarge();
     }
 
@@ -268,16 +268,16 @@ public final class ShardFiles {
 
     /// Reads from disk on a background thread.
     ///
-    /// @param then runs on the shard's thread afterwards, even if the read has failed
-    void read(Runnable reading, Runnable then) {
+    /// @param onDone runs on the shard's thread afterwards, even if the read has failed
+    void read(Runnable readTask, Runnable onDone) {
         StoredRows rows = stored;
         readInBackground(() -> {
             try {
-                reading.run();
+                readTask.run();
             } finally {
                 thread.runLater(() -> {
                     if (uses(rows)) {
-                        then.run();
+                        onDone.run();
                     }
                 });
             }
@@ -285,13 +285,13 @@ public final class ShardFiles {
     }
 
     /// Runs a read on a background thread, and reports any corrupt rows that the read finds.
-    public void readInBackground(Runnable reading) {
+    public void readInBackground(Runnable readTask) {
         StoredRows rows = stored;
         dependencies.readers().execute(() -> {
             try {
-                reading.run();
+                readTask.run();
             } catch (UncheckedIOException failed) {
-                String damage = RowFiles.damageIn(failed);
+                String damage = RowFiles.describeDamage(failed);
                 thread.runLater(() -> {
                     if (damage == null) {
                         thread.fail(String.valueOf(failed.getMessage()));
@@ -313,8 +313,8 @@ public final class ShardFiles {
     /// Moves the stopped files aside, and opens empty files. The replicas in the new files are learners.
     ///
     /// @param start the start number of this process
-    /// @param then runs when the new files are in use
-    public void replace(long start, Runnable then) {
+    /// @param onDone runs when the new files are in use
+    public void replace(long start, Runnable onDone) {
         Invariant.check(!isInUse, "the replicas must stop before their files are replaced");
         ShardSettings shardSettings = settings;
         SortedMap<GroupId, Replicas> groups = peers.replicas();
@@ -326,7 +326,7 @@ public final class ShardFiles {
                         disk.setAside();
                         StoredShard blank = open(shardSettings, groups, nodeDisk);
                         // Store the start number in the new files, so that the next process chooses a higher one.
-                        var _ = blank.rows.nextStart(start);
+                        var _ = blank.rows.nextStartNumber(start);
                         return blank;
                     } catch (IOException failed) {
                         throw new UncheckedIOException(failed);
@@ -335,8 +335,8 @@ public final class ShardFiles {
                 dependencies.background());
         var _ = opened.whenComplete((blank, failed) -> thread.runLater(() -> {
             if (failed == null) {
-                use(blank);
-                then.run();
+                switchTo(blank);
+                onDone.run();
             } else {
                 thread.fail("the corrupt files in " + disk.path() + " cannot be replaced: " + failed.getMessage());
             }

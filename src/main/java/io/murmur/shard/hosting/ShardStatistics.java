@@ -36,7 +36,7 @@ public final class ShardStatistics {
 
     private final StoredRows stored;
     private final Executor readers;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoClock;
     private volatile SortedMap<GroupId, Long> keys = Collections.emptySortedMap();
     private volatile int fetching;
     private volatile List<GroupId> groupsLedHere = List.of();
@@ -46,14 +46,14 @@ public final class ShardStatistics {
     // The following fields belong to the background task while it counts, and otherwise to the shard's thread.
     private volatile boolean isCounting;
     private long countedWrites;
-    private long dueNanos;
+    private long nextCountNanos;
 
-    ShardStatistics(StoredRows stored, Executor readers, LongSupplier nanos) {
-        this.nanos = nanos;
+    ShardStatistics(StoredRows stored, Executor readers, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.stored = stored;
         this.readers = readers;
         this.countedWrites = -1;
-        this.dueNanos = nanos.getAsLong();
+        this.nextCountNanos = nanoClock.getAsLong();
     }
 
     /// Returns the approximate number of keys in each group that has a replica on this node.
@@ -87,27 +87,27 @@ public final class ShardStatistics {
     }
 
     public void refresh(Collection<GroupHost> groups) {
-        int lacking = 0;
+        int fetchingCount = 0;
         long newest = 0;
-        Map<GroupId, NodeId> known = new TreeMap<>();
+        Map<GroupId, NodeId> knownLeaders = new TreeMap<>();
         for (GroupHost host : groups) {
             HostedGroup replica = host.group();
-            lacking += replica.standing().condition() == Condition.FETCHING ? 1 : 0;
+            fetchingCount += replica.status().condition() == Condition.FETCHING ? 1 : 0;
             newest = Math.max(newest, replica.newestMillis());
-            NodeId leader = replica.standing().leader();
+            NodeId leader = replica.status().leader();
             if (leader != null) {
-                known.put(host.id(), leader);
+                knownLeaders.put(host.id(), leader);
             }
         }
-        fetching = lacking;
-        leaders = known;
+        fetching = fetchingCount;
+        leaders = knownLeaders;
         groupsLedHere = groups.stream()
                 .filter(host -> host.group().isLeader())
                 .map(GroupHost::id)
                 .toList();
         newestMillis = newest;
         // Count again only if rows have been written since the last count, and the pause after it has ended.
-        if (!isCounting && stored.writes() != countedWrites && nanos.getAsLong() - dueNanos >= 0) {
+        if (!isCounting && stored.writes() != countedWrites && nanoClock.getAsLong() - nextCountNanos >= 0) {
             isCounting = true;
             List<GroupId> ids = groups.stream().map(GroupHost::id).toList();
             readers.execute(() -> count(ids));
@@ -115,7 +115,7 @@ public final class ShardStatistics {
     }
 
     private void count(List<GroupId> ids) {
-        long began = nanos.getAsLong();
+        long startNanos = nanoClock.getAsLong();
         try {
             countedWrites = stored.writes();
             TreeMap<GroupId, Long> counts = new TreeMap<>();
@@ -126,8 +126,8 @@ public final class ShardStatistics {
             }
             keys = counts;
         } finally {
-            long ended = nanos.getAsLong();
-            dueNanos = ended + Math.min(PAUSE_FACTOR * (ended - began), PAUSE_NANOS_MAX);
+            long endNanos = nanoClock.getAsLong();
+            nextCountNanos = endNanos + Math.min(PAUSE_FACTOR * (endNanos - startNanos), PAUSE_NANOS_MAX);
             isCounting = false;
         }
     }

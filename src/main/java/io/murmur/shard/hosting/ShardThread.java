@@ -11,10 +11,10 @@ public final class ShardThread {
     public interface Listener {
 
         /// Reports the time that was read before a task.
-        void timeRead(Now now);
+        void onTimeRead(Now now);
 
         /// Reports that a task has run. The task may have queued messages or log records.
-        void worked();
+        void onTaskDone();
 
         /// Reports that a task has failed, so that the state of the replicas in memory is unknown.
         void interrupted(String message, Exception cause);
@@ -47,17 +47,17 @@ public final class ShardThread {
         return loop.nanos();
     }
 
-    public void readTime() {
+    public void refreshTime() {
         now = currentTime();
-        listener.timeRead(now);
+        listener.onTimeRead(now);
     }
 
     /// Runs a task immediately, as part of the open batch or of a new batch. Must be called on the shard's thread.
     public void run(Runnable work) {
         if (!isClosed) {
-            readTime();
+            refreshTime();
             guard(work);
-            listener.worked();
+            listener.onTaskDone();
         }
     }
 
@@ -71,9 +71,9 @@ public final class ShardThread {
     }
 
     /// Runs a task repeatedly at the given interval, until the shard is closed.
-    public void every(int millis, Runnable work) {
+    public void runEvery(int millis, Runnable work) {
         runAfter(millis, () -> {
-            every(millis, work);
+            runEvery(millis, work);
             work.run();
         });
     }
@@ -82,12 +82,12 @@ public final class ShardThread {
     public void guard(Runnable work) {
         try {
             work.run();
-        } catch (RuntimeException failed) {
-            interrupted("the Raft and Paxos replicas failed: " + failed, failed);
-        } catch (Error failed) {
+        } catch (RuntimeException failure) {
+            interrupted("the Raft and Paxos replicas failed: " + failure, failure);
+        } catch (Error failure) {
             // The event loop would only log the error. The node would then look healthy, although its batch never
             // ends.
-            fail("the Raft and Paxos replicas failed: " + failed);
+            fail("the Raft and Paxos replicas failed: " + failure);
         }
     }
 

@@ -40,14 +40,14 @@ final class StoredShard {
 
     /// Opens the files, and creates them if they do not exist.
     ///
-    /// @param all the replicas of all groups
+    /// @param replicasByGroup the replicas of all groups
     /// @param nodeDisk the history of the data directory
     StoredShard(
             ShardDisk disk,
             ShardSettings settings,
             Protocols protocols,
             NodeId self,
-            SortedMap<GroupId, Replicas> all,
+            SortedMap<GroupId, Replicas> replicasByGroup,
             NodeDisk nodeDisk,
             Log.Listener listener)
             throws IOException {
@@ -59,18 +59,18 @@ final class StoredShard {
                 if (disk.hasLog()) {
                     throw new IOException("the rows in " + disk.path() + " are missing, although their log exists");
                 }
-                initialize(self, all, nodeDisk);
+                initialize(self, replicasByGroup, nodeDisk);
             }
             // The partition map may have changed while the process was down, so create and delete replicas to match
             // it.
-            SortedMap<GroupId, StoredRows.@Nullable State> reset = new TreeMap<>();
-            all.forEach((group, replicas) -> {
+            SortedMap<GroupId, StoredRows.@Nullable State> statesToReset = new TreeMap<>();
+            replicasByGroup.forEach((group, replicas) -> {
                 byte[] checkpoint = rows.state(group);
                 // The map and the disk disagree: the replica should exist and does not, or the other way round.
-                if (replicas.has(self) == (checkpoint == null)) {
-                    reset.put(
+                if (replicas.includes(self) == (checkpoint == null)) {
+                    statesToReset.put(
                             group,
-                            replicas.has(self)
+                            replicas.includes(self)
                                     ? protocols.blank(group, self, replicas, !nodeDisk.hasLostData())
                                     : null);
                 } else if (checkpoint != null) {
@@ -79,16 +79,16 @@ final class StoredShard {
                 }
             });
             decisions = new Decisions(nodeDisk.incarnation(), rows.state(HostedCoordinator.DECISIONS));
-            log = disk.openLog(settings.log(), rows.knownRecord(), this::replay, listener);
+            log = disk.openLog(settings.log(), rows.lastSyncedRecord(), this::replay, listener);
             if (groups.values().stream().anyMatch(StoredGroup::hasGap)) {
                 log.close();
                 throw new IOException("the log in " + disk.path() + " lacks entries that are not in the rows either");
             }
-            if (!reset.isEmpty()) {
-                rows.reset(reset, log.last() + 1);
-                reset.values().removeIf(Objects::isNull);
-                reset.forEach((group, blank) ->
-                        groups.put(group, protocols.restore(group, Objects.requireNonNull(blank), settings)));
+            if (!statesToReset.isEmpty()) {
+                rows.reset(statesToReset, log.lastRecord() + 1);
+                statesToReset.values().removeIf(Objects::isNull);
+                statesToReset.forEach((group, blankState) ->
+                        groups.put(group, protocols.restore(group, Objects.requireNonNull(blankState), settings)));
             }
             // Another incarnation means that the data directory has lost data since these rows were written.
             if (storedIncarnation != NO_INCARNATION && storedIncarnation != nodeDisk.incarnation()) {
@@ -100,20 +100,20 @@ final class StoredShard {
         } catch (UncheckedIOException unreadable) {
             rows.close();
             throw Objects.requireNonNull(unreadable.getCause());
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException failure) {
             rows.close();
-            throw failed;
+            throw failure;
         }
     }
 
     /// Initializes a new row store with blank checkpoints, before any replica starts. Only at this point is it known
     /// whether an empty replica is new or has lost its data.
-    private void initialize(NodeId self, SortedMap<GroupId, Replicas> all, NodeDisk nodeDisk) throws IOException {
+    private void initialize(NodeId self, SortedMap<GroupId, Replicas> replicasByGroup, NodeDisk nodeDisk) throws IOException {
         List<StoredRows.Changes> states = new ArrayList<>();
-        all.forEach((group, replicas) -> {
-            if (replicas.has(self)) {
-                StoredRows.State blank = protocols.blank(group, self, replicas, nodeDisk.isWhole());
-                states.add(new StoredRows.Changes(group, Map.of(), blank));
+        replicasByGroup.forEach((group, replicas) -> {
+            if (replicas.includes(self)) {
+                StoredRows.State blankState = protocols.blank(group, self, replicas, nodeDisk.isWhole());
+                states.add(new StoredRows.Changes(group, Map.of(), blankState));
             }
         });
         rows.write(states, 0);

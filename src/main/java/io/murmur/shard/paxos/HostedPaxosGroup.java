@@ -40,13 +40,13 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     private long appended;
 
     /// Whether rows that messages are waiting for have been read from disk.
-    private boolean hasLoaded;
+    private boolean hasLoadedRows;
 
-    private boolean hasLeft;
+    private boolean isRemoved;
 
     HostedPaxosGroup(GroupHost host, Replicas replicas, Ledger ledger, PaxosNode node, PaxosMeter meter) {
         this.host = host;
-        this.environment = host.surroundings();
+        this.environment = host.environment();
         this.ledger = ledger;
         this.meter = meter;
         ShardSettings shardSettings = host.settings();
@@ -71,13 +71,13 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public void endBatch() {
-        if (hasLeft) {
+        if (isRemoved) {
             return;
         }
-        if (hasLoaded) {
+        if (hasLoadedRows) {
             // The flag stays set if the batch was too full for all waiting work, so that the next batch continues.
-            hasLoaded = !replica.loaded();
-            if (!hasLoaded) {
+            hasLoadedRows = !replica.onRowsLoaded();
+            if (!hasLoadedRows) {
                 host.forgetLoaded(replica.waitsForPage());
             }
         }
@@ -86,19 +86,19 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public void appended() {
-        appended = ledger.entries();
+        appended = ledger.entryCount();
     }
 
     @Override
     public void synced() {
-        if (!hasLeft) {
+        if (!isRemoved) {
             replica.synced(appended);
         }
     }
 
     @Override
     public boolean needsTicks() {
-        return !hasLeft && (hasLoaded || replica.needsTicks());
+        return !isRemoved && (hasLoadedRows || replica.needsTicks());
     }
 
     @Override
@@ -125,7 +125,7 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     public void endCheckpoint() {}
 
     @Override
-    public long neededFrom(long synced) {
+    public long firstNeededRecord(long synced) {
         // A checkpoint includes everything that the replica has logged, so it needs no log records.
         return Long.MAX_VALUE;
     }
@@ -134,14 +134,14 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     public void rewrite(long bytesMax) {}
 
     @Override
-    public void follow(Replicas replicas) {
-        replica.follow(replicas);
+    public void updateReplicas(Replicas replicas) {
+        replica.updateReplicas(replicas);
     }
 
     @Override
     public void leave() {
         replica.leave();
-        hasLeft = true;
+        isRemoved = true;
     }
 
     @Override
@@ -160,9 +160,9 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     }
 
     @Override
-    public int catchUp(Replicas replicas, long ticks, int stalled) {
+    public int catchUp(Replicas replicas, long ticks, int stalledTicks) {
         host.touch();
-        return replica.catchUp(stalled) ? 0 : stalled + 1;
+        return replica.catchUp(stalledTicks) ? 0 : stalledTicks + 1;
     }
 
     @Override
@@ -171,18 +171,18 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     }
 
     @Override
-    public void recover(Set<NodeId> left) {
-        replica.recover(left);
+    public void recover(Set<NodeId> survivors) {
+        replica.recover(survivors);
     }
 
     @Override
-    public void recovered(Set<NodeId> left) {
+    public void recovered(Set<NodeId> survivors) {
         // Null ends the recovery.
         replica.recover(null);
     }
 
     @Override
-    public GroupMessage.ReplicaStatus standing() {
+    public GroupMessage.ReplicaStatus status() {
         return new GroupMessage.ReplicaStatus(
                 // Paxos has neither a log index nor a leader.
                 0, isVoter() ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING, null);
@@ -235,7 +235,7 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public void changed(Key key, long writer) {
-        environment.changed(key, writer);
+        environment.onKeyChanged(key, writer);
     }
 
     @Override
@@ -244,13 +244,13 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     }
 
     @Override
-    public boolean hasRoom() {
-        return host.hasRoom();
+    public boolean hasBatchCapacity() {
+        return host.hasBatchCapacity();
     }
 
     @Override
     public void load(WantedRows wanted) {
-        host.load(wanted, () -> hasLoaded = true);
+        host.load(wanted, () -> hasLoadedRows = true);
     }
 
     @Override
@@ -264,8 +264,8 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     }
 
     @Override
-    public void copied(long bytes) {
-        host.copied(bytes);
+    public void recordCopiedBytes(long bytes) {
+        host.recordCopiedBytes(bytes);
     }
 
     @Override

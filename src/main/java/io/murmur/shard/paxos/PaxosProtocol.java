@@ -68,17 +68,17 @@ public final class PaxosProtocol implements GroupProtocol {
     }
 
     @Override
-    public StoredRows.State blank(boolean isVoter) {
+    public StoredRows.State blankCheckpoint(boolean isVoter) {
         return new Ledger(isVoter).checkpoint()::accept;
     }
 
     @Override
     public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
-        return new Stored(new Ledger(checkpoint), node, statistics);
+        return new StoredPaxosGroup(new Ledger(checkpoint), node, statistics);
     }
 
     @Override
-    public Requester requester(Caller self, List<NodeId> voters, CallerSettings settings) {
+    public Requester createRequester(Caller self, List<NodeId> voters, CallerSettings settings) {
         return new PaxosCaller(self, voters, settings, node, suspects, statistics);
     }
 
@@ -94,24 +94,24 @@ public final class PaxosProtocol implements GroupProtocol {
 
     @Override
     public void report(List<HostedGroup> hosted) {
-        Set<GroupId> filling = new TreeSet<>();
+        Set<GroupId> groupsBeingFilled = new TreeSet<>();
         for (HostedGroup replica : hosted) {
-            if (replica instanceof HostedPaxosGroup paxos && !paxos.isVoter()) {
-                filling.add(paxos.id());
+            if (replica instanceof HostedPaxosGroup paxosGroup && !paxosGroup.isVoter()) {
+                groupsBeingFilled.add(paxosGroup.id());
             }
         }
         Set<GroupId> withoutMajority = view.groups().stream()
                 .filter(runs)
                 .filter(group -> !view.reachesMajority(group) || view.lacksDiskSpace(group))
                 .collect(Collectors.toCollection(TreeSet::new));
-        statistics.publish(new PaxosStatistics.View(withoutMajority, filling));
+        statistics.publish(new PaxosStatistics.View(withoutMajority, groupsBeingFilled));
     }
 
     @Override
     public void close() {}
 
     /// A Paxos replica at startup, while the log is replayed on top of its checkpoint.
-    private record Stored(Ledger ledger, PaxosNode node, PaxosMeter meter) implements StoredGroup {
+    private record StoredPaxosGroup(Ledger ledger, PaxosNode node, PaxosMeter meter) implements StoredGroup {
 
         @Override
         public void replay(BytesReader in, long record) {

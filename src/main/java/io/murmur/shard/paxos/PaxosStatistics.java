@@ -32,7 +32,7 @@ public final class PaxosStatistics implements PaxosMeter {
         Objects.requireNonNull(counts.get(event)).increment();
     }
 
-    public long of(Event event) {
+    public long countOf(Event event) {
         return Objects.requireNonNull(counts.get(event)).sum();
     }
 
@@ -41,7 +41,7 @@ public final class PaxosStatistics implements PaxosMeter {
         return view;
     }
 
-    public void publish(View next) {
-        view = next;
+    public void publish(View newView) {
+        view = newView;
     }
 }

@@ -22,7 +22,7 @@ public final class BusyNodes {
     /// The frame which says that commands are queued at the sender.
     private static final byte BEHIND = 'b';
 
-    private static final int VALID_MILLIS = 1_000;
+    private static final int REPORT_VALID_MILLIS = 1_000;
 
     /// The gap between two clock readings that counts as a stall. The shard reads the clock much more often, unless
     /// its thread is blocked.
@@ -31,7 +31,7 @@ public final class BusyNodes {
     private final NodeId self;
     private final Supplier<Set<NodeId>> nodes;
     private final ShardLinks links;
-    private final Map<NodeId, Long> untilNanos = new TreeMap<>();
+    private final Map<NodeId, Long> busyUntilNanos = new TreeMap<>();
     private Now now;
     private long stalledUntilNanos;
     private boolean isBehind;
@@ -46,21 +46,21 @@ public final class BusyNodes {
 
     /// Records that the shard has read the clock. After a stall of this thread, the replies of all nodes are still
     /// unread in their sockets, so all nodes count as busy for a while.
-    public void noteTime(Now later) {
-        if (later.hasReached(now.nanosAfterMillis(STALL_MILLIS))) {
-            stalledUntilNanos = later.nanosAfterMillis(STALL_MILLIS);
+    public void onTimeRead(Now newTime) {
+        if (newTime.hasReached(now.nanosAfterMillis(STALL_MILLIS))) {
+            stalledUntilNanos = newTime.nanosAfterMillis(STALL_MILLIS);
         }
-        now = later;
+        now = newTime;
     }
 
     /// Records that commands have used up the time budget of a batch.
-    public void noteLateBatch() {
+    public void onBatchOverBudget() {
         isBehind = true;
     }
 
     /// Notifies the other nodes if commands are queued on this node. Must be called several times a second.
     public void tick() {
-        untilNanos.values().removeIf(now::hasReached);
+        busyUntilNanos.values().removeIf(now::hasReached);
         if (isBehind) {
             isBehind = false;
             // This node counts as busy for its own callers too.
@@ -74,13 +74,13 @@ public final class BusyNodes {
     /// Handles a one-byte frame from a node.
     public void receive(NodeId from, byte code) {
         if (code == OCCUPIED || code == BEHIND) {
-            untilNanos.put(from, now.nanosAfterMillis(VALID_MILLIS));
+            busyUntilNanos.put(from, now.nanosAfterMillis(REPORT_VALID_MILLIS));
         }
     }
 
     /// Returns whether the replies of a node are late because that node or this node is busy.
-    public boolean isDelayed(NodeId node) {
-        Long until = untilNanos.get(node);
-        return !now.hasReached(stalledUntilNanos) || (until != null && !now.hasReached(until));
+    public boolean isBusy(NodeId node) {
+        Long deadlineNanos = busyUntilNanos.get(node);
+        return !now.hasReached(stalledUntilNanos) || (deadlineNanos != null && !now.hasReached(deadlineNanos));
     }
 }

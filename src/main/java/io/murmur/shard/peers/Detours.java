@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class Detours implements ShardLinks {
 
     /// How long a node counts as reachable after its last reply to a probe.
-    private static final int VALID_MILLIS = 1_000;
+    private static final int PROBE_REPLY_VALID_MILLIS = 1_000;
 
     private static final int PROBED_TICKS = 3;
     /// The prefix of a relayed frame. A frame of `Outgoing` never starts like this: it can start with group 0, but no
     /// message has the kind 2.
-    private static final byte[] MARK = {0, 2};
+    private static final byte[] RELAY_PREFIX = {0, 2};
 
     private static final int PROBE = 0;
     private static final int PROBE_REPLY = 1;
@@ -42,7 +42,7 @@ public final class Detours implements ShardLinks {
         /// detect a duplicate command only within one process.
         private long start;
         private boolean isReplying;
-        private long untilNanos;
+        private long replyValidUntilNanos;
         /// The number of ticks for which the direct link still counts as down because the node has sent a probe. The
         /// node may notice the failure before this node does.
         private int probedTicks;
@@ -60,17 +60,17 @@ public final class Detours implements ShardLinks {
     public Detours(NodeId self, Set<NodeId> nodes, ShardLinks direct) {
         this.self = self;
         this.direct = direct;
-        follow(nodes);
+        updateNodes(nodes);
     }
 
     /// Sets the start number of this process (see [io.murmur.consensus.group.state.Caller]). Must be called before any
     /// frame is sent.
-    public void begin(long number) {
-        start = number;
+    public void setStartNumber(long startNumber) {
+        start = startNumber;
     }
 
     /// Updates the set of the cluster's nodes.
-    public void follow(Set<NodeId> nodes) {
+    public void updateNodes(Set<NodeId> nodes) {
         routes.keySet().retainAll(nodes);
         nodes.forEach(node -> routes.computeIfAbsent(node, _ -> new Route()));
         routes.remove(self);
@@ -99,7 +99,7 @@ public final class Detours implements ShardLinks {
     /// Sends a relayed frame. It consists of the prefix, the kind, the ids of the sender and the receiver, their
     /// start numbers, and the content.
     private void send(int kind, NodeId to, long peerStart, NodeId relay, byte[] content) {
-        BytesWriter out = new BytesWriter(64 + content.length).raw(MARK).u8(kind);
+        BytesWriter out = new BytesWriter(64 + content.length).raw(RELAY_PREFIX).u8(kind);
         out.i64(self.bits()).i64(to.bits()).varint(start).varint(peerStart);
         direct.send(relay, out.raw(content).toByteArray());
     }
@@ -112,25 +112,25 @@ public final class Detours implements ShardLinks {
         routes.forEach((node, route) -> {
             route.probedTicks = Math.max(0, route.probedTicks - 1);
             NodeId relay = route.relay;
-            if (relay == null || now.hasReached(route.untilNanos) || !direct.isReachable(relay)) {
+            if (relay == null || now.hasReached(route.replyValidUntilNanos) || !direct.isReachable(relay)) {
                 route.isReplying = false;
             }
             if (!direct.isReachable(node) && !neighbours.isEmpty()) {
-                NodeId next = neighbours.get(Math.floorMod(ticks, neighbours.size()));
+                NodeId nextNeighbour = neighbours.get(Math.floorMod(ticks, neighbours.size()));
                 // Keep a relay that works. Otherwise try the neighbours in turn.
-                send(PROBE, node, 0, route.isReplying && relay != null ? relay : next, new byte[0]);
+                send(PROBE, node, 0, route.isReplying && relay != null ? relay : nextNeighbour, new byte[0]);
             }
         });
     }
 
-    public static boolean isDetoured(byte[] frame) {
-        return frame.length > MARK.length && Arrays.equals(frame, 0, MARK.length, MARK, 0, MARK.length);
+    public static boolean isRelayed(byte[] frame) {
+        return frame.length > RELAY_PREFIX.length && Arrays.equals(frame, 0, RELAY_PREFIX.length, RELAY_PREFIX, 0, RELAY_PREFIX.length);
     }
 
-    /// Handles a frame for which [#isDetoured] is true. Forwards the frame if it is addressed to another node, and
+    /// Handles a frame for which [#isRelayed] is true. Forwards the frame if it is addressed to another node, and
     /// otherwise passes its content to `localReceiver`.
     public void receive(NodeId neighbour, byte[] frame, Now now, BiConsumer<NodeId, byte[]> localReceiver) {
-        BytesReader in = new BytesReader(frame).skip(MARK.length);
+        BytesReader in = new BytesReader(frame).skip(RELAY_PREFIX.length);
         int kind = in.count(FRAME);
         NodeId from = new NodeId(in.i64());
         NodeId to = new NodeId(in.i64());
@@ -152,7 +152,7 @@ public final class Detours implements ShardLinks {
                 }
                 case PROBE_REPLY -> {
                     route.isReplying = true;
-                    route.untilNanos = now.nanosAfterMillis(VALID_MILLIS);
+                    route.replyValidUntilNanos = now.nanosAfterMillis(PROBE_REPLY_VALID_MILLIS);
                 }
                 default -> localReceiver.accept(from, in.raw(in.remaining()));
             }

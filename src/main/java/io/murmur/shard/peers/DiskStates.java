@@ -43,13 +43,13 @@ public final class DiskStates {
     /// restarted.
     private static final int VALID_MILLIS = 1_000;
 
-    private record Announcement(State state, long untilNanos) {}
+    private record Announcement(State state, long validUntilNanos) {}
 
     private final NodeId self;
     private final ShardLinks links;
     private final Supplier<Set<NodeId>> nodes;
     private final Map<NodeId, Announcement> announcements = new TreeMap<>();
-    private State own = State.FINE;
+    private State localState = State.FINE;
 
     public DiskStates(NodeId self, Supplier<Set<NodeId>> nodes, ShardLinks links) {
         this.self = self;
@@ -60,13 +60,13 @@ public final class DiskStates {
     /// Records the state of this node's disk, and announces it to the other nodes if it is not fine or has just
     /// become fine. Must be called several times a second.
     public void announce(State state, Now now) {
-        if (state != State.FINE || own != State.FINE) {
+        if (state != State.FINE || localState != State.FINE) {
             nodes.get().stream()
                     .filter(node -> !node.equals(self) && links.isReachable(node))
                     .forEach(node -> links.send(node, new byte[] {state.code}));
         }
-        own = state;
-        announcements.values().removeIf(one -> now.hasReached(one.untilNanos()));
+        localState = state;
+        announcements.values().removeIf(announcement -> now.hasReached(announcement.validUntilNanos()));
     }
 
     /// Handles the one-byte frame that another node has sent.
@@ -78,30 +78,30 @@ public final class DiskStates {
         }
     }
 
-    public State of(NodeId node) {
+    public State stateOf(NodeId node) {
         if (node.equals(self)) {
-            return own;
+            return localState;
         }
-        Announcement last = announcements.get(node);
-        return last == null ? State.FINE : last.state();
+        Announcement announcement = announcements.get(node);
+        return announcement == null ? State.FINE : announcement.state();
     }
 
     /// Returns whether a majority of the replicas is reachable, but too few of them have disk space for a write.
     ///
     /// @param usesReserve whether the write may use the reserve
     public boolean lacksDiskSpace(List<NodeId> members, boolean usesReserve) {
-        if (own == State.FINE && announcements.isEmpty()) {
+        if (localState == State.FINE && announcements.isEmpty()) {
             return false;
         }
-        List<State> reached = members.stream()
+        List<State> reachableStates = members.stream()
                 .filter(links::isReachable)
-                .map(this::of)
+                .map(this::stateOf)
                 .filter(state -> state != State.DAMAGED)
                 .toList();
         int majority = Quorums.majorityOf(members.size());
-        long withSpace = reached.stream()
+        long replicasWithSpace = reachableStates.stream()
                 .filter(state -> usesReserve ? state.takesPart() : state == State.FINE)
                 .count();
-        return reached.size() >= majority && withSpace < majority;
+        return reachableStates.size() >= majority && replicasWithSpace < majority;
     }
 }

@@ -21,7 +21,7 @@ final class CommitTimes {
     /// Adds a sample, and drops the samples that are no longer needed.
     ///
     /// @param heldByAll the highest index that all followers have
-    void note(long commitIndex, long heldByAll, long nowNanos) {
+    void addSample(long commitIndex, long heldByAll, long nowNanos) {
         samples.removeIf(sample -> sample.index() <= heldByAll);
         if (commitIndex > (samples.isEmpty() ? heldByAll : samples.getLast().index())) {
             if (samples.size() == SAMPLES_MAX) {
@@ -32,19 +32,19 @@ final class CommitTimes {
     }
 
     private void thinOut() {
-        List<Sample> fewer = new ArrayList<>();
+        List<Sample> merged = new ArrayList<>();
         for (int i = 0; i < samples.size(); i += 2) {
             // Merge each pair into its higher index and its earlier time, so that an age is never too low.
-            fewer.add(new Sample(samples.get(i + 1).index(), samples.get(i).nanos()));
+            merged.add(new Sample(samples.get(i + 1).index(), samples.get(i).nanos()));
         }
-        samples = fewer;
+        samples = merged;
     }
 
-    /// Returns how long ago the first entry after index `held` was seen to be committed, or 0 if no such entry is
-    /// committed.
-    long ageAfter(long held, long nowNanos) {
+    /// Returns how long ago the first entry after index `acknowledgedIndex` was seen to be committed, or 0 if no such
+    /// entry is committed.
+    long ageNanosAfter(long acknowledgedIndex, long nowNanos) {
         return samples.stream()
-                .filter(sample -> sample.index() > held)
+                .filter(sample -> sample.index() > acknowledgedIndex)
                 .findFirst()
                 .map(sample -> nowNanos - sample.nanos())
                 .orElse(0L);

@@ -26,15 +26,15 @@ public enum ElectionReason {
 
     /// Returns this reason as text for a log message.
     ///
-    /// @param previous the name of the previous leader
-    String describe(String previous) {
+    /// @param previousLeader the name of the previous leader
+    String describe(String previousLeader) {
         return switch (this) {
             case START -> "no leader has been known since this node started";
-            case HANDOVER -> previous + " handed over to the preferred leader";
-            case MOVED -> "a plan moved the replica of the previous leader " + previous + " away";
-            case UNREACHABLE -> "the previous leader " + previous + " is unreachable";
-            case DISK -> "the disk of the previous leader " + previous + " is full or corrupt";
-            case NO_ANSWER -> "the previous leader " + previous + " is reachable, but did not answer or has restarted";
+            case HANDOVER -> previousLeader + " handed over to the preferred leader";
+            case MOVED -> "a plan moved the replica of the previous leader " + previousLeader + " away";
+            case UNREACHABLE -> "the previous leader " + previousLeader + " is unreachable";
+            case DISK -> "the disk of the previous leader " + previousLeader + " is full or corrupt";
+            case NO_ANSWER -> "the previous leader " + previousLeader + " is reachable, but did not answer or has restarted";
             case DEPOSED -> "an election without a winner ended the previous term of this node";
         };
     }

@@ -14,11 +14,11 @@ final class EntryLocations {
     private final ArrayDeque<Location> locations = new ArrayDeque<>();
 
     /// The last log record into which all entries after the checkpoint were rewritten, or 0 if there is none.
-    private long rewrittenIn;
+    private long lastRewriteRecord;
 
-    /// Records that the log record with the number `record` contains `written`.
-    void note(RaftRecord written, long record) {
-        if (written instanceof RaftRecord.Entries(var entries)) {
+    /// Records that the log record with the number `record` contains `raftRecord`.
+    void onRecordWritten(RaftRecord raftRecord, long record) {
+        if (raftRecord instanceof RaftRecord.Entries(var entries)) {
             Invariant.check(
                     locations.isEmpty() || locations.getLast().record() <= record,
                     "log records must be noted in order");
@@ -28,20 +28,20 @@ final class EntryLocations {
 
     /// Records that all entries after the checkpoint are rewritten into this log record. Once it is synced, the
     /// earlier records are no longer needed.
-    void noteRewrite(long record) {
-        rewrittenIn = record;
+    void onRewrite(long record) {
+        lastRewriteRecord = record;
     }
 
     /// Returns the first log record that contains an entry after index `checkpointIndex`, or `Long.MAX_VALUE` if there
     /// is none.
     ///
-    /// @param synced the last log record that is on disk
-    long neededFrom(long checkpointIndex, long synced) {
+    /// @param lastSyncedRecord the last log record that is on disk
+    long firstNeededRecord(long checkpointIndex, long lastSyncedRecord) {
         // A rewrite replaces the earlier records only once it is on disk.
-        long replaced = rewrittenIn <= synced ? rewrittenIn : 0;
+        long replacedBeforeRecord = lastRewriteRecord <= lastSyncedRecord ? lastRewriteRecord : 0;
         while (!locations.isEmpty()
                 && (locations.getFirst().lastIndex() <= checkpointIndex
-                        || locations.getFirst().record() < replaced)) {
+                        || locations.getFirst().record() < replacedBeforeRecord)) {
             locations.removeFirst();
         }
         return locations.isEmpty() ? Long.MAX_VALUE : locations.getFirst().record();

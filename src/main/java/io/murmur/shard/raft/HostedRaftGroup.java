@@ -48,9 +48,9 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     private boolean isSnapshotInCheckpoint;
 
     /// Whether rows that commands are waiting for have been read from disk.
-    private boolean hasLoaded;
+    private boolean hasLoadedRows;
 
-    private boolean hasLeft;
+    private boolean isRemoved;
 
     HostedRaftGroup(GroupHost host, GroupReplica replica, EntryLocations locations, ReplicaObserver observer) {
         this.host = host;
@@ -77,11 +77,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             }
             case GroupMessage.Submit submit -> replica.submit(submit, this);
             case GroupMessage.AskLeader _ -> replica.handleLeaderQuery(from, this);
-            case GroupMessage.AskRows ask -> replica.handleSnapshotRequest(from, ask, this);
+            case GroupMessage.AskRows request -> replica.handleSnapshotRequest(from, request, this);
             case GroupMessage.Page page -> {
                 long bytes = bytesOf(page);
-                host.copied(bytes);
-                observer.received(bytes);
+                host.recordCopiedBytes(bytes);
+                observer.onSnapshotPage(bytes);
                 replica.applySnapshotPage(page, this);
             }
             default -> throw new InvariantViolation("a Raft replica cannot handle " + message);
@@ -100,7 +100,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         return page.range() == null
                 ? 0
                 : page.range().rows().stream()
-                        .mapToLong(one -> one.row().item().weight())
+                        .mapToLong(keyedRow -> keyedRow.row().item().weight())
                         .sum();
     }
 
@@ -131,22 +131,22 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     /// first, and the other replicas do so a moment later. A replica that cannot win, because it lacks entries or
     /// has lost data, then asks the others to start an election.
     @Override
-    public int catchUp(Replicas replicas, long ticks, int stalled) {
+    public int catchUp(Replicas replicas, long ticks, int stalledTicks) {
         NodeId leader = replica.log().leader();
-        int leaderless = leader != null && isReachable(leader) ? 0 : stalled + 1;
-        if (leaderless == 1 || ticks % ASK_EVERY_TICKS == 0) {
+        int leaderlessTicks = leader != null && isReachable(leader) ? 0 : stalledTicks + 1;
+        if (leaderlessTicks == 1 || ticks % ASK_EVERY_TICKS == 0) {
             boolean isPreferred = replicas.voters().stream()
                     .filter(view::isReachable)
                     .limit(1)
                     .anyMatch(view.self()::equals);
             host.touch();
-            replica.seekLeader(isPreferred || leaderless > CAMPAIGN_AFTER_TICKS, this);
+            replica.seekLeader(isPreferred || leaderlessTicks > CAMPAIGN_AFTER_TICKS, this);
         }
-        if (leaderless > 0 && leaderless % URGE_EVERY_TICKS == 0) {
+        if (leaderlessTicks > 0 && leaderlessTicks % URGE_EVERY_TICKS == 0) {
             host.touch();
             replica.urgeElection(this);
         }
-        return leaderless;
+        return leaderlessTicks;
     }
 
     @Override
@@ -155,21 +155,21 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
-    public GroupMessage.ReplicaStatus standing() {
+    public GroupMessage.ReplicaStatus status() {
         return replica.status();
     }
 
     @Override
     public void endBatch() {
-        if (hasLeft) {
+        if (isRemoved) {
             return;
         }
-        if (hasLoaded) {
-            replica.loaded(this);
+        if (hasLoadedRows) {
+            replica.onRowsLoaded(this);
             // The flag stays set if the batch was too full for all waiting commands, so that the next batch
             // continues.
-            hasLoaded = replica.hasHeldCommands() && !hasRoom();
-            if (!hasLoaded) {
+            hasLoadedRows = replica.hasHeldCommands() && !hasBatchCapacity();
+            if (!hasLoadedRows) {
                 host.forgetLoaded(replica.waitsForPage());
             }
         }
@@ -183,7 +183,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public boolean needsTicks() {
-        return !hasLeft && (hasLoaded || replica.needsTicks(this) || host.hasManyExpired());
+        return !isRemoved && (hasLoadedRows || replica.needsTicks(this) || host.hasManyExpired());
     }
 
     @Override
@@ -195,8 +195,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
-    public void follow(Replicas replicas) {
-        replica.follow(replicas, this);
+    public void updateReplicas(Replicas replicas) {
+        replica.updateReplicas(replicas, this);
     }
 
     @Override
@@ -207,17 +207,17 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void leave() {
         replica.leave(this);
-        hasLeft = true;
+        isRemoved = true;
     }
 
     @Override
-    public void recover(Set<NodeId> left) {
-        replica.recover(left);
+    public void recover(Set<NodeId> survivors) {
+        replica.recover(survivors);
     }
 
     @Override
-    public void recovered(Set<NodeId> left) {
-        replica.recovered(left);
+    public void recovered(Set<NodeId> survivors) {
+        replica.recovered(survivors);
     }
 
     @Override
@@ -227,13 +227,13 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public void appended() {
-        appended = replica.written();
+        appended = replica.writtenRecordCount();
     }
 
     @Override
     public void synced() {
-        if (!hasLeft) {
-            replica.synced(appended, this);
+        if (!isRemoved) {
+            replica.onSynced(appended, this);
         }
     }
 
@@ -253,14 +253,14 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void endCheckpoint() {
         // If a snapshot arrived during this checkpoint, the next checkpoint contains it and installs it.
-        if (!hasLeft && (isSnapshotInCheckpoint || !replica.hasSnapshot())) {
-            replica.checkpointed(checkpointIndex, this);
+        if (!isRemoved && (isSnapshotInCheckpoint || !replica.hasSnapshot())) {
+            replica.onCheckpointStored(checkpointIndex, this);
         }
     }
 
     @Override
-    public long neededFrom(long synced) {
-        return locations.neededFrom(checkpointIndex, synced);
+    public long firstNeededRecord(long synced) {
+        return locations.firstNeededRecord(checkpointIndex, synced);
     }
 
     /// Rewrites either all entries after the checkpoint or none. They must fit into one record, because replaying
@@ -275,7 +275,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             bytes += uncheckpointed.getLast().payload().length() + ENTRY_HEADER_BYTES_MAX;
         }
         if (bytes <= bytesMax) {
-            locations.noteRewrite(host.nextRecord());
+            locations.onRewrite(host.nextRecord());
             if (!uncheckpointed.isEmpty()) {
                 write(new RaftRecord.Entries(uncheckpointed));
             }
@@ -305,7 +305,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void write(RaftRecord record) {
         host.write(out -> RaftFormat.write(record, out));
-        locations.note(record, host.nextRecord());
+        locations.onRecordWritten(record, host.nextRecord());
     }
 
     @Override
@@ -315,7 +315,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public void load(WantedRows wanted) {
-        host.load(wanted, () -> hasLoaded = true);
+        host.load(wanted, () -> hasLoadedRows = true);
     }
 
     @Override
@@ -339,8 +339,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
-    public void noteBatchGrowth(long bytes) {
-        host.grew(bytes);
+    public void addBatchBytes(long bytes) {
+        host.expectBytes(bytes);
     }
 
     @Override
@@ -349,8 +349,8 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
-    public boolean hasRoom() {
-        return host.hasRoom();
+    public boolean hasBatchCapacity() {
+        return host.hasBatchCapacity();
     }
 
     @Override

@@ -44,76 +44,76 @@ final class RaftEvents {
 
     private final String namespace;
     private final Map<Event, Occurrences> pending = new LinkedHashMap<>();
-    private final Map<ElectionReason, Long> won = new EnumMap<>(ElectionReason.class);
+    private final Map<ElectionReason, Long> winsByReason = new EnumMap<>(ElectionReason.class);
     private long elections;
     private long snapshots;
     private long snapshotBytes;
-    private long dueNanos;
+    private long nextFlushNanos;
 
     RaftEvents(String namespace, long nowNanos) {
         this.namespace = namespace;
-        this.dueNanos = nowNanos;
+        this.nextFlushNanos = nowNanos;
     }
 
-    void startedElection(GroupId group, long term, ElectionReason reason, String previous) {
+    void onElectionStarted(GroupId group, long term, ElectionReason reason, String previousLeader) {
         elections++;
-        add(new Event(Kind.ELECTION, "", reason.describe(previous)), group, term);
+        add(new Event(Kind.ELECTION, "", reason.describe(previousLeader)), group, term);
     }
 
-    void wonElection(GroupId group, long term, ElectionReason reason, String previous) {
-        won.merge(reason, 1L, Long::sum);
-        add(new Event(Kind.WON, "", reason.describe(previous)), group, term);
+    void onElectionWon(GroupId group, long term, ElectionReason reason, String previousLeader) {
+        winsByReason.merge(reason, 1L, Long::sum);
+        add(new Event(Kind.WON, "", reason.describe(previousLeader)), group, term);
     }
 
-    void follows(GroupId group, long term, String leader, String previous) {
-        add(new Event(Kind.FOLLOWS, leader, previous), group, term);
+    void onNewLeader(GroupId group, long term, String leader, String previousLeader) {
+        add(new Event(Kind.FOLLOWS, leader, previousLeader), group, term);
     }
 
-    void findsNoLeader(GroupId group, long term) {
+    void onNoLeader(GroupId group, long term) {
         add(new Event(Kind.NO_LEADER, "", ""), group, term);
     }
 
-    void beganSnapshot(GroupId group, long term, String leader, String why) {
-        add(new Event(Kind.SNAPSHOT_BEGUN, leader, why), group, term);
+    void onSnapshotStarted(GroupId group, long term, String leader, String reason) {
+        add(new Event(Kind.SNAPSHOT_BEGUN, leader, reason), group, term);
     }
 
-    void receivedRows(long bytes) {
+    void onSnapshotRowsReceived(long bytes) {
         snapshotBytes += bytes;
     }
 
-    void installedSnapshot(GroupId group, long term) {
+    void onSnapshotInstalled(GroupId group, long term) {
         snapshots++;
         add(new Event(Kind.SNAPSHOT_INSTALLED, "", ""), group, term);
     }
 
     private void add(Event event, GroupId group, long term) {
-        Occurrences seen = pending.computeIfAbsent(event, _ -> new Occurrences());
-        seen.groups.set(group.number());
-        seen.term = Math.max(seen.term, term);
+        Occurrences occurrences = pending.computeIfAbsent(event, _ -> new Occurrences());
+        occurrences.groups.set(group.number());
+        occurrences.term = Math.max(occurrences.term, term);
     }
 
     RaftFigures.Counts counts() {
-        return new RaftFigures.Counts(elections, Map.copyOf(won), snapshots, snapshotBytes);
+        return new RaftFigures.Counts(elections, Map.copyOf(winsByReason), snapshots, snapshotBytes);
     }
 
     /// Logs the collected events, unless the namespace is spread and its events were logged recently.
     void flushIfDue(boolean isSpread, long nowNanos) {
-        if (!pending.isEmpty() && nowNanos - dueNanos >= 0) {
+        if (!pending.isEmpty() && nowNanos - nextFlushNanos >= 0) {
             flush(isSpread);
-            dueNanos = nowNanos + (isSpread ? SPREAD_PAUSE_NANOS : 0);
+            nextFlushNanos = nowNanos + (isSpread ? SPREAD_PAUSE_NANOS : 0);
         }
     }
 
     void flush(boolean isSpread) {
-        pending.forEach((event, seen) -> log(event, describe(seen, isSpread)));
+        pending.forEach((event, occurrences) -> log(event, describe(occurrences, isSpread)));
         pending.clear();
     }
 
     /// Returns the groups of an event as text, for example "3 groups of namespace orders (highest term 7)".
-    private String describe(Occurrences seen, boolean isSpread) {
-        int count = seen.groups.cardinality();
-        String part = isSpread ? count + (count == 1 ? " group of " : " groups of ") : "";
-        return part + "namespace " + namespace + (count == 1 ? " (term " : " (highest term ") + seen.term + ")";
+    private String describe(Occurrences occurrences, boolean isSpread) {
+        int count = occurrences.groups.cardinality();
+        String prefix = isSpread ? count + (count == 1 ? " group of " : " groups of ") : "";
+        return prefix + "namespace " + namespace + (count == 1 ? " (term " : " (highest term ") + occurrences.term + ")";
     }
 
     private static void log(Event event, String groups) {

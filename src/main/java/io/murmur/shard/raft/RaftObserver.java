@@ -47,18 +47,18 @@ final class RaftObserver {
 
     /// Returns the reason why this node's replica of a group has just started an election.
     ///
-    /// @param previous the last leader that the replica knew
+    /// @param previousLeader the last leader that the replica knew
     /// @param hadPreVote whether a pre-vote preceded the election. Only a handover skips the pre-vote
-    ElectionReason reasonToReplace(GroupId group, @Nullable NodeId previous, boolean hadPreVote) {
-        if (previous == null) {
+    ElectionReason electionReason(GroupId group, @Nullable NodeId previousLeader, boolean hadPreVote) {
+        if (previousLeader == null) {
             return ElectionReason.START;
-        } else if (isSelf(previous)) {
+        } else if (isSelf(previousLeader)) {
             return ElectionReason.DEPOSED;
-        } else if (!view.votersOf(group).contains(previous)) {
+        } else if (!view.votersOf(group).contains(previousLeader)) {
             return ElectionReason.MOVED;
-        } else if (!view.isConnected(previous)) {
+        } else if (!view.isConnected(previousLeader)) {
             return ElectionReason.UNREACHABLE;
-        } else if (!view.isReachable(previous)) {
+        } else if (!view.isReachable(previousLeader)) {
             return ElectionReason.DISK;
         }
         return hadPreVote ? ElectionReason.NO_ANSWER : ElectionReason.HANDOVER;
@@ -69,10 +69,10 @@ final class RaftObserver {
         Map<String, RaftFigures> figures = new TreeMap<>();
         Set<GroupId> withoutMajority = new TreeSet<>();
         groupsByNamespace().forEach((namespace, groups) -> {
-            List<GroupId> failing =
+            List<GroupId> unwritableGroups =
                     groups.stream().filter(group -> !canWrite(group)).toList();
-            withoutMajority.addAll(failing);
-            figures.put(namespace, figuresOf(groups, failing.size(), hosted));
+            withoutMajority.addAll(unwritableGroups);
+            figures.put(namespace, figuresOf(groups, unwritableGroups.size(), hosted));
             eventsOf(groups.getFirst()).flushIfDue(groups.size() > 1, view.now().nanos());
         });
         statistics.publish(new RaftStatistics.View(figures, withoutMajority, !view.takesPart(view.self())));

@@ -51,8 +51,8 @@ public final class RaftProtocol implements GroupProtocol {
     }
 
     @Override
-    public StoredRows.State blank(boolean isVoter) {
-        return Checkpoint.nothing(isVoter)::writeTo;
+    public StoredRows.State blankCheckpoint(boolean isVoter) {
+        return Checkpoint.empty(isVoter)::writeTo;
     }
 
     @Override

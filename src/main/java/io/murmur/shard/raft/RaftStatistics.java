@@ -23,7 +23,7 @@ public final class RaftStatistics {
     public record View(Map<String, RaftFigures> namespaces, Set<GroupId> withoutMajority, boolean isPaused) {}
 
     private volatile View view = new View(Map.of(), Set.of(), false);
-    private volatile LongConsumer syncs = _ -> {};
+    private volatile LongConsumer syncListener = _ -> {};
     private volatile @Nullable Path logDirectory;
 
     /// Returns the last published state. It is up to about a second old, unless the shard's thread is stuck.
@@ -31,17 +31,17 @@ public final class RaftStatistics {
         return view;
     }
 
-    public void publish(View next) {
-        view = next;
+    public void publish(View newView) {
+        view = newView;
     }
 
     /// Registers a listener that receives the duration of each write and sync of the log, in nanoseconds.
     public void listenToSyncs(LongConsumer listener) {
-        syncs = listener;
+        syncListener = listener;
     }
 
-    public void synced(long nanos) {
-        syncs.accept(nanos);
+    public void recordSync(long nanos) {
+        syncListener.accept(nanos);
     }
 
     public void setLogDirectory(Path directory) {

@@ -27,7 +27,7 @@ final class ReplicaObserver {
     private final GroupId group;
     private final RaftReplica raft;
     private final RaftObserver observer;
-    private final CommitTimes commits = new CommitTimes();
+    private final CommitTimes commitTimes = new CommitTimes();
 
     private long term;
     private boolean wasCampaigning;
@@ -61,19 +61,19 @@ final class ReplicaObserver {
             term = raft.term();
             // A replica votes for itself only when it starts an election.
             if (observer.isSelf(raft.ballot().vote())) {
-                reason = reason == null ? observer.reasonToReplace(group, leader, wasCampaigning) : reason;
-                observer.eventsOf(group).startedElection(group, term, reason, observer.nameOf(leader));
+                reason = reason == null ? observer.electionReason(group, leader, wasCampaigning) : reason;
+                observer.eventsOf(group).onElectionStarted(group, term, reason, observer.nameOf(leader));
             }
         }
         wasCampaigning = raft.isCampaigning();
-        NodeId current = raft.leader();
-        if (current != null) {
+        NodeId currentLeader = raft.leader();
+        if (currentLeader != null) {
             lacksLeader = false;
             if (leaderTerm != term) {
-                leaderChanged(current);
+                onLeaderChanged(currentLeader);
             }
         } else if (wasCampaigning) {
-            noteCampaign(nowNanos);
+            recordCampaign(nowNanos);
         }
         if (isFetching || raft.needsSnapshot()) {
             observeSnapshot(hasAllRows);
@@ -81,25 +81,25 @@ final class ReplicaObserver {
     }
 
     /// Logs every change of role at debug level. Operators see only the summaries of [RaftEvents].
-    void roleChanged(RaftRole role, long inTerm) {
-        LOG.debug("Raft group {} is {} in term {}", group, role, inTerm);
+    void roleChanged(RaftRole role, long roleTerm) {
+        LOG.debug("Raft group {} is {} in term {}", group, role, roleTerm);
     }
 
-    private void leaderChanged(NodeId current) {
+    private void onLeaderChanged(NodeId currentLeader) {
         RaftEvents events = observer.eventsOf(group);
         if (reason != null && raft.isLeader()) {
-            events.wonElection(group, term, reason, observer.nameOf(leader));
+            events.onElectionWon(group, term, reason, observer.nameOf(leader));
         } else {
-            events.follows(group, term, observer.nameOf(current), observer.nameOf(leader));
+            events.onNewLeader(group, term, observer.nameOf(currentLeader), observer.nameOf(leader));
         }
-        leader = current;
+        leader = currentLeader;
         leaderTerm = term;
         reason = null;
-        commits.clear();
+        commitTimes.clear();
     }
 
-    private void noteCampaign(long nowNanos) {
-        if (!isTrying(nowNanos)) {
+    private void recordCampaign(long nowNanos) {
+        if (!isSeekingLeader(nowNanos)) {
             lacksLeader = true;
             hasWarned = false;
             firstCampaignNanos = nowNanos;
@@ -107,11 +107,11 @@ final class ReplicaObserver {
         lastCampaignNanos = nowNanos;
         if (!hasWarned && nowNanos - firstCampaignNanos >= NO_LEADER_NANOS) {
             hasWarned = true;
-            observer.eventsOf(group).findsNoLeader(group, term);
+            observer.eventsOf(group).onNoLeader(group, term);
         }
     }
 
-    private boolean isTrying(long nowNanos) {
+    private boolean isSeekingLeader(long nowNanos) {
         return lacksLeader && nowNanos - lastCampaignNanos < IDLE_NANOS;
     }
 
@@ -119,19 +119,19 @@ final class ReplicaObserver {
         if (!isFetching) {
             isFetching = true;
             hasSnapshot = false;
-            observer.eventsOf(group).beganSnapshot(group, term, observer.nameOf(raft.leader()), whyFetching());
+            observer.eventsOf(group).onSnapshotStarted(group, term, observer.nameOf(raft.leader()), snapshotReason());
         }
         hasSnapshot |= hasAllRows;
         if (!isCatchingUp()) {
             // The transfer can end without a snapshot, because a new leader may still have the missing entries.
             isFetching = false;
             if (hasSnapshot) {
-                observer.eventsOf(group).installedSnapshot(group, term);
+                observer.eventsOf(group).onSnapshotInstalled(group, term);
             }
         }
     }
 
-    private String whyFetching() {
+    private String snapshotReason() {
         if (raft.isBeingCopied()) {
             return "a plan moves the replica to this node";
         }
@@ -145,8 +145,8 @@ final class ReplicaObserver {
     }
 
     /// Counts a received page of a snapshot.
-    void received(long bytes) {
-        observer.eventsOf(group).receivedRows(bytes);
+    void onSnapshotPage(long bytes) {
+        observer.eventsOf(group).onSnapshotRowsReceived(bytes);
     }
 
     /// Returns the metrics of this replica.
@@ -159,7 +159,7 @@ final class ReplicaObserver {
                 canLead && raft.isLeader() ? 1 : 0,
                 isCatchingUp() ? 1 : 0,
                 raft.term(),
-                canLead && isTrying(nowNanos) ? lastCampaignNanos - firstCampaignNanos : 0);
+                canLead && isSeekingLeader(nowNanos) ? lastCampaignNanos - firstCampaignNanos : 0);
     }
 
     /// Reports the lag of each follower, if this replica is the leader. Must be called regularly.
@@ -171,15 +171,15 @@ final class ReplicaObserver {
         }
         List<NodeId> followers =
                 voters.stream().filter(node -> !observer.isSelf(node)).toList();
-        long committed = raft.commitIndex();
-        commits.note(
-                committed,
-                followers.stream().mapToLong(raft::heldAtMostBy).min().orElse(committed),
+        long commitIndex = raft.commitIndex();
+        commitTimes.addSample(
+                commitIndex,
+                followers.stream().mapToLong(raft::acknowledgedIndexOf).min().orElse(commitIndex),
                 nowNanos);
         for (NodeId follower : followers) {
-            long held = raft.heldAtMostBy(follower);
+            long acknowledgedIndex = raft.acknowledgedIndexOf(follower);
             report.accept(
-                    follower, new RaftFigures.Lag(Math.max(0, committed - held), commits.ageAfter(held, nowNanos)));
+                    follower, new RaftFigures.Lag(Math.max(0, commitIndex - acknowledgedIndex), commitTimes.ageNanosAfter(acknowledgedIndex, nowNanos)));
         }
     }
 }

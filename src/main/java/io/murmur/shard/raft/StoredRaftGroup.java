@@ -27,15 +27,15 @@ final class StoredRaftGroup implements StoredGroup {
 
     StoredRaftGroup(Checkpoint checkpoint, Safeguards safeguards, RaftObserver observer) {
         this.checkpoint = checkpoint;
-        this.log = checkpoint.log(safeguards);
+        this.log = checkpoint.toLogState(safeguards);
         this.observer = observer;
     }
 
     @Override
     public void replay(BytesReader in, long record) {
-        RaftRecord written = RaftFormat.readRecord(in);
-        log.apply(written);
-        locations.note(written, record);
+        RaftRecord raftRecord = RaftFormat.readRecord(in);
+        log.apply(raftRecord);
+        locations.onRecordWritten(raftRecord, record);
     }
 
     @Override
@@ -57,7 +57,7 @@ final class StoredRaftGroup implements StoredGroup {
         var groupSettings = new GroupSettings(
                 settings.changeBytesMax(),
                 settings.runMillisMax(),
-                host.surroundings(),
+                host.environment(),
                 settings.raft().safeguards());
         GroupReplica replica =
                 new GroupReplica(raft, host.engine(), host.rows(), checkpoint, groupSettings, host.random());

@@ -19,7 +19,7 @@ final class ChangedRows {
     /// The new row of each changed key. The value is null if the row was deleted.
     private Map<Key, @Nullable Row> rows = new HashMap<>();
     /// The keys that were given a row with pages, which is the row of a large collection or string.
-    private final Set<Key> paged = new HashSet<>();
+    private final Set<Key> keysWithPages = new HashSet<>();
 
     /// Records a change.
     ///
@@ -27,12 +27,12 @@ final class ChangedRows {
     void put(Key key, @Nullable Row row) {
         rows.put(key, row);
         if (row != null && row.item().content().hasPages()) {
-            paged.add(key);
+            keysWithPages.add(key);
         }
     }
 
     boolean mayHavePages(Key key) {
-        return paged.contains(key);
+        return keysWithPages.contains(key);
     }
 
     /// Returns all changes, in no particular order.

@@ -18,31 +18,31 @@ public final class DetachedPage {
 
     private final GroupId group;
     private final StoredRows stored;
-    private final @Nullable Key after;
+    private final @Nullable Key startAfter;
     private final int limit;
-    private final NavigableMap<Key, @Nullable Row> recent = new TreeMap<>();
+    private final NavigableMap<Key, @Nullable Row> recentChanges = new TreeMap<>();
     /// The last key up to which all in-memory changes were copied, or null if all changes were copied.
-    private @Nullable Key horizon;
+    private @Nullable Key copiedUpTo;
 
     /// Creates a page that has not been read yet.
     ///
-    /// @param after the page begins after this key; null for the first page
-    DetachedPage(GroupId group, StoredRows stored, @Nullable Key after, int limit) {
+    /// @param startAfter the page begins after this key; null for the first page
+    DetachedPage(GroupId group, StoredRows stored, @Nullable Key startAfter, int limit) {
         this.group = group;
         this.stored = stored;
-        this.after = after;
+        this.startAfter = startAfter;
         this.limit = limit;
     }
 
     /// Copies in-memory changes, which override the stored rows. The changes of a later call override those of an
     /// earlier call.
-    DetachedPage with(NavigableMap<Key, @Nullable Row> changes) {
+    DetachedPage withChanges(NavigableMap<Key, @Nullable Row> changes) {
         int copied = 0;
-        for (var change : (after == null ? changes : changes.tailMap(after, false)).entrySet()) {
+        for (var change : (startAfter == null ? changes : changes.tailMap(startAfter, false)).entrySet()) {
             Key key = change.getKey();
-            recent.put(key, change.getValue());
+            recentChanges.put(key, change.getValue());
             if (++copied == limit) {
-                horizon = first(horizon, key);
+                copiedUpTo = lowerOf(copiedUpTo, key);
                 break;
             }
         }
@@ -50,7 +50,7 @@ public final class DetachedPage {
     }
 
     /// Returns the lower of two keys, where null stands for no limit.
-    private static @Nullable Key first(@Nullable Key one, @Nullable Key other) {
+    private static @Nullable Key lowerOf(@Nullable Key one, @Nullable Key other) {
         return one == null || (other != null && other.compareTo(one) < 0) ? other : one;
     }
 
@@ -61,15 +61,15 @@ public final class DetachedPage {
 
     /// Reads the page, or returns null if the row store is closed. May be called from any thread.
     public @Nullable Content read() {
-        List<KeyedRow> page = stored.whileOpen(() -> stored.after(group, new WantedRows(after, limit)));
+        List<KeyedRow> page = stored.whileOpen(() -> stored.after(group, new WantedRows(startAfter, limit)));
         if (page == null) {
             return null;
         }
         // The page ends where either the copied changes or the stored rows end, because later keys are incomplete.
-        Key upTo = first(horizon, page.isEmpty() ? null : page.getLast().key());
+        Key upTo = lowerOf(copiedUpTo, page.isEmpty() ? null : page.getLast().key());
         TreeMap<Key, @Nullable Row> rows = new TreeMap<>();
         page.forEach(one -> rows.put(one.key(), one.row()));
-        rows.putAll(recent);
+        rows.putAll(recentChanges);
         List<KeyedRow> content = new ArrayList<>();
         (upTo == null ? rows : rows.headMap(upTo, true)).forEach((key, row) -> {
             if (row != null) {

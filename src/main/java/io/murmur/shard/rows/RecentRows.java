@@ -55,7 +55,7 @@ public final class RecentRows implements Rows {
     private final Set<Key> loadedKeys = new HashSet<>();
     /// The number of completed checkpoints. A page that was read before a checkpoint ended may lack the changes of
     /// that checkpoint.
-    private int checkpoints;
+    private int checkpointCount;
     /// A lower bound for the expiry times of all rows.
     private ExpiryMark earliestExpiry = ExpiryMark.at(0);
 
@@ -86,16 +86,16 @@ public final class RecentRows implements Rows {
     /// Drops the changes of the checkpoint from memory, because RocksDB has them.
     public void endCheckpoint() {
         writing = new ChangedRows();
-        checkpoints++;
+        checkpointCount++;
         loadedPages.clear();
     }
 
     @Override
     public @Nullable Row find(Key key) {
-        return isRecent(key) ? recent(key) : stored.find(group, key);
+        return hasRecentChange(key) ? recent(key) : stored.find(group, key);
     }
 
-    private boolean isRecent(Key key) {
+    private boolean hasRecentChange(Key key) {
         return changed.all().containsKey(key) || writing.all().containsKey(key);
     }
 
@@ -111,7 +111,7 @@ public final class RecentRows implements Rows {
         Row row = cache.find(group, key);
         if (row != null) {
             return row;
-        } else if (isRecent(key)) {
+        } else if (hasRecentChange(key)) {
             return recent(key);
         }
         // A row that was just loaded may already have left RocksDB's cache. Read it here, or it could be loaded
@@ -127,7 +127,7 @@ public final class RecentRows implements Rows {
     public final class BackgroundRead implements Runnable {
 
         private final WantedRows wanted;
-        private final int checkpointsBefore = checkpoints;
+        private final int checkpointsBefore = checkpointCount;
         /// The rows that were read. It is null before the read and after a failed read.
         private volatile @Nullable List<KeyedRow> found;
 
@@ -155,12 +155,12 @@ public final class RecentRows implements Rows {
     /// If the read of a page has failed, this method reads the page again, so that the failure is thrown on the
     /// shard's thread. A failed page must not be treated as empty: an empty page marks the end of the rows, so
     /// another replica would delete its remaining rows.
-    public void loaded(BackgroundRead reading) {
-        WantedRows wanted = reading.wanted;
+    public void onLoaded(BackgroundRead backgroundRead) {
+        WantedRows wanted = backgroundRead.wanted;
         if (!wanted.isPage()) {
             loadedKeys.add(wanted.key());
-        } else if (reading.checkpointsBefore == checkpoints) {
-            List<KeyedRow> page = reading.found;
+        } else if (backgroundRead.checkpointsBefore == checkpointCount) {
+            List<KeyedRow> page = backgroundRead.found;
             loadedPages.put(wanted, page == null ? stored.after(group, wanted) : page);
         }
     }
@@ -184,21 +184,21 @@ public final class RecentRows implements Rows {
     @Override
     public void put(Key key, Row row) {
         cache.replace(group, key, row);
-        noteChange(key, row);
+        recordChange(key, row);
     }
 
     @Override
     public void putAndCache(Key key, Row row) {
         cache.add(group, key, row);
-        noteChange(key, row);
+        recordChange(key, row);
     }
 
-    private void noteChange(Key key, Row row) {
+    private void recordChange(Key key, Row row) {
         changed.put(key, row);
         if (deletedSinceExpiry != null) {
             deletedSinceExpiry.remove(key);
         }
-        earliestExpiry = earliestExpiry.including(row.item().dueAt());
+        earliestExpiry = earliestExpiry.earlierOf(row.item().dueAt());
     }
 
     @Override
@@ -214,34 +214,34 @@ public final class RecentRows implements Rows {
     public List<Key> expiredBy(long wallMillis, int limit) {
         List<Key> expired = new ArrayList<>();
         hasManyExpired = false;
-        Set<Key> deleted = deletedSinceExpiry == null ? Set.of() : deletedSinceExpiry;
+        Set<Key> deletedKeys = deletedSinceExpiry == null ? Set.of() : deletedSinceExpiry;
         deletedSinceExpiry = null;
         if (wallMillis < earliestExpiry.millis()) {
             return expired;
         }
         // First search the changes in memory, which are not in RocksDB's expiry index yet.
-        long next = Item.NEVER;
+        long nextExpiryMillis = Item.NEVER;
         for (ChangedRows recent : List.of(changed, writing)) {
-            for (Map.Entry<Key, @Nullable Row> one : recent.all().entrySet()) {
-                Row row = one.getValue();
+            for (Map.Entry<Key, @Nullable Row> entry : recent.all().entrySet()) {
+                Row row = entry.getValue();
                 long end = row == null ? Item.NEVER : row.item().dueAt();
-                next = Math.min(next, end);
+                nextExpiryMillis = Math.min(nextExpiryMillis, end);
                 // A row that the checkpoint is writing may have been deleted since.
-                if (end <= wallMillis && expired.size() < limit && Objects.equals(row, recent(one.getKey()))) {
-                    expired.add(one.getKey());
+                if (end <= wallMillis && expired.size() < limit && Objects.equals(row, recent(entry.getKey()))) {
+                    expired.add(entry.getKey());
                 }
             }
         }
-        StoredRows.ExpiredKeys found = stored.expiredBy(
+        StoredRows.ExpiredKeys found = stored.findExpired(
                 group,
                 earliestExpiry,
                 wallMillis,
                 Math.max(1, limit - expired.size()),
                 // A limit of 1 comes from a follower, which only checks whether any key has expired.
-                (key, end) -> deleted.contains(key) ? StoredRows.ExpiryStatus.GONE : classify(key, end, limit > 1));
+                (key, end) -> deletedKeys.contains(key) ? StoredRows.ExpiryStatus.GONE : classify(key, end, limit > 1));
         deletedSinceExpiry = expired.isEmpty() && found.keys().isEmpty() ? null : new HashSet<>();
         expired.addAll(found.keys());
-        earliestExpiry = found.next().including(next);
+        earliestExpiry = found.next().earlierOf(nextExpiryMillis);
         hasManyExpired = expired.size() >= MANY_EXPIRED
                 || found.hasMore()
                 || (limit > 1 && hasOverdueFields(expired, wallMillis - OVERDUE_MILLIS));
@@ -254,7 +254,7 @@ public final class RecentRows implements Rows {
         return earliestExpiry.millis() <= overdueMillis
                 && expired.stream()
                         .map(this::find)
-                        .anyMatch(row -> row != null && row.item().fields().first() <= overdueMillis);
+                        .anyMatch(row -> row != null && row.item().fieldExpiry().earliest() <= overdueMillis);
     }
 
     /// Returns a time before which no row expires.
@@ -275,7 +275,7 @@ public final class RecentRows implements Rows {
         if (row == null || row.item().dueAt() != end) {
             return StoredRows.ExpiryStatus.GONE;
         }
-        if (isRecent(key)) {
+        if (hasRecentChange(key)) {
             return StoredRows.ExpiryStatus.CHANGING;
         }
         if (willBeDeleted) {
@@ -286,12 +286,12 @@ public final class RecentRows implements Rows {
     }
 
     @Override
-    public List<KeyedRow> after(WantedRows page) {
+    public List<KeyedRow> readPage(WantedRows page) {
         return after(page, wanted -> stored.after(group, wanted));
     }
 
     @Override
-    public List<KeyedRow> afterInMemory(WantedRows page) {
+    public List<KeyedRow> readPageInMemory(WantedRows page) {
         return after(page, wanted -> {
             List<KeyedRow> rows = loadedPages.get(wanted);
             if (rows == null) {
@@ -308,7 +308,7 @@ public final class RecentRows implements Rows {
         while (wanted != null && found.isEmpty()) {
             List<KeyedRow> page = storedRows.apply(wanted);
             Key end = page.isEmpty() ? null : page.getLast().key();
-            page.forEach(one -> found.put(one.key(), one.row()));
+            page.forEach(entry -> found.put(entry.key(), entry.row()));
             // The newer changes are applied last, so that they win.
             overlay(writing.sorted(), wanted, end, found);
             overlay(changed.sorted(), wanted, end, found);
@@ -329,19 +329,19 @@ public final class RecentRows implements Rows {
     /// Returns a page of rows that a background thread can read. See [DetachedPage].
     public DetachedPage detach(@Nullable Key key, int limit) {
         return new DetachedPage(group, stored, key, limit)
-                .with(writing.sorted())
-                .with(changed.sorted());
+                .withChanges(writing.sorted())
+                .withChanges(changed.sorted());
     }
 
     private static List<KeyedRow> first(Map<Key, Row> found, int limit) {
         List<KeyedRow> page = new ArrayList<>();
         long bytes = 0;
-        for (Map.Entry<Key, Row> one : found.entrySet()) {
+        for (Map.Entry<Key, Row> entry : found.entrySet()) {
             if (page.size() == limit || bytes >= PAGE_BYTES) {
                 break;
             }
-            page.add(new KeyedRow(one.getKey(), one.getValue()));
-            bytes += one.getValue().item().weight();
+            page.add(new KeyedRow(entry.getKey(), entry.getValue()));
+            bytes += entry.getValue().item().weight();
         }
         return page;
     }
@@ -349,12 +349,12 @@ public final class RecentRows implements Rows {
     /// Applies the in-memory changes up to the key `end` to a page of stored rows.
     private static void overlay(
             NavigableMap<Key, @Nullable Row> changes, WantedRows page, @Nullable Key end, Map<Key, Row> rows) {
-        Key from = page.key();
-        NavigableMap<Key, @Nullable Row> tail = from == null ? changes : changes.tailMap(from, false);
+        Key startAfter = page.key();
+        NavigableMap<Key, @Nullable Row> tail = startAfter == null ? changes : changes.tailMap(startAfter, false);
         (end == null ? tail : tail.headMap(end, true)).forEach((key, row) -> {
             if (row == null) {
                 rows.remove(key);
-            } else if (key.isIn(page.databases())) {
+            } else if (key.isInAnyOf(page.databases())) {
                 rows.put(key, row);
             }
         });

@@ -30,19 +30,19 @@ public final class RowCache {
 
     private final int capacity;
     private final BytesWriter entry = new BytesWriter(ENTRY_BYTES_MAX);
-    private final byte[] copy = new byte[ENTRY_BYTES_MAX];
+    private final byte[] readBuffer = new byte[ENTRY_BYTES_MAX];
     /// A reader of the entry that [#search] has copied last.
-    private BytesReader found = new BytesReader(copy);
+    private BytesReader entryReader = new BytesReader(readBuffer);
     /// The ring buffer. It and the index get their full size only when the first row is cached.
     private ByteBuffer ring = ByteBuffer.allocate(0);
     private long[] slots = new long[SLOTS_PER_KEY];
     /// The position at which the next entry is written. It starts above the capacity, so that a slot with the value 0
     /// counts as overwritten.
-    private long written;
+    private long writePosition;
 
     public RowCache(long bytes) {
         this.capacity = Math.clamp(bytes, 2 * ENTRY_BYTES_MAX, 1 << 30);
-        this.written = capacity + 1L;
+        this.writePosition = capacity + 1L;
     }
 
     /// Returns the first of the slots that a key can be in.
@@ -53,7 +53,7 @@ public final class RowCache {
     /// Returns whether a slot may hold a key: the stored hash bits match, and the ring buffer has not overwritten
     /// its entry.
     private boolean mayHold(int slot, Key key) {
-        return ((slots[slot] ^ key.hash()) & ~POSITION_MASK) == 0 && positionAt(slot) + capacity >= written;
+        return ((slots[slot] ^ key.hash()) & ~POSITION_MASK) == 0 && positionAt(slot) + capacity >= writePosition;
     }
 
     private long positionAt(int slot) {
@@ -64,17 +64,17 @@ public final class RowCache {
         return (int) (positionAt(slot) % capacity);
     }
 
-    /// Returns the slot of a key, or -1 if the key is not cached. After a hit, [#found] is positioned at the key's
-    /// row.
+    /// Returns the slot of a key, or -1 if the key is not cached. After a hit, [#entryReader] is positioned at the
+    /// key's row.
     private int search(GroupId group, Key key) {
-        int first = firstSlotOf(group, key);
-        for (int slot = first; slot < first + SLOTS_PER_KEY; slot++) {
+        int firstSlot = firstSlotOf(group, key);
+        for (int slot = firstSlot; slot < firstSlot + SLOTS_PER_KEY; slot++) {
             if (mayHold(slot, key)) {
-                int at = offsetAt(slot);
-                int length = ring.getShort(at);
-                ring.get(at + Short.BYTES, copy, 0, length);
-                found = new BytesReader(copy, 0, length);
-                if (found.varint() == group.number() && Arrays.equals(found.bytes(), key.bytes())) {
+                int offset = offsetAt(slot);
+                int length = ring.getShort(offset);
+                ring.get(offset + Short.BYTES, readBuffer, 0, length);
+                entryReader = new BytesReader(readBuffer, 0, length);
+                if (entryReader.varint() == group.number() && Arrays.equals(entryReader.bytes(), key.bytes())) {
                     return slot;
                 }
             }
@@ -87,8 +87,8 @@ public final class RowCache {
         if (search(group, key) < 0) {
             return null;
         }
-        long index = found.varint();
-        return new Row(Item.readFrom(found), index);
+        long index = entryReader.varint();
+        return new Row(Item.readFrom(entryReader), index);
     }
 
     /// Removes all rows.
@@ -145,18 +145,18 @@ public final class RowCache {
             slots = new long[capacity / BYTES_PER_SLOT];
         }
         int length = Short.BYTES + entry.size();
-        long left = capacity - written % capacity;
+        long bytesToEnd = capacity - writePosition % capacity;
         // An entry never wraps around. If it does not fit before the end of the buffer, it starts at the beginning.
-        written += left < length ? left : 0;
-        int at = (int) (written % capacity);
-        ring.putShort(at, (short) entry.size()).put(at + Short.BYTES, entry.buffer(), 0, entry.size());
+        writePosition += bytesToEnd < length ? bytesToEnd : 0;
+        int offset = (int) (writePosition % capacity);
+        ring.putShort(offset, (short) entry.size()).put(offset + Short.BYTES, entry.buffer(), 0, entry.size());
         // Replace the slot whose entry is oldest. An empty slot has position 0, so it is chosen first.
-        int first = firstSlotOf(group, key);
-        int oldest = first;
-        for (int slot = first + 1; slot < first + SLOTS_PER_KEY; slot++) {
-            oldest = positionAt(slot) < positionAt(oldest) ? slot : oldest;
+        int firstSlot = firstSlotOf(group, key);
+        int oldestSlot = firstSlot;
+        for (int slot = firstSlot + 1; slot < firstSlot + SLOTS_PER_KEY; slot++) {
+            oldestSlot = positionAt(slot) < positionAt(oldestSlot) ? slot : oldestSlot;
         }
-        slots[oldest] = (key.hash() & ~POSITION_MASK) | written;
-        written += length;
+        slots[oldestSlot] = (key.hash() & ~POSITION_MASK) | writePosition;
+        writePosition += length;
     }
 }

@@ -16,7 +16,7 @@ import java.util.Objects;
 /// @param neededBytes the required space, with each file rounded up to whole blocks
 public record CopySpace(Path target, FileStore disk, long neededBytes) {
 
-    private static final double MEBI = 1 << 20;
+    private static final double BYTES_PER_MIB = 1 << 20;
     /// The number of extra blocks for the manifest and the directories.
     private static final int EXTRA_BLOCKS = 4;
 
@@ -25,11 +25,11 @@ public record CopySpace(Path target, FileStore disk, long neededBytes) {
     /// Computes the space needed to copy `files` to `target`, which need not exist yet.
     public static CopySpace of(Path target, List<Path> files) throws IOException {
         // Only an existing path has a file store, so find the nearest ancestor that exists.
-        Path existing = target;
-        while (!Files.exists(existing)) {
-            existing = Objects.requireNonNull(existing.getParent(), "a root exists");
+        Path existingAncestor = target;
+        while (!Files.exists(existingAncestor)) {
+            existingAncestor = Objects.requireNonNull(existingAncestor.getParent(), "a root exists");
         }
-        FileStore disk = Files.getFileStore(existing);
+        FileStore disk = Files.getFileStore(existingAncestor);
         long block = blockBytes(disk);
         long needed = EXTRA_BLOCKS * block + (long) BYTES_PER_FILE_IN_MANIFEST * files.size();
         for (Path file : files) {
@@ -52,34 +52,34 @@ public record CopySpace(Path target, FileStore disk, long neededBytes) {
     public void check() throws IOException {
         // Some network file systems report a total size of 0.
         if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < neededBytes) {
-            throw new IOException("the copy " + target + " was not started: " + shortage());
+            throw new IOException("the copy " + target + " was not started: " + describeShortage());
         }
     }
 
     /// Returns the exception to report for a copy that failed and was deleted. If the disk was full, the message also
     /// says how much space is needed.
-    public IOException explain(IOException failed) {
-        String reason = String.valueOf(failed.getMessage());
-        return FileErrors.isDiskFull(failed)
+    public IOException explainFailure(IOException failure) {
+        String reason = String.valueOf(failure.getMessage());
+        return FileErrors.isDiskFull(failure)
                 ? new IOException(
                         reason + ". The copy " + target + " was not finished, and the copied files were deleted: "
-                                + shortage(),
-                        failed)
-                : failed;
+                                + describeShortage(),
+                        failure)
+                : failure;
     }
 
-    private String shortage() {
-        String free;
+    private String describeShortage() {
+        String freeMebibytes;
         try {
-            free = mebibytes(disk.getUsableSpace());
+            freeMebibytes = formatMebibytes(disk.getUsableSpace());
         } catch (IOException unreadable) {
-            free = "an unknown number of";
+            freeMebibytes = "an unknown number of";
         }
-        return "it needs " + mebibytes(neededBytes) + " MiB, and its disk (" + disk + ") has " + free
+        return "it needs " + formatMebibytes(neededBytes) + " MiB, and its disk (" + disk + ") has " + freeMebibytes
                 + " MiB free. Free some space, or name a directory on another disk";
     }
 
-    private static String mebibytes(long bytes) {
-        return String.format(Locale.ROOT, "%.1f", bytes / MEBI);
+    private static String formatMebibytes(long bytes) {
+        return String.format(Locale.ROOT, "%.1f", bytes / BYTES_PER_MIB);
     }
 }

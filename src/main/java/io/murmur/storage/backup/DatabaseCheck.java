@@ -28,7 +28,7 @@ public final class DatabaseCheck {
     ///
     /// @param isIntactSnapshot tests whether the row of a snapshot is intact
     /// @throws StorageFailure if the database is damaged. The message says where
-    public static Content of(Database database, Predicate<byte[]> isIntactSnapshot) throws StorageFailure {
+    public static Content verify(Database database, Predicate<byte[]> isIntactSnapshot) throws StorageFailure {
         database.verify();
         long keys = count(database, Family.OBJECTS, (_, _) -> true);
         // The counts of these two families are not needed. Reading their rows verifies them.
@@ -48,16 +48,16 @@ public final class DatabaseCheck {
 
     /// Verifies one row, and returns whether to count it.
     private interface RowCheck {
-        boolean counts(byte[] key, byte[] row) throws StorageFailure;
+        boolean verifyAndSelect(byte[] key, byte[] row) throws StorageFailure;
     }
 
     private static long count(Database database, Family family, RowCheck rowCheck) throws StorageFailure {
         long count = 0;
         try (Rows rows = database.rows(family)) {
             for (rows.seekToFirst(); rows.isValid(); rows.next()) {
-                count += rowCheck.counts(rows.key(), rows.value()) ? 1 : 0;
+                count += rowCheck.verifyAndSelect(rows.key(), rows.value()) ? 1 : 0;
             }
-            rows.check();
+            rows.checkStatus();
         }
         return count;
     }

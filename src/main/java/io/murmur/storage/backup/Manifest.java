@@ -51,7 +51,7 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
     }
 
     /// Returns the encoded manifest that marks a copy as incomplete.
-    public static byte[] incomplete() {
+    public static byte[] encodeIncomplete() {
         return new BytesWriter(16).raw(MAGIC).u16(INCOMPLETE_FORMAT).toByteArray();
     }
 
@@ -59,11 +59,11 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
     ///
     /// @throws MalformedBytes if `bytes` are not a manifest
     public static int formatOf(byte[] bytes) {
-        return header(bytes).u16();
+        return readHeader(bytes).u16();
     }
 
     /// Checks the magic bytes, and returns a reader that is positioned at the format version.
-    private static BytesReader header(byte[] bytes) {
+    private static BytesReader readHeader(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         for (byte expected : MAGIC) {
             if (in.u8() != expected) {
@@ -77,7 +77,7 @@ public record Manifest(NodeId node, long incarnation, long chain, List<Entry> fi
     ///
     /// @throws MalformedBytes when `bytes` are not such a manifest
     public static Manifest decode(byte[] bytes) {
-        BytesReader in = header(bytes).skip(Short.BYTES);
+        BytesReader in = readHeader(bytes).skip(Short.BYTES);
         NodeId node = new NodeId(in.i64());
         long incarnation = in.i64();
         long chain = in.i64();

@@ -20,21 +20,21 @@ public final class ProblemLogLimiter {
 
     private boolean isReportedAsPresent;
     private boolean hasReported;
-    private long reportedNanos;
+    private long lastReportNanos;
 
     /// Records whether the problem currently exists, and returns what to log.
     ///
-    /// @param nanos the current monotonic time
-    public synchronized Report note(boolean isPresent, long nanos) {
-        long since = nanos - reportedNanos;
+    /// @param nowNanos the current monotonic time
+    public synchronized Report update(boolean isPresent, long nowNanos) {
+        long nanosSinceReport = nowNanos - lastReportNanos;
         // A change during the pause is not recorded. A later call reports it if it still holds.
-        boolean hasChanged = isPresent != isReportedAsPresent && (!hasReported || since >= PAUSE_NANOS);
-        if (!hasChanged && !(isPresent && isReportedAsPresent && since >= REMINDER_NANOS)) {
+        boolean shouldReportChange = isPresent != isReportedAsPresent && (!hasReported || nanosSinceReport >= PAUSE_NANOS);
+        if (!shouldReportChange && !(isPresent && isReportedAsPresent && nanosSinceReport >= REMINDER_NANOS)) {
             return Report.NONE;
         }
         isReportedAsPresent = isPresent;
         hasReported = true;
-        reportedNanos = nanos;
-        return !hasChanged ? Report.LASTS : isPresent ? Report.BEGAN : Report.ENDED;
+        lastReportNanos = nowNanos;
+        return !shouldReportChange ? Report.LASTS : isPresent ? Report.BEGAN : Report.ENDED;
     }
 }

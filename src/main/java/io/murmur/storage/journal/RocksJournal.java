@@ -47,7 +47,7 @@ public final class RocksJournal extends AsyncWriteJournal {
         Map<String, JournalStore.Append> appends = new LinkedHashMap<>();
         for (AtomicWrite message : messages) {
             try {
-                List<Entry> entries = entriesOf(message);
+                List<Entry> entries = toEntries(message);
                 JournalStore.Append append = appends.computeIfAbsent(message.persistenceId(), journal::append);
                 entries.forEach(entry -> entry.addTo(append));
                 rejections.add(Optional.empty());
@@ -58,11 +58,11 @@ public final class RocksJournal extends AsyncWriteJournal {
         appends.values().forEach(append -> writes.add(append.submit()));
         boolean allAccepted = rejections.stream().allMatch(Optional::isEmpty);
         // Pekko accepts an empty result to mean that no write was rejected.
-        Iterable<Optional<Exception>> answer = allAccepted ? List.of() : rejections;
-        CompletableFuture<Void> all = writes.size() == 1
+        Iterable<Optional<Exception>> results = allAccepted ? List.of() : rejections;
+        CompletableFuture<Void> allWrites = writes.size() == 1
                 ? writes.getFirst()
                 : CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
-        return FutureConverters.asScala(all.thenApply(_ -> answer));
+        return FutureConverters.asScala(allWrites.thenApply(_ -> results));
     }
 
     /// An event that is ready to be written: a [io.murmur.storage.StorableEvent], or the serialized bytes of another
@@ -85,11 +85,11 @@ public final class RocksJournal extends AsyncWriteJournal {
         }
     }
 
-    private List<Entry> entriesOf(AtomicWrite message) {
+    private List<Entry> toEntries(AtomicWrite message) {
         List<Entry> entries = new ArrayList<>(message.payload().size());
-        for (PersistentRepr given : CollectionConverters.asJava(message.payload())) {
+        for (PersistentRepr original : CollectionConverters.asJava(message.payload())) {
             PersistentRepr event =
-                    given.payload() instanceof Tagged tagged ? given.withPayload(tagged.payload()) : given;
+                    original.payload() instanceof Tagged tagged ? original.withPayload(tagged.payload()) : original;
             entries.add(
                     event.payload() instanceof StorableEvent storable
                             ? new Storable(event.sequenceNr(), storable)
@@ -111,13 +111,13 @@ public final class RocksJournal extends AsyncWriteJournal {
             String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
         var range = new JournalStore.Range(from, to, max);
         return FutureConverters.asScala(
-                journal.replay(persistenceId, range, record -> replay.accept(recovered(persistenceId, record))));
+                journal.replay(persistenceId, range, record -> replay.accept(decodeRecord(persistenceId, record))));
     }
 
     /// Decodes a journal record, and gives all events the same writer id. A journal never has two writers, so records
     /// do not store a writer. With different ids, Pekko's replay filter would drop the events that it attributes to
     /// an older writer.
-    private PersistentRepr recovered(String persistenceId, JournalStore.Recovered record) {
+    private PersistentRepr decodeRecord(String persistenceId, JournalStore.Recovered record) {
         if (record.kind() == JournalStore.SERIALIZED) {
             PersistentRepr event = serialization
                     .deserialize(record.content(), PersistentImpl.class)
@@ -126,7 +126,7 @@ public final class RocksJournal extends AsyncWriteJournal {
         }
         // The event has no manifest, is not deleted, and has no sender.
         return PersistentRepr.apply(
-                storage.decoded(record.kind(), record.content()),
+                storage.decodeRecord(record.kind(), record.content()),
                 record.sequence(),
                 persistenceId,
                 "",

@@ -1,8 +1,8 @@
 package io.murmur.storage.journal;
 
 import io.murmur.storage.SnapshotStore.Bounds;
-import io.murmur.storage.SnapshotStore.Stored;
-import io.murmur.storage.SnapshotStore.Taken;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
+import io.murmur.storage.SnapshotStore.Metadata;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -27,15 +27,15 @@ public final class RocksSnapshots extends SnapshotStore {
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
         return FutureConverters.asScala(snapshots
-                .newest(persistenceId, bounds(criteria))
-                .thenApply(found -> found.map(stored -> selected(persistenceId, stored))));
+                .newest(persistenceId, toBounds(criteria))
+                .thenApply(found -> found.map(stored -> toSelectedSnapshot(persistenceId, stored))));
     }
 
-    private SelectedSnapshot selected(String persistenceId, Stored stored) {
+    private SelectedSnapshot toSelectedSnapshot(String persistenceId, StoredSnapshot stored) {
         Snapshot snapshot =
                 serialization.deserialize(stored.content(), Snapshot.class).get();
         var metadata = new SnapshotMetadata(
-                persistenceId, stored.taken().sequence(), stored.taken().millis());
+                persistenceId, stored.metadata().sequence(), stored.metadata().millis());
         return SelectedSnapshot.create(metadata, snapshot.data());
     }
 
@@ -44,7 +44,7 @@ public final class RocksSnapshots extends SnapshotStore {
         CompletableFuture<Void> saved;
         try {
             byte[] content = serialization.serialize(new Snapshot(snapshot)).get();
-            saved = snapshots.save(metadata.persistenceId(), new Stored(taken(metadata), content));
+            saved = snapshots.save(metadata.persistenceId(), new StoredSnapshot(toStoreMetadata(metadata), content));
         } catch (Exception unserializable) {
             saved = CompletableFuture.failedFuture(unserializable);
         }
@@ -55,24 +55,24 @@ public final class RocksSnapshots extends SnapshotStore {
     public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
         long millis = metadata.timestamp();
         // A timestamp of 0 means that Pekko does not know the time, so any time matches.
-        var exactly = new Bounds(
+        var exactBounds = new Bounds(
                 metadata.sequenceNr(),
                 metadata.sequenceNr(),
                 millis == 0 ? Long.MIN_VALUE : millis,
                 millis == 0 ? Long.MAX_VALUE : millis);
-        return FutureConverters.asScala(snapshots.delete(metadata.persistenceId(), exactly));
+        return FutureConverters.asScala(snapshots.delete(metadata.persistenceId(), exactBounds));
     }
 
     @Override
     public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
-        return FutureConverters.asScala(snapshots.delete(persistenceId, bounds(criteria)));
+        return FutureConverters.asScala(snapshots.delete(persistenceId, toBounds(criteria)));
     }
 
-    private static Taken taken(SnapshotMetadata metadata) {
-        return new Taken(metadata.sequenceNr(), metadata.timestamp());
+    private static Metadata toStoreMetadata(SnapshotMetadata metadata) {
+        return new Metadata(metadata.sequenceNr(), metadata.timestamp());
     }
 
-    private static Bounds bounds(SnapshotSelectionCriteria criteria) {
+    private static Bounds toBounds(SnapshotSelectionCriteria criteria) {
         return new Bounds(
                 criteria.minSequenceNr(), criteria.maxSequenceNr(), criteria.minTimestamp(), criteria.maxTimestamp());
     }

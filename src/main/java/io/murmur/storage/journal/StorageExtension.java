@@ -25,26 +25,26 @@ public final class StorageExtension implements Extension {
     }
 
     /// Sets the data directory. Must be called before the first persistent actor starts.
-    public StorageExtension use(DataDirectory opened) {
-        dataDirectory = opened;
+    public StorageExtension setDataDirectory(DataDirectory directory) {
+        dataDirectory = directory;
         return this;
     }
 
     /// Sets the function that decodes records with the [io.murmur.storage.StorableEvent#recordTag] `tag`.
-    public StorageExtension decode(int tag, Function<byte[], Object> decoder) {
+    public StorageExtension registerDecoder(int tag, Function<byte[], Object> decoder) {
         decoders.put(tag, decoder);
         return this;
     }
 
     DataDirectory dataDirectory() {
-        DataDirectory opened = dataDirectory;
-        if (opened == null) {
+        DataDirectory directory = dataDirectory;
+        if (directory == null) {
             throw new IllegalStateException("the data directory was not handed to the storage extension");
         }
-        return opened;
+        return directory;
     }
 
-    Object decoded(int tag, byte[] record) {
+    Object decodeRecord(int tag, byte[] record) {
         Function<byte[], Object> decoder = decoders.get(tag);
         if (decoder == null) {
             throw new IllegalStateException("journal records with tag " + tag

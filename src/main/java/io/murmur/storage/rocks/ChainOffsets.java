@@ -22,7 +22,7 @@ public final class ChainOffsets {
         return size;
     }
 
-    public int at(int index) {
+    public int get(int index) {
         return offsets[index];
     }
 }

@@ -37,7 +37,7 @@ public final class Committer implements AutoCloseable {
     private final BlockingQueue<WriteRequest> queue;
     private final StorageCounters counters;
     /// The reason why requests are rejected: a failure, or that the committer is closed. Null while it runs.
-    private final AtomicReference<@Nullable StorageFailure> ended = new AtomicReference<>();
+    private final AtomicReference<@Nullable StorageFailure> stopReason = new AtomicReference<>();
     private final WriteOperations batch = new WriteOperations(1 << 16);
     /// The request that [#close] queues to stop the thread after all earlier requests.
     private final WriteRequest close = WriteRequest.barrier();
@@ -70,13 +70,13 @@ public final class Committer implements AutoCloseable {
 
     /// Queues a write. The future fails at once when the queue is full, or the committer has failed or is closed.
     public CompletableFuture<Void> submit(WriteRequest request) {
-        StorageFailure reason = ended.get();
+        StorageFailure reason = stopReason.get();
         if (reason == null && !queue.offer(request)) {
             reason = new StorageFailure("too many writes are waiting for the disk");
         }
         if (reason != null) {
             request.done().completeExceptionally(reason);
-        } else if (ended.get() != null) {
+        } else if (stopReason.get() != null) {
             // The committer ended while the request was being queued. The request would otherwise wait forever.
             failAllQueued();
         }
@@ -98,95 +98,95 @@ public final class Committer implements AutoCloseable {
     }
 
     private void run() {
-        List<WriteRequest> taken = new ArrayList<>(BATCH_REQUESTS_MAX);
+        List<WriteRequest> requestsInBatch = new ArrayList<>(BATCH_REQUESTS_MAX);
         try {
-            while (ended.get() == null) {
-                take(taken);
-                commit(taken);
-                if (taken.contains(close)) {
-                    end(new StorageFailure("the data directory is closed"));
+            while (stopReason.get() == null) {
+                takeBatch(requestsInBatch);
+                commit(requestsInBatch);
+                if (requestsInBatch.contains(close)) {
+                    stop(new StorageFailure("the data directory is closed"));
                 }
-                taken.clear();
+                requestsInBatch.clear();
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            end(new StorageFailure("the committer was interrupted"));
+            stop(new StorageFailure("the committer was interrupted"));
         }
     }
 
     /// Waits for one request, and then adds further queued requests until the queue is empty or the batch is full.
-    private void take(List<WriteRequest> taken) throws InterruptedException {
+    private void takeBatch(List<WriteRequest> requestsInBatch) throws InterruptedException {
         WriteRequest next = queue.take();
         int bytes = 0;
         while (next != null) {
-            taken.add(next);
+            requestsInBatch.add(next);
             bytes += next.operations() == null ? 0 : next.operations().size();
-            next = taken.size() < BATCH_REQUESTS_MAX && bytes < BATCH_BYTES_MAX ? queue.poll() : null;
+            next = requestsInBatch.size() < BATCH_REQUESTS_MAX && bytes < BATCH_BYTES_MAX ? queue.poll() : null;
         }
     }
 
-    private void commit(List<WriteRequest> taken) {
-        boolean sync = build(taken);
+    private void commit(List<WriteRequest> requestsInBatch) {
+        boolean sync = buildBatch(requestsInBatch);
         if (batch.count() > 0) {
-            if (!rules.hasRoomFor().test(batch.size())) {
-                refuseWrites(taken);
+            if (!rules.hasSpaceFor().test(batch.size())) {
+                rejectWrites(requestsInBatch);
                 return;
             }
             // Only tests disable this rule, to show that replying before the sync loses writes.
             if (!rules.safeguards().has(Safeguard.ANSWER_AFTER_SYNC)) {
-                complete(taken);
+                complete(requestsInBatch);
             }
-            StorageFailure cause = write(taken.size(), sync);
+            StorageFailure cause = write(requestsInBatch.size(), sync);
             if (cause != null) {
-                fail(cause, taken);
+                fail(cause, requestsInBatch);
                 return;
             }
         }
-        complete(taken);
+        complete(requestsInBatch);
     }
 
     /// Writes the batch together with the new chain numbers. Returns the failure, or null on success.
-    private @Nullable StorageFailure write(int requests, boolean sync) {
-        long number = chain + 1;
-        batch.put(Family.META, Keys.chain(), chainRow(number, syncedChain));
+    private @Nullable StorageFailure write(int requestCount, boolean sync) {
+        long nextChain = chain + 1;
+        batch.put(Family.META, Keys.chain(), chainRow(nextChain, syncedChain));
         long start = System.nanoTime();
         try {
             database.write(batch.toBatch(), sync);
         } catch (StorageFailure cause) {
             return cause;
         }
-        chain = number;
-        syncedChain = sync ? number : syncedChain;
-        counters.committed(requests, batch.size(), sync, System.nanoTime() - start);
+        chain = nextChain;
+        syncedChain = sync ? nextChain : syncedChain;
+        counters.recordCommit(requestCount, batch.size(), sync, System.nanoTime() - start);
         return null;
     }
 
     /// Puts the requests into one batch.
     ///
     /// @return whether it must be synced
-    private boolean build(List<WriteRequest> taken) {
+    private boolean buildBatch(List<WriteRequest> requestsInBatch) {
         boolean sync = false;
-        long began = System.nanoTime();
+        long beganNanos = System.nanoTime();
         batch.reset();
-        for (WriteRequest request : taken) {
+        for (WriteRequest request : requestsInBatch) {
             WriteOperations operations = request.operations();
             if (operations != null) {
                 int start = batch.size();
                 batch.append(operations);
-                writeChain(start, request.records());
+                fillInChainNumber(start, request.chainOffsets());
                 sync |= request.sync();
-                request.begun().accept(began);
+                request.onWriteBegins().accept(beganNanos);
             }
         }
         return sync;
     }
 
     /// Fills in the chain number of this batch at the offsets of one request, whose operations begin at `start`.
-    private void writeChain(int start, ChainOffsets places) {
-        long number = chain + 1;
-        for (int i = 0; i < places.size(); i++) {
-            int place = start + places.at(i);
-            batch.out().i32At(place, (int) (number >>> 32)).i32At(place + Integer.BYTES, (int) number);
+    private void fillInChainNumber(int start, ChainOffsets offsets) {
+        long nextChain = chain + 1;
+        for (int i = 0; i < offsets.size(); i++) {
+            int offset = start + offsets.get(i);
+            batch.out().i32At(offset, (int) (nextChain >>> 32)).i32At(offset + Integer.BYTES, (int) nextChain);
         }
     }
 
@@ -195,43 +195,43 @@ public final class Committer implements AutoCloseable {
         return new BytesWriter(16).i64(chain).i64(syncedChain).toByteArray();
     }
 
-    private static void complete(List<WriteRequest> taken) {
-        for (WriteRequest request : taken) {
+    private static void complete(List<WriteRequest> requestsInBatch) {
+        for (WriteRequest request : requestsInBatch) {
             request.done().complete(null);
         }
     }
 
-    private static void refuseWrites(List<WriteRequest> taken) {
-        StorageFailure full = new StorageFailure("the disk is full: nothing was written");
-        for (WriteRequest request : taken) {
+    private static void rejectWrites(List<WriteRequest> requestsInBatch) {
+        StorageFailure diskFull = new StorageFailure("the disk is full: nothing was written");
+        for (WriteRequest request : requestsInBatch) {
             // A barrier writes nothing, so it succeeds.
             if (request.operations() == null) {
                 request.done().complete(null);
             } else {
-                request.done().completeExceptionally(full);
+                request.done().completeExceptionally(diskFull);
             }
         }
     }
 
-    private void fail(StorageFailure cause, List<WriteRequest> taken) {
+    private void fail(StorageFailure cause, List<WriteRequest> requestsInBatch) {
         failed = true;
-        boolean first = ended.compareAndSet(null, cause);
-        if (first) {
-            rules.fatal().accept(cause);
+        boolean isFirstStop = stopReason.compareAndSet(null, cause);
+        if (isFirstStop) {
+            rules.onFatalFailure().accept(cause);
         }
-        for (WriteRequest request : taken) {
+        for (WriteRequest request : requestsInBatch) {
             request.done().completeExceptionally(cause);
         }
         failAllQueued();
     }
 
-    private void end(StorageFailure reason) {
-        ended.compareAndSet(null, reason);
+    private void stop(StorageFailure reason) {
+        stopReason.compareAndSet(null, reason);
         failAllQueued();
     }
 
     private void failAllQueued() {
-        StorageFailure reason = ended.get();
+        StorageFailure reason = stopReason.get();
         for (WriteRequest request = queue.poll(); request != null && reason != null; request = queue.poll()) {
             request.done().completeExceptionally(reason);
         }
@@ -241,7 +241,7 @@ public final class Committer implements AutoCloseable {
     @Override
     public void close() {
         try {
-            while (ended.get() == null && !queue.offer(close, 100, TimeUnit.MILLISECONDS)) {
+            while (stopReason.get() == null && !queue.offer(close, 100, TimeUnit.MILLISECONDS)) {
                 // The queue is full. Retry until the committer has taken a request or has ended.
             }
             thread.join();

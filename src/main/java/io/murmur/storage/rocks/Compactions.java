@@ -27,7 +27,7 @@ public final class Compactions {
     private static final long UPPER_FILE_BYTES = 4L << 20;
 
     /// One compaction: its input files, and the level that receives its output.
-    private record Step(List<LiveFileMetaData> inputs, int level) {
+    private record Step(List<LiveFileMetaData> inputs, int outputLevel) {
 
         long bytes() {
             return inputs.stream().mapToLong(LiveFileMetaData::size).sum();
@@ -38,64 +38,64 @@ public final class Compactions {
 
     /// Runs one compaction, and prefers the files closest to the bottom level. Blocks.
     ///
-    /// @param fits tests whether the disk has space for a given number of bytes
+    /// @param hasSpaceFor tests whether the disk has space for a given number of bytes
     /// @return false if there is no deletion to move, or not enough space to move one
-    public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate fits) throws RocksDBException {
+    public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate hasSpaceFor) throws RocksDBException {
         byte[] name = family.getName();
         List<LiveFileMetaData> files = rocks.getLiveFilesMetaData().stream()
                 .filter(file -> Arrays.equals(name, file.columnFamilyName()))
                 .toList();
-        int bottom = rocks.numberLevels(family) - 1;
+        int bottomLevel = rocks.numberLevels(family) - 1;
         Step step = files.stream()
-                .filter(file -> file.numDeletions() > 0 && file.level() < bottom)
+                .filter(file -> file.numDeletions() > 0 && file.level() < bottomLevel)
                 .sorted(Comparator.comparingInt(LiveFileMetaData::level).reversed())
-                .map(file -> stepOf(file, files, bottom))
-                .filter(one -> one.inputs().stream().noneMatch(LiveFileMetaData::beingCompacted))
-                .filter(one -> fits.test(one.bytes()))
+                .map(file -> planStep(file, files, bottomLevel))
+                .filter(candidate -> candidate.inputs().stream().noneMatch(LiveFileMetaData::beingCompacted))
+                .filter(candidate -> hasSpaceFor.test(candidate.bytes()))
                 .findFirst()
                 .orElse(null);
-        return step != null && run(rocks, family, step, step.level() == bottom ? BOTTOM_FILE_BYTES : UPPER_FILE_BYTES);
+        return step != null && compact(rocks, family, step, step.outputLevel() == bottomLevel ? BOTTOM_FILE_BYTES : UPPER_FILE_BYTES);
     }
 
     /// Returns the compaction that moves `file` down. The files of level 0 overlap each other, so they move together.
-    private static Step stepOf(LiveFileMetaData file, List<LiveFileMetaData> all, int bottom) {
-        List<LiveFileMetaData> upper =
-                file.level() == 0 ? all.stream().filter(one -> one.level() == 0).toList() : List.of(file);
+    private static Step planStep(LiveFileMetaData file, List<LiveFileMetaData> allFiles, int bottomLevel) {
+        List<LiveFileMetaData> upperFiles =
+                file.level() == 0 ? allFiles.stream().filter(candidate -> candidate.level() == 0).toList() : List.of(file);
         // The output level is the next lower level that has files.
-        int level = all.stream()
+        int outputLevel = allFiles.stream()
                 .mapToInt(LiveFileMetaData::level)
-                .filter(one -> one > file.level())
+                .filter(candidate -> candidate > file.level())
                 .min()
-                .orElse(bottom);
+                .orElse(bottomLevel);
         // Include the files of the output level that overlap the key range of the upper files as a whole.
-        Stream<LiveFileMetaData> lower = all.stream()
-                .filter(one -> one.level() == level)
-                .filter(one -> upper.stream().anyMatch(above -> !isBefore(one, above))
-                        && upper.stream().anyMatch(above -> !isBefore(above, one)));
-        return new Step(Stream.concat(upper.stream(), lower).toList(), level);
+        Stream<LiveFileMetaData> lowerFiles = allFiles.stream()
+                .filter(candidate -> candidate.level() == outputLevel)
+                .filter(candidate -> upperFiles.stream().anyMatch(upperFile -> !isBefore(candidate, upperFile))
+                        && upperFiles.stream().anyMatch(upperFile -> !isBefore(upperFile, candidate)));
+        return new Step(Stream.concat(upperFiles.stream(), lowerFiles).toList(), outputLevel);
     }
 
     /// Returns whether all keys of the first file sort before all keys of the second.
-    private static boolean isBefore(LiveFileMetaData one, LiveFileMetaData other) {
-        return Arrays.compareUnsigned(one.largestKey(), other.smallestKey()) < 0;
+    private static boolean isBefore(LiveFileMetaData candidate, LiveFileMetaData other) {
+        return Arrays.compareUnsigned(candidate.largestKey(), other.smallestKey()) < 0;
     }
 
-    private static boolean run(RocksDB rocks, ColumnFamilyHandle family, Step step, long fileBytes)
+    private static boolean compact(RocksDB rocks, ColumnFamilyHandle family, Step step, long fileBytes)
             throws RocksDBException {
         try (CompactionOptions options = new CompactionOptions()) {
             options.setCompression(CompressionType.LZ4_COMPRESSION).setOutputFileSizeLimit(fileBytes);
             List<String> names =
                     step.inputs().stream().map(LiveFileMetaData::fileName).toList();
-            var _ = rocks.compactFiles(options, family, names, step.level(), 0, null);
+            var _ = rocks.compactFiles(options, family, names, step.outputLevel(), 0, null);
             return true;
-        } catch (RocksDBException failed) {
+        } catch (RocksDBException failure) {
             Status.Code code =
-                    failed.getStatus() == null ? null : failed.getStatus().getCode();
+                    failure.getStatus() == null ? null : failure.getStatus().getCode();
             if (code == Status.Code.Aborted || code == Status.Code.InvalidArgument) {
                 // An automatic compaction has taken one of the files in the meantime.
                 return false;
             }
-            throw failed;
+            throw failure;
         }
     }
 }

@@ -45,7 +45,7 @@ import org.rocksdb.WriteOptions;
 /// shards.
 public final class Database implements BatchWriter, AutoCloseable {
 
-    private static final int FILTER_BITS = 10;
+    private static final int FILTER_BITS_PER_KEY = 10;
     private static final double MEMTABLE_FILTER_SHARE = 0.02;
     private static final int BLOCK_BYTES = 8 * 1024;
     private static final int METADATA_BLOCK_BYTES = 4 * 1024;
@@ -65,25 +65,25 @@ public final class Database implements BatchWriter, AutoCloseable {
     private static final long ARENA_BLOCK_BYTES = (2L << 20) - 64;
 
     /// The native objects to close with the database, in the order of their creation.
-    private final List<AutoCloseable> owned = new ArrayList<>();
+    private final List<AutoCloseable> nativeResources = new ArrayList<>();
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private final RocksDB rocks;
-    private final ObjectCache objects;
-    private final WriteOptions synced = own(new WriteOptions().setSync(true));
-    private final WriteOptions unsynced = own(new WriteOptions().setSync(false));
-    private final ReadOptions checked = own(new ReadOptions().setVerifyChecksums(true));
-    private final ReadOptions uncached =
-            own(new ReadOptions().setVerifyChecksums(true).setFillCache(false));
+    private final ObjectCache objectCache;
+    private final WriteOptions syncedWrite = closeLater(new WriteOptions().setSync(true));
+    private final WriteOptions unsyncedWrite = closeLater(new WriteOptions().setSync(false));
+    private final ReadOptions cachedRead = closeLater(new ReadOptions().setVerifyChecksums(true));
+    private final ReadOptions uncachedRead =
+            closeLater(new ReadOptions().setVerifyChecksums(true).setFillCache(false));
     /// Readers share this lock; closing the native database takes it exclusively.
     private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
     private boolean closed;
 
     private Database(Path directory, StorageSettings settings, boolean readOnly) throws RocksDBException {
-        this.objects = own(new ObjectCache(settings.objectCacheBytes()));
+        this.objectCache = closeLater(new ObjectCache(settings.objectCacheBytes()));
         long blockBytes = settings.cacheBytes() - settings.objectCacheBytes();
-        Cache cache = own(new LRUCache(blockBytes, CACHE_SHARD_BITS, false, METADATA_CACHE_SHARE));
-        WriteBufferManager memtables = own(new WriteBufferManager(settings.memtableBytes(), cache));
-        DBOptions options = own(verifyingLogs()
+        Cache cache = closeLater(new LRUCache(blockBytes, CACHE_SHARD_BITS, false, METADATA_CACHE_SHARE));
+        WriteBufferManager memtables = closeLater(new WriteBufferManager(settings.memtableBytes(), cache));
+        DBOptions options = closeLater(optionsThatTrackLogs()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
@@ -111,7 +111,7 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     /// Returns options that make RocksDB record the names and lengths of its log files in its manifest. Otherwise a
     /// missing log file between two others would go unnoticed. The option has no setter in Java.
-    private static DBOptions verifyingLogs() {
+    private static DBOptions optionsThatTrackLogs() {
         Properties properties = new Properties();
         properties.setProperty("track_and_verify_wals_in_manifest", "true");
         return Objects.requireNonNull(DBOptions.getDBOptionsFromProps(properties), "RocksDB must support the option");
@@ -131,9 +131,9 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setPinTopLevelIndexAndFilter(true)
                 .setFormatVersion(6);
         if (hasPointLookups) {
-            table.setFilterPolicy(own(new BloomFilter(FILTER_BITS))).setPartitionFilters(true);
+            table.setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY))).setPartitionFilters(true);
         }
-        ColumnFamilyOptions options = own(optionsFor(family));
+        ColumnFamilyOptions options = closeLater(optionsFor(family));
         if ((hasPointLookups || family == Family.DOTS) && settings.memtableBytes() >= 2 * MEMTABLE_BYTES) {
             options.setArenaBlockSize(ARENA_BLOCK_BYTES);
         }
@@ -160,8 +160,8 @@ public final class Database implements BatchWriter, AutoCloseable {
                 ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties), "RocksDB must support the option");
     }
 
-    private <T extends AutoCloseable> T own(T closeable) {
-        owned.add(closeable);
+    private <T extends AutoCloseable> T closeLater(T closeable) {
+        nativeResources.add(closeable);
         return closeable;
     }
 
@@ -187,11 +187,11 @@ public final class Database implements BatchWriter, AutoCloseable {
     }
 
     public byte @Nullable [] get(Family family, byte[] key) throws StorageFailure {
-        return get(family, key, Reading.OFTEN);
+        return get(family, key, ReadMode.OFTEN);
     }
 
     /// How a read uses the caches.
-    public enum Reading {
+    public enum ReadMode {
         /// The read uses the caches, and adds its rows and blocks to them.
         OFTEN,
         /// The read adds nothing to the caches, because a full scan would evict the data that clients use. It also
@@ -200,157 +200,157 @@ public final class Database implements BatchWriter, AutoCloseable {
     }
 
     /// Returns the value of a row, or null if the row does not exist.
-    public byte @Nullable [] get(Family family, byte[] key, Reading reading) throws StorageFailure {
-        Lock held = lockOpen();
+    public byte @Nullable [] get(Family family, byte[] key, ReadMode readMode) throws StorageFailure {
+        Lock readLock = lockIfOpen();
         try {
-            return family == Family.OBJECTS && reading == Reading.OFTEN
-                    ? object(key)
-                    : rocks.get(handle(family), optionsOf(reading), key);
+            return family == Family.OBJECTS && readMode == ReadMode.OFTEN
+                    ? readObject(key)
+                    : rocks.get(handle(family), optionsOf(readMode), key);
         } catch (RocksDBException cause) {
             throw new StorageFailure("a row of " + family + " cannot be read", cause);
         } finally {
-            held.unlock();
+            readLock.unlock();
         }
     }
 
-    private byte @Nullable [] object(byte[] key) throws RocksDBException {
-        byte[] cached = objects.get(key);
+    private byte @Nullable [] readObject(byte[] key) throws RocksDBException {
+        byte[] cached = objectCache.get(key);
         if (cached != null) {
             return cached;
         }
         // Take the version before the read, so that the cache rejects the row if a write overlaps the read.
-        long version = objects.version(key);
-        byte[] stored = rocks.get(handle(Family.OBJECTS), checked, key);
+        long version = objectCache.version(key);
+        byte[] stored = rocks.get(handle(Family.OBJECTS), cachedRead, key);
         if (stored != null) {
-            objects.offer(key, stored, version);
+            objectCache.offer(key, stored, version);
         }
         return stored;
     }
 
     /// Removes an object from the cache, so that its next read goes to RocksDB.
     public void evictObject(byte[] key) throws StorageFailure {
-        Lock held = lockOpen();
+        Lock readLock = lockIfOpen();
         try {
-            objects.evict(key);
+            objectCache.evict(key);
         } finally {
-            held.unlock();
+            readLock.unlock();
         }
     }
 
     /// Returns an iterator over a snapshot of a family. The caller must close it.
     public Rows rows(Family family) throws StorageFailure {
-        Lock held = lockOpen();
-        return new Rows(rocks.newIterator(handle(family), checked), held, List.of());
+        Lock readLock = lockIfOpen();
+        return new Rows(rocks.newIterator(handle(family), cachedRead), readLock, List.of());
     }
 
-    /// Returns an iterator over a snapshot of a family, which uses the caches as `reading` says. The caller must
+    /// Returns an iterator over a snapshot of a family, which uses the caches as `readMode` says. The caller must
     /// close it.
-    public Rows rows(Family family, Reading reading) throws StorageFailure {
-        Lock held = lockOpen();
-        return new Rows(rocks.newIterator(handle(family), optionsOf(reading)), held, List.of());
+    public Rows rows(Family family, ReadMode readMode) throws StorageFailure {
+        Lock readLock = lockIfOpen();
+        return new Rows(rocks.newIterator(handle(family), optionsOf(readMode)), readLock, List.of());
     }
 
-    private ReadOptions optionsOf(Reading reading) {
-        return switch (reading) {
-            case OFTEN -> checked;
-            case ONCE -> uncached;
+    private ReadOptions optionsOf(ReadMode readMode) {
+        return switch (readMode) {
+            case OFTEN -> cachedRead;
+            case ONCE -> uncachedRead;
         };
     }
 
     /// Like [#rows(Family)], but stops before the key `end`. The bound saves the iterator from skipping deleted rows
     /// after that key.
     public Rows rows(Family family, byte[] end) throws StorageFailure {
-        Lock held = lockOpen();
+        Lock readLock = lockIfOpen();
         Slice bound = new Slice(end);
         ReadOptions options = new ReadOptions().setVerifyChecksums(true).setIterateUpperBound(bound);
-        return new Rows(rocks.newIterator(handle(family), options), held, List.of(options, bound));
+        return new Rows(rocks.newIterator(handle(family), options), readLock, List.of(options, bound));
     }
 
     @Override
     public void write(byte[] batch, boolean sync) throws StorageFailure {
-        Lock held = lockOpen();
+        Lock readLock = lockIfOpen();
         try (WriteBatch rocksBatch = new WriteBatch(batch)) {
-            List<WriteOperations.Row> changed = WriteOperations.rowsOf(batch, Family.OBJECTS);
-            objects.beginWrite(changed);
-            rocks.write(sync ? synced : unsynced, rocksBatch);
-            objects.endWrite(changed);
+            List<WriteOperations.Row> changedRows = WriteOperations.rowsOf(batch, Family.OBJECTS);
+            objectCache.beginWrite(changedRows);
+            rocks.write(sync ? syncedWrite : unsyncedWrite, rocksBatch);
+            objectCache.endWrite(changedRows);
         } catch (RocksDBException cause) {
             throw new StorageFailure("a write failed", cause);
         } finally {
-            held.unlock();
+            readLock.unlock();
         }
     }
 
     /// Syncs earlier writes that were not synced.
     public void syncLog() throws StorageFailure {
-        Lock held = lockOpen();
+        Lock readLock = lockIfOpen();
         try {
             rocks.syncWal();
         } catch (RocksDBException cause) {
             throw new StorageFailure("the log cannot be synced", cause);
         } finally {
-            held.unlock();
+            readLock.unlock();
         }
     }
 
     /// Runs one step of [Compactions], and returns whether there was one. If not, flushes the deletions in the
     /// memtables, so that the next call can compact them.
-    public boolean reclaim(LongPredicate fits) throws StorageFailure {
-        Lock held = lockOpen();
-        try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
+    public boolean reclaim(LongPredicate hasSpaceFor) throws StorageFailure {
+        Lock readLock = lockIfOpen();
+        try (FlushOptions flushOptions = new FlushOptions().setWaitForFlush(true)) {
             for (ColumnFamilyHandle family : families) {
-                if (Compactions.step(rocks, family, fits)) {
+                if (Compactions.step(rocks, family, hasSpaceFor)) {
                     return true;
                 }
             }
             for (ColumnFamilyHandle family : families) {
                 if (rocks.getLongProperty(family, "rocksdb.num-deletes-active-mem-table") > 0
-                        && fits.test(rocks.getLongProperty(family, "rocksdb.cur-size-all-mem-tables"))) {
-                    rocks.flush(waiting, family);
+                        && hasSpaceFor.test(rocks.getLongProperty(family, "rocksdb.cur-size-all-mem-tables"))) {
+                    rocks.flush(flushOptions, family);
                 }
             }
             return false;
         } catch (RocksDBException cause) {
             throw new StorageFailure("the database cannot be compacted", cause);
         } finally {
-            held.unlock();
+            readLock.unlock();
         }
     }
 
     /// Reads every block of every file and verifies its checksum.
     public void verify() throws StorageFailure {
-        Lock held = lockOpen();
+        Lock readLock = lockIfOpen();
         try {
             rocks.verifyChecksum();
         } catch (RocksDBException cause) {
             throw new StorageFailure("the database is damaged", cause);
         } finally {
-            held.unlock();
+            readLock.unlock();
         }
     }
 
     /// Copies the current state of the database to `target`, which must not exist. Immutable files become hard links
     /// where the file system supports them.
     public void checkpoint(Path target) throws StorageFailure {
-        Lock held = lockOpen();
+        Lock readLock = lockIfOpen();
         try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
             checkpoint.createCheckpoint(target.toString());
         } catch (RocksDBException cause) {
             throw new StorageFailure("the database cannot be copied to " + target, cause);
         } finally {
-            held.unlock();
+            readLock.unlock();
         }
     }
 
     /// Returns the estimated size of a family's files and memtables, or 0 if the database is closed.
-    public long bytes(Family family) {
+    public long estimatedBytes(Family family) {
         try {
-            Lock held = lockOpen();
+            Lock readLock = lockIfOpen();
             try {
                 return rocks.getLongProperty(handle(family), "rocksdb.live-sst-files-size")
                         + rocks.getLongProperty(handle(family), "rocksdb.cur-size-all-mem-tables");
             } finally {
-                held.unlock();
+                readLock.unlock();
             }
         } catch (StorageFailure | RocksDBException unknown) {
             return 0;
@@ -358,14 +358,14 @@ public final class Database implements BatchWriter, AutoCloseable {
     }
 
     /// Acquires and returns the read lock. The database stays open until the caller releases the lock.
-    private Lock lockOpen() throws StorageFailure {
-        Lock held = closeLock.readLock();
-        held.lock();
+    private Lock lockIfOpen() throws StorageFailure {
+        Lock readLock = closeLock.readLock();
+        readLock.lock();
         if (closed) {
-            held.unlock();
+            readLock.unlock();
             throw new StorageFailure("the data directory is closed");
         }
-        return held;
+        return readLock;
     }
 
     private ColumnFamilyHandle handle(Family family) {
@@ -392,7 +392,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     }
 
     private void freeOptions() {
-        for (AutoCloseable closeable : owned.reversed()) {
+        for (AutoCloseable closeable : nativeResources.reversed()) {
             try {
                 closeable.close();
             } catch (Exception cause) {

@@ -73,12 +73,12 @@ public final class JournalRows {
         BytesReader in = new BytesReader(row);
         int kind = in.u8();
         in.skip(Long.BYTES);
-        int expected = in.i32();
+        int expectedChecksum = in.i32();
         byte[] content = in.raw(in.remaining());
         CRC32C checksum = new CRC32C();
         checksum.update(kind);
         checksum.update(content, 0, content.length);
-        if ((int) checksum.getValue() != expected) {
+        if ((int) checksum.getValue() != expectedChecksum) {
             throw new StorageFailure("the checksum of record " + sequence + " of journal " + persistenceId
                     + " does not match: the data directory is damaged; " + Remedy.REFILL_OR_RESTORE);
         }
@@ -86,7 +86,7 @@ public final class JournalRows {
     }
 
     /// Encodes the value of the row that stores the highest sequence number of a journal.
-    public static byte[] highest(long sequence) {
+    public static byte[] encodeHighestSequence(long sequence) {
         return new BytesWriter(8).i64(sequence).toByteArray();
     }
 }

@@ -13,8 +13,8 @@ public final class Keys {
     /// The length of the partition and the hash, which precede the user's key in object and index rows.
     public static final int PREFIX_BYTES = 10;
 
-    private static final int EVENT = 1;
-    private static final int HIGHEST = 0;
+    private static final int KIND_EVENT = 1;
+    private static final int KIND_HIGHEST = 0;
 
     private Keys() {}
 
@@ -30,7 +30,7 @@ public final class Keys {
 
     /// Returns the first key after the event `sequence`, for use as the exclusive end of a range.
     public static byte[] afterEvent(String persistenceId, long sequence) {
-        return journal(persistenceId, EVENT).i64(sequence + 1).toByteArray();
+        return journalPrefix(persistenceId, KIND_EVENT).i64(sequence + 1).toByteArray();
     }
 
     /// Returns the key of an object or index row: partition (2 bytes), hash (8 bytes), user's key. The keys of a
@@ -49,8 +49,8 @@ public final class Keys {
     }
 
     /// Returns the user's key in the key of an object or index row.
-    public static Key keyOf(byte[] row) {
-        return Key.ofOwned(new BytesReader(row).skip(PREFIX_BYTES).raw(row.length - PREFIX_BYTES));
+    public static Key keyOf(byte[] rowKey) {
+        return Key.ofOwned(new BytesReader(rowKey).skip(PREFIX_BYTES).raw(rowKey.length - PREFIX_BYTES));
     }
 
     /// Returns the key of a dot row: partition (2 bytes), writer (16 bytes), counter (8 bytes).
@@ -66,52 +66,52 @@ public final class Keys {
     }
 
     /// Returns the dot in the key of a [#dot] row.
-    public static Dot dotOf(byte[] row) {
-        BytesReader in = new BytesReader(row).skip(Short.BYTES);
+    public static Dot dotOf(byte[] rowKey) {
+        BytesReader in = new BytesReader(rowKey).skip(Short.BYTES);
         return new Dot(ActorId.readFrom(in), in.i64());
     }
 
     /// Returns the counter in the key of a [#dot] row.
-    public static long counterOf(byte[] row) {
-        return new BytesReader(row, row.length - Long.BYTES, Long.BYTES).i64();
+    public static long counterOf(byte[] rowKey) {
+        return new BytesReader(rowKey, rowKey.length - Long.BYTES, Long.BYTES).i64();
     }
 
     /// Returns the key of an event: length and bytes of the persistence id, kind, sequence number. All rows of a
     /// persistence id are therefore adjacent.
     public static byte[] event(String persistenceId, long sequence) {
-        return journal(persistenceId, EVENT).i64(sequence).toByteArray();
+        return journalPrefix(persistenceId, KIND_EVENT).i64(sequence).toByteArray();
     }
 
     /// Returns the key of the row that preserves the highest sequence number when events are deleted.
-    public static byte[] highest(String persistenceId) {
-        return journal(persistenceId, HIGHEST).toByteArray();
+    public static byte[] highestSequence(String persistenceId) {
+        return journalPrefix(persistenceId, KIND_HIGHEST).toByteArray();
     }
 
     /// Returns the key of a snapshot. It has the same layout as the key of an event, but is used in another column
     /// family.
     public static byte[] snapshot(String persistenceId, long sequence) {
-        return journal(persistenceId, EVENT).i64(sequence).toByteArray();
+        return journalPrefix(persistenceId, KIND_EVENT).i64(sequence).toByteArray();
     }
 
-    public static long sequenceOf(byte[] row) {
-        return new BytesReader(row, row.length - Long.BYTES, Long.BYTES).i64();
+    public static long sequenceOf(byte[] rowKey) {
+        return new BytesReader(rowKey, rowKey.length - Long.BYTES, Long.BYTES).i64();
     }
 
     /// Returns whether a key of the journal family belongs to an event. The other rows hold highest sequence numbers.
-    public static boolean isEvent(byte[] row) {
-        return row[Short.BYTES + idLength(row)] == EVENT;
+    public static boolean isEvent(byte[] rowKey) {
+        return rowKey[Short.BYTES + idLength(rowKey)] == KIND_EVENT;
     }
 
     /// Returns the persistence id in the key of an event, a snapshot or a highest sequence number.
-    public static String persistenceIdOf(byte[] row) {
-        return new String(row, Short.BYTES, idLength(row), StandardCharsets.UTF_8);
+    public static String persistenceIdOf(byte[] rowKey) {
+        return new String(rowKey, Short.BYTES, idLength(rowKey), StandardCharsets.UTF_8);
     }
 
-    private static int idLength(byte[] row) {
-        return new BytesReader(row).u16();
+    private static int idLength(byte[] rowKey) {
+        return new BytesReader(rowKey).u16();
     }
 
-    private static BytesWriter journal(String persistenceId, int kind) {
+    private static BytesWriter journalPrefix(String persistenceId, int kind) {
         byte[] id = persistenceId.getBytes(StandardCharsets.UTF_8);
         return new BytesWriter(id.length + 16).u16(id.length).raw(id).u8(kind);
     }

@@ -34,8 +34,8 @@ public final class LogAudit {
     private static final int TAIL_BYTES = CHAIN_PUT.length + 2 * Long.BYTES;
     private static final long NONE = -1;
 
-    private long last = NONE;
-    private long synced = NONE;
+    private long highestChain = NONE;
+    private long highestSyncedChain = NONE;
     private boolean suspicious;
 
     private LogAudit() {}
@@ -49,23 +49,23 @@ public final class LogAudit {
 
     /// Synced writes that recovery would drop.
     ///
-    /// @param recovered chain number of the last write that can be recovered
+    /// @param recoveredChain chain number of the last write that can be recovered
     /// @param syncedChain chain number of the last write that was on the disk
-    public record Hole(long recovered, long syncedChain) {}
+    public record Hole(long recoveredChain, long syncedChain) {}
 
     /// Returns the synced writes that recovery of the database in `directory` would drop, or null if there are none.
     ///
     /// Opens RocksDB only if the log looks damaged. It is opened read-only, because a real recovery would destroy
     /// the evidence.
-    public static @Nullable Hole holeIn(Path directory, StorageSettings settings) throws IOException {
-        Findings findings = of(directory);
+    public static @Nullable Hole findHole(Path directory, StorageSettings settings) throws IOException {
+        Findings findings = scan(directory);
         if (!findings.suspicious()) {
             return null;
         }
         try (Database preview = Database.openReadOnly(directory, settings)) {
             byte[] row = preview.get(Family.META, Keys.chain());
-            long recovered = row == null ? 0 : new BytesReader(row).i64();
-            return recovered < findings.syncedChain() ? new Hole(recovered, findings.syncedChain()) : null;
+            long recoveredChain = row == null ? 0 : new BytesReader(row).i64();
+            return recoveredChain < findings.syncedChain() ? new Hole(recoveredChain, findings.syncedChain()) : null;
         }
     }
 
@@ -74,12 +74,12 @@ public final class LogAudit {
     ///
     /// @throws StorageFailure if the manifest is damaged
     static void requireIntactManifest(Path directory) throws IOException {
-        Path current = directory.resolve("CURRENT");
-        if (!Files.exists(current)) {
+        Path currentFile = directory.resolve("CURRENT");
+        if (!Files.exists(currentFile)) {
             return;
         }
         // ISO 8859-1 can decode any bytes, including damaged ones.
-        String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
+        String name = Files.readString(currentFile, StandardCharsets.ISO_8859_1).strip();
         if (!name.matches("MANIFEST-\\d+")
                 || !Files.exists(directory.resolve(name))
                 || isDamaged(directory.resolve(name))) {
@@ -95,20 +95,20 @@ public final class LogAudit {
             while (reader.next()) {
                 damaged |= reader.sawDamage();
             }
-            return damaged || reader.sawOddType();
+            return damaged || reader.sawUnexpectedType();
         }
     }
 
     /// Reads all log files of the database in `directory`, without changing anything.
-    public static Findings of(Path directory) throws IOException {
+    public static Findings scan(Path directory) throws IOException {
         LogAudit audit = new LogAudit();
-        for (Path file : logsIn(directory)) {
+        for (Path file : listLogs(directory)) {
             audit.read(file);
         }
-        return new Findings(audit.synced, audit.suspicious);
+        return new Findings(audit.highestSyncedChain, audit.suspicious);
     }
 
-    public static List<Path> logsIn(Path directory) throws IOException {
+    public static List<Path> listLogs(Path directory) throws IOException {
         List<Path> logs = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
             files.filter(file -> file.getFileName().toString().endsWith(".log")).forEach(logs::add);
@@ -138,9 +138,9 @@ public final class LogAudit {
 
     private void observe(long chain, long syncedChain) {
         // A jump in the chain numbers means that writes are missing.
-        suspicious |= last != NONE && chain > last + 1;
-        last = Math.max(last, chain);
-        synced = Math.max(synced, syncedChain);
+        suspicious |= highestChain != NONE && chain > highestChain + 1;
+        highestChain = Math.max(highestChain, chain);
+        highestSyncedChain = Math.max(highestSyncedChain, syncedChain);
     }
 
     private static boolean endsWithChain(byte[] tail) {

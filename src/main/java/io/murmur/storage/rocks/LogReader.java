@@ -19,8 +19,8 @@ import java.util.zip.CRC32C;
 public final class LogReader {
 
     private static final int BLOCK_BYTES = 32 * 1024;
-    private static final int LEGACY_HEADER = 7;
-    private static final int RECYCLABLE_HEADER = 11;
+    private static final int LEGACY_HEADER_BYTES = 7;
+    private static final int RECYCLABLE_HEADER_BYTES = 11;
     private static final int TYPE_LAST_LEGACY = 4;
     private static final int TYPE_LAST_RECYCLABLE = 8;
     private static final int FULL = 1;
@@ -34,13 +34,13 @@ public final class LogReader {
     private final CRC32C checksum = new CRC32C();
     private final byte[] tail;
     private int tailSize;
-    private int size;
+    private int blockSize;
     private int position;
     private boolean inRecord;
     private boolean damage;
     /// Whether any bytes were skipped. This counts as damage only once an intact record follows.
     private boolean pendingDamage;
-    private boolean oddType;
+    private boolean unexpectedType;
 
     /// @param tailBytes how many bytes to keep of the end of each record
     public LogReader(FileChannel channel, int logNumber, int tailBytes) {
@@ -56,20 +56,20 @@ public final class LogReader {
 
     /// Returns whether the first damage is a record whose type exists only in reused logs. An incomplete write looks
     /// different: its type is zero, or a type of logs that are not reused.
-    public boolean sawOddType() {
-        return oddType;
+    public boolean sawUnexpectedType() {
+        return unexpectedType;
     }
 
     /// Moves to the next intact record. Returns false at the end.
     public boolean next() throws IOException {
         do {
-            while (size - position >= LEGACY_HEADER) {
-                if (step()) {
+            while (blockSize - position >= LEGACY_HEADER_BYTES) {
+                if (readFragment()) {
                     damage |= pendingDamage;
                     return true;
                 }
             }
-        } while (fill());
+        } while (readBlock());
         return false;
     }
 
@@ -78,34 +78,34 @@ public final class LogReader {
         return Arrays.copyOf(tail, tailSize);
     }
 
-    private boolean fill() throws IOException {
+    private boolean readBlock() throws IOException {
         view.clear();
         position = 0;
-        int read = 0;
-        while (view.hasRemaining() && read >= 0) {
-            read = channel.read(view);
+        int bytesRead = 0;
+        while (view.hasRemaining() && bytesRead >= 0) {
+            bytesRead = channel.read(view);
         }
-        size = view.position();
-        return size > 0;
+        blockSize = view.position();
+        return blockSize > 0;
     }
 
     /// Reads one fragment or skips one damaged byte. Returns whether a record is complete.
-    private boolean step() {
+    private boolean readFragment() {
         int type = block[position + 6] & 0xFF;
         boolean recyclable = type > TYPE_LAST_LEGACY && type <= TYPE_LAST_RECYCLABLE;
-        int header = recyclable ? RECYCLABLE_HEADER : LEGACY_HEADER;
-        int start = position + header;
+        int headerBytes = recyclable ? RECYCLABLE_HEADER_BYTES : LEGACY_HEADER_BYTES;
+        int start = position + headerBytes;
         int end = start + (view.getShort(position + 4) & 0xFFFF);
-        if (type == 0 || type > TYPE_LAST_RECYCLABLE || end > size || !hasValidChecksum(end)) {
-            oddType |= !pendingDamage && type > TYPE_LAST_LEGACY;
+        if (type == 0 || type > TYPE_LAST_RECYCLABLE || end > blockSize || !hasValidChecksum(end)) {
+            unexpectedType |= !pendingDamage && type > TYPE_LAST_LEGACY;
             pendingDamage = true;
             inRecord = false;
             position++;
             return false;
         }
-        boolean foreign = recyclable && view.getInt(position + LEGACY_HEADER) != logNumber;
+        boolean isFromOtherLog = recyclable && view.getInt(position + LEGACY_HEADER_BYTES) != logNumber;
         position = end;
-        if (foreign) {
+        if (isFromOtherLog) {
             pendingDamage = true;
             inRecord = false;
             return false;
@@ -126,9 +126,9 @@ public final class LogReader {
     }
 
     /// Adds a fragment to the current record. Returns whether the record is complete.
-    private boolean append(int part, int start, int end) {
-        boolean begins = part == FULL || part == FIRST;
-        if (begins) {
+    private boolean append(int fragmentType, int start, int end) {
+        boolean beginsRecord = fragmentType == FULL || fragmentType == FIRST;
+        if (beginsRecord) {
             tailSize = 0;
         } else if (!inRecord) {
             return false;
@@ -139,7 +139,7 @@ public final class LogReader {
         System.arraycopy(tail, tailSize - kept, tail, 0, kept);
         System.arraycopy(block, end - added, tail, kept, added);
         tailSize = kept + added;
-        inRecord = part == FIRST || part == MIDDLE;
+        inRecord = fragmentType == FIRST || fragmentType == MIDDLE;
         return !inRecord;
     }
 }

@@ -30,8 +30,8 @@ public final class NativeLibrary {
                 Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
                 try {
                     loadFrom(temporary);
-                } catch (IOException | UnsatisfiedLinkError refused) {
-                    loadFromFallback(fallback, temporary, refused);
+                } catch (IOException | UnsatisfiedLinkError failure) {
+                    loadFromFallback(fallback, temporary, failure);
                 }
                 // The library is already loaded, so this call only completes RocksDB's initialization.
                 RocksDB.loadLibrary();
@@ -40,26 +40,26 @@ public final class NativeLibrary {
         }
     }
 
-    private static void loadFromFallback(Path fallback, Path temporary, Throwable refused) throws IOException {
+    private static void loadFromFallback(Path fallback, Path temporary, Throwable failure) throws IOException {
         try {
             loadFrom(fallback);
-        } catch (IOException | UnsatisfiedLinkError refusedToo) {
+        } catch (IOException | UnsatisfiedLinkError fallbackFailure) {
             throw new IOException(
-                    "RocksDB's native code can be loaded neither from " + temporary + " (" + refused.getMessage()
-                            + ") nor from " + fallback + " (" + refusedToo.getMessage() + "); start with"
+                    "RocksDB's native code can be loaded neither from " + temporary + " (" + failure.getMessage()
+                            + ") nor from " + fallback + " (" + fallbackFailure.getMessage() + "); start with"
                             + " MURMUR_JVM_OPTS=-Djava.io.tmpdir=DIR,"
                             + " a directory that may be written"
                             + " to and is not mounted noexec",
-                    refused);
+                    failure);
         }
     }
 
     private static void loadFrom(Path directory) throws IOException {
-        Path unpacked = Files.createTempDirectory(directory, "murmur-native");
+        Path unpackDirectory = Files.createTempDirectory(directory, "murmur-native");
         try {
-            NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
+            NativeLibraryLoader.getInstance().loadLibrary(unpackDirectory.toString());
         } finally {
-            delete(unpacked);
+            delete(unpackDirectory);
         }
     }
 

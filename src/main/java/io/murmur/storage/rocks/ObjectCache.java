@@ -32,7 +32,7 @@ final class ObjectCache implements AutoCloseable {
     private static final char HOLE = 0;
     private static final int NONE = -1;
 
-    private final int buckets;
+    private final int bucketCount;
     private final Arena arena = Arena.ofShared();
 
     /// The buckets. They are allocated when the first row is added, because many nodes have no leaderless keys.
@@ -41,13 +41,13 @@ final class ObjectCache implements AutoCloseable {
     /// For each bucket, a number that rises when a write of one of its rows begins or ends.
     private final long[] versions;
     /// For each bucket, the number of its rows that are being written.
-    private final int[] writes;
+    private final int[] writesInFlight;
 
     /// @param bytes the size of the cache, which must be below 2 GiB
     ObjectCache(long bytes) {
-        this.buckets = Math.toIntExact(Math.max(1, bytes / BUCKET_BYTES));
-        this.versions = new long[buckets];
-        this.writes = new int[buckets];
+        this.bucketCount = Math.toIntExact(Math.max(1, bytes / BUCKET_BYTES));
+        this.versions = new long[bucketCount];
+        this.writesInFlight = new int[bucketCount];
     }
 
     /// Returns the value of a row, or null if it is not cached.
@@ -56,14 +56,14 @@ final class ObjectCache implements AutoCloseable {
             return null;
         }
         long hash = hashOf(key);
-        int bucket = bucketOf(hash);
-        int slot = find(bucket, tagOf(hash), key);
+        int bucketOffset = bucketOffsetOf(hash);
+        int slot = findSlot(bucketOffset, tagOf(hash), key);
         if (slot == NONE) {
             return null;
         }
-        int skipped = Character.BYTES + key.length;
-        byte[] value = new byte[lengthAt(bucket, slot) - skipped];
-        memory.get(entryAt(bucket, slot) + skipped, value);
+        int valueOffset = Character.BYTES + key.length;
+        byte[] value = new byte[lengthAt(bucketOffset, slot) - valueOffset];
+        memory.get(entryOffset(bucketOffset, slot) + valueOffset, value);
         return value;
     }
 
@@ -75,8 +75,8 @@ final class ObjectCache implements AutoCloseable {
 
     /// Adds a row that was read from the database, unless a write may have changed it since `readVersion`.
     synchronized void offer(byte[] key, byte[] value, long readVersion) {
-        int number = bucketIndexOf(key);
-        if (writes[number] == 0 && versions[number] == readVersion) {
+        int bucketIndex = bucketIndexOf(key);
+        if (writesInFlight[bucketIndex] == 0 && versions[bucketIndex] == readVersion) {
             replace(key, ByteSlice.ofOwned(value));
         }
     }
@@ -104,44 +104,44 @@ final class ObjectCache implements AutoCloseable {
     }
 
     private void countWrite(WriteOperations.Row row, int delta) {
-        int number = bucketIndexOf(row.key().bytes());
-        writes[number] += delta;
-        versions[number]++;
+        int bucketIndex = bucketIndexOf(row.key().bytes());
+        writesInFlight[bucketIndex] += delta;
+        versions[bucketIndex]++;
     }
 
     private int bucketIndexOf(byte[] key) {
-        return bucketOf(hashOf(key)) / BUCKET_BYTES;
+        return bucketOffsetOf(hashOf(key)) / BUCKET_BYTES;
     }
 
     private void replace(byte[] key, @Nullable ByteSlice value) {
         long hash = hashOf(key);
-        int bucket = bucketOf(hash);
-        int old = memory.capacity() == 0 ? NONE : find(bucket, tagOf(hash), key);
-        if (old != NONE) {
-            setSlot(bucket, old, HOLE, lengthAt(bucket, old));
+        int bucketOffset = bucketOffsetOf(hash);
+        int oldSlot = memory.capacity() == 0 ? NONE : findSlot(bucketOffset, tagOf(hash), key);
+        if (oldSlot != NONE) {
+            setSlot(bucketOffset, oldSlot, HOLE, lengthAt(bucketOffset, oldSlot));
         }
         if (value != null && value.length() <= ENTRY_BYTES_MAX - Character.BYTES - key.length) {
-            add(bucket, tagOf(hash), key, value);
+            add(bucketOffset, tagOf(hash), key, value);
         }
     }
 
-    private void add(int bucket, char tag, byte[] key, ByteSlice value) {
+    private void add(int bucketOffset, char tag, byte[] key, ByteSlice value) {
         if (memory.capacity() == 0) {
-            memory = arena.allocate((long) buckets * BUCKET_BYTES, BUCKET_BYTES)
+            memory = arena.allocate((long) bucketCount * BUCKET_BYTES, BUCKET_BYTES)
                     .asByteBuffer()
                     .order(ByteOrder.nativeOrder());
         }
         int length = Character.BYTES + key.length + value.length();
-        int slot = slotFor(bucket, length);
-        setSlot(bucket, slot, tag, length);
-        int at = entryAt(bucket, slot);
-        memory.putChar(at, (char) key.length).put(at + Character.BYTES, key);
-        value.copyTo(memory, at + Character.BYTES + key.length);
+        int slot = allocateSlot(bucketOffset, length);
+        setSlot(bucketOffset, slot, tag, length);
+        int offset = entryOffset(bucketOffset, slot);
+        memory.putChar(offset, (char) key.length).put(offset + Character.BYTES, key);
+        value.copyTo(memory, offset + Character.BYTES + key.length);
     }
 
-    private int find(int bucket, char tag, byte[] key) {
-        for (int slot = 0; slot < SLOTS && lengthAt(bucket, slot) > 0; slot++) {
-            if (tagAt(bucket, slot) == tag && hasKey(entryAt(bucket, slot), key)) {
+    private int findSlot(int bucketOffset, char tag, byte[] key) {
+        for (int slot = 0; slot < SLOTS && lengthAt(bucketOffset, slot) > 0; slot++) {
+            if (tagAt(bucketOffset, slot) == tag && hasKey(entryOffset(bucketOffset, slot), key)) {
                 return slot;
             }
         }
@@ -155,49 +155,49 @@ final class ObjectCache implements AutoCloseable {
     }
 
     /// Returns a hole of this length, or else the first unused slot. Evicts entries if the bucket is full.
-    private int slotFor(int bucket, int length) {
-        int used = 0;
+    private int allocateSlot(int bucketOffset, int length) {
+        int usedSlots = 0;
         int usedBytes = 0;
-        for (; used < SLOTS && lengthAt(bucket, used) > 0; used++) {
-            if (tagAt(bucket, used) == HOLE && lengthAt(bucket, used) == length) {
-                return used;
+        for (; usedSlots < SLOTS && lengthAt(bucketOffset, usedSlots) > 0; usedSlots++) {
+            if (tagAt(bucketOffset, usedSlots) == HOLE && lengthAt(bucketOffset, usedSlots) == length) {
+                return usedSlots;
             }
-            usedBytes += lengthAt(bucket, used);
+            usedBytes += lengthAt(bucketOffset, usedSlots);
         }
-        return fits(used + 1, usedBytes + length) ? used : compact(bucket, used, length);
+        return fits(usedSlots + 1, usedBytes + length) ? usedSlots : compact(bucketOffset, usedSlots, length);
     }
 
     private static boolean fits(int entries, int bytes) {
         return entries <= SLOTS && TABLE_BYTES + bytes <= BUCKET_BYTES;
     }
 
-    /// Closes the holes, and evicts the oldest entries until one of `wanted` bytes fits.
+    /// Closes the holes, and evicts the oldest entries until one of `newEntryBytes` bytes fits.
     ///
     /// @return the number of entries that are left
-    private int compact(int bucket, int used, int wanted) {
+    private int compact(int bucketOffset, int usedSlots, int newEntryBytes) {
         // Count the new entry first, then keep existing entries from the newest to the oldest while they fit.
         int entries = 1;
-        int bytes = wanted;
-        for (int slot = used - 1; slot >= 0; slot--) {
-            if (tagAt(bucket, slot) != HOLE) {
+        int bytes = newEntryBytes;
+        for (int slot = usedSlots - 1; slot >= 0; slot--) {
+            if (tagAt(bucketOffset, slot) != HOLE) {
                 entries++;
-                bytes += lengthAt(bucket, slot);
+                bytes += lengthAt(bucketOffset, slot);
                 if (!fits(entries, bytes)) {
-                    setSlot(bucket, slot, HOLE, lengthAt(bucket, slot));
+                    setSlot(bucketOffset, slot, HOLE, lengthAt(bucketOffset, slot));
                 }
             }
         }
         // Move the remaining entries to the front of the bucket.
         int kept = 0;
-        int from = bucket + TABLE_BYTES;
+        int from = bucketOffset + TABLE_BYTES;
         int to = from;
-        for (int slot = 0; slot < used; slot++) {
-            char tag = tagAt(bucket, slot);
-            int length = lengthAt(bucket, slot);
-            setSlot(bucket, slot, HOLE, 0);
+        for (int slot = 0; slot < usedSlots; slot++) {
+            char tag = tagAt(bucketOffset, slot);
+            int length = lengthAt(bucketOffset, slot);
+            setSlot(bucketOffset, slot, HOLE, 0);
             if (tag != HOLE) {
                 memory.put(to, memory, from, length);
-                setSlot(bucket, kept++, tag, length);
+                setSlot(bucketOffset, kept++, tag, length);
                 to += length;
             }
             from += length;
@@ -206,26 +206,26 @@ final class ObjectCache implements AutoCloseable {
     }
 
     /// Returns the offset in [#memory] of a slot's entry, which follows the entries of all earlier slots.
-    private int entryAt(int bucket, int slot) {
-        int at = bucket + TABLE_BYTES;
-        for (int before = 0; before < slot; before++) {
-            at += lengthAt(bucket, before);
+    private int entryOffset(int bucketOffset, int slot) {
+        int offset = bucketOffset + TABLE_BYTES;
+        for (int earlierSlot = 0; earlierSlot < slot; earlierSlot++) {
+            offset += lengthAt(bucketOffset, earlierSlot);
         }
-        return at;
+        return offset;
     }
 
-    private char tagAt(int bucket, int slot) {
-        return memory.getChar(bucket + slot * SLOT_BYTES);
+    private char tagAt(int bucketOffset, int slot) {
+        return memory.getChar(bucketOffset + slot * SLOT_BYTES);
     }
 
     /// Returns the length of a slot's entry, or 0 if the slot is unused.
-    private int lengthAt(int bucket, int slot) {
-        return memory.getChar(bucket + slot * SLOT_BYTES + Character.BYTES);
+    private int lengthAt(int bucketOffset, int slot) {
+        return memory.getChar(bucketOffset + slot * SLOT_BYTES + Character.BYTES);
     }
 
-    private void setSlot(int bucket, int slot, char tag, int length) {
-        memory.putChar(bucket + slot * SLOT_BYTES, tag)
-                .putChar(bucket + slot * SLOT_BYTES + Character.BYTES, (char) length);
+    private void setSlot(int bucketOffset, int slot, char tag, int length) {
+        memory.putChar(bucketOffset + slot * SLOT_BYTES, tag)
+                .putChar(bucketOffset + slot * SLOT_BYTES + Character.BYTES, (char) length);
     }
 
     private static long hashOf(byte[] key) {
@@ -233,9 +233,9 @@ final class ObjectCache implements AutoCloseable {
     }
 
     /// Returns the offset in [#memory] of the bucket for a hash.
-    private int bucketOf(long hash) {
+    private int bucketOffsetOf(long hash) {
         // Maps the upper half of the hash to a bucket by multiplying and shifting, which avoids a division.
-        return (int) (((hash >>> Integer.SIZE) * buckets) >>> Integer.SIZE) * BUCKET_BYTES;
+        return (int) (((hash >>> Integer.SIZE) * bucketCount) >>> Integer.SIZE) * BUCKET_BYTES;
     }
 
     private static char tagOf(long hash) {

@@ -11,58 +11,58 @@ import org.rocksdb.RocksIterator;
 /// the thread that created it.
 public final class Rows implements AutoCloseable {
 
-    private final RocksIterator rows;
-    private final Lock use;
-    private final List<AbstractNativeReference> kept;
+    private final RocksIterator iterator;
+    private final Lock databaseLock;
+    private final List<AbstractNativeReference> nativeResources;
 
     /// Takes ownership of all arguments.
     ///
-    /// @param kept objects that the native iterator needs while it exists
-    Rows(RocksIterator rows, Lock use, List<AbstractNativeReference> kept) {
-        this.rows = rows;
-        this.use = use;
-        this.kept = kept;
+    /// @param nativeResources objects that the native iterator needs while it exists
+    Rows(RocksIterator iterator, Lock databaseLock, List<AbstractNativeReference> nativeResources) {
+        this.iterator = iterator;
+        this.databaseLock = databaseLock;
+        this.nativeResources = nativeResources;
     }
 
     /// Moves to the first row whose key is at least `key`.
     public void seek(byte[] key) {
-        rows.seek(key);
+        iterator.seek(key);
     }
 
     /// Moves to the last row whose key is at most `key`.
     public void seekForPrev(byte[] key) {
-        rows.seekForPrev(key);
+        iterator.seekForPrev(key);
     }
 
     public void seekToFirst() {
-        rows.seekToFirst();
+        iterator.seekToFirst();
     }
 
-    /// Returns whether the iterator is at a row. If not, call [#check] to distinguish the end from damage.
+    /// Returns whether the iterator is at a row. If not, call [#checkStatus] to distinguish the end from damage.
     public boolean isValid() {
-        return rows.isValid();
+        return iterator.isValid();
     }
 
     public void next() {
-        rows.next();
+        iterator.next();
     }
 
     public void prev() {
-        rows.prev();
+        iterator.prev();
     }
 
     public byte[] key() {
-        return rows.key();
+        return iterator.key();
     }
 
     public byte[] value() {
-        return rows.value();
+        return iterator.value();
     }
 
     /// Throws if the iterator stopped because of damage.
-    public void check() throws StorageFailure {
+    public void checkStatus() throws StorageFailure {
         try {
-            rows.status();
+            iterator.status();
         } catch (RocksDBException cause) {
             throw new StorageFailure("rows cannot be read", cause);
         }
@@ -70,8 +70,8 @@ public final class Rows implements AutoCloseable {
 
     @Override
     public void close() {
-        rows.close();
-        kept.forEach(AbstractNativeReference::close);
-        use.unlock();
+        iterator.close();
+        nativeResources.forEach(AbstractNativeReference::close);
+        databaseLock.unlock();
     }
 }

@@ -11,11 +11,11 @@ public final class StorageCounters {
     private final LongAdder syncs = new LongAdder();
     private final LongAdder nanos = new LongAdder();
 
-    public void committed(int requestCount, long byteCount, boolean synced, long nanosTaken) {
+    public void recordCommit(int requestCount, long byteCount, boolean synced, long durationNanos) {
         commits.increment();
         requests.add(requestCount);
         bytes.add(byteCount);
-        nanos.add(nanosTaken);
+        nanos.add(durationNanos);
         if (synced) {
             syncs.increment();
         }

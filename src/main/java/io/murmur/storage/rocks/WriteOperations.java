@@ -105,20 +105,20 @@ public final class WriteOperations {
         BytesReader in = new BytesReader(batch).skip(HEADER_BYTES);
         while (!in.isAtEnd()) {
             int tag = in.u8();
-            boolean namesFamily = tag == PUT || tag == DELETE || tag == DELETE_RANGE;
-            if (namesFamily && in.varint() == family.id()) {
+            boolean hasFamilyId = tag == PUT || tag == DELETE || tag == DELETE_RANGE;
+            if (hasFamilyId && in.varint() == family.id()) {
                 Invariant.check(tag != DELETE_RANGE, "rows of this family are deleted one by one");
-                rows.add(new Row(Value.ofOwned(in.bytes()), tag == PUT ? in.slice(lengthIn(in)) : null));
+                rows.add(new Row(Value.ofOwned(in.bytes()), tag == PUT ? in.slice(readLength(in)) : null));
             } else {
                 // Skip the key, and then the value or the end of the range. A delete has only a key.
-                in.skip(lengthIn(in));
-                in.skip(tag == DELETE || tag == META_DELETE ? 0 : lengthIn(in));
+                in.skip(readLength(in));
+                in.skip(tag == DELETE || tag == META_DELETE ? 0 : readLength(in));
             }
         }
         return rows;
     }
 
-    private static int lengthIn(BytesReader in) {
+    private static int readLength(BytesReader in) {
         return in.count(in.remaining());
     }
 

@@ -7,20 +7,20 @@ import org.jspecify.annotations.Nullable;
 /// An atomic write in the queue of the committer.
 ///
 /// @param operations the encoded operations; null for a barrier, which only completes after all requests before it
-/// @param records positions in `operations` where the chain number of a journal record belongs
+/// @param chainOffsets positions in `operations` where the chain number of a journal record belongs
 /// @param sync whether the write must be synced before it completes
-/// @param begun called on the committer's thread when the write to the disk begins, with the monotonic time in
+/// @param onWriteBegins called on the committer's thread when the write to the disk begins, with the monotonic time in
 ///     nanoseconds
 /// @param done completed on the committer's thread
 public record WriteRequest(
         @Nullable WriteOperations operations,
-        ChainOffsets records,
+        ChainOffsets chainOffsets,
         boolean sync,
-        LongConsumer begun,
+        LongConsumer onWriteBegins,
         CompletableFuture<Void> done) {
 
-    public static WriteRequest of(WriteOperations operations, ChainOffsets records, boolean sync) {
-        return new WriteRequest(operations, records, sync, _ -> {}, new CompletableFuture<>());
+    public static WriteRequest of(WriteOperations operations, ChainOffsets chainOffsets, boolean sync) {
+        return new WriteRequest(operations, chainOffsets, sync, _ -> {}, new CompletableFuture<>());
     }
 
     public static WriteRequest barrier() {
@@ -29,7 +29,7 @@ public record WriteRequest(
 
     /// Returns this request with a callback that runs when the write begins. The callback must neither block nor
     /// throw.
-    public WriteRequest whenBegun(LongConsumer callback) {
-        return new WriteRequest(operations, records, sync, callback, done);
+    public WriteRequest withOnWriteBegins(LongConsumer callback) {
+        return new WriteRequest(operations, chainOffsets, sync, callback, done);
     }
 }

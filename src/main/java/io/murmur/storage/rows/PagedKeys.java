@@ -14,12 +14,12 @@ final class PagedKeys {
     /// The size of the filter. With 100,000 keys, one lookup in 450 is a false positive.
     private static final int BITS = 1 << 22;
 
-    private static final int ADDED_MAX = 100_000;
+    private static final int ADDITIONS_MAX = 100_000;
 
     private final RocksDB rocks;
     private volatile AtomicLongArray bits = new AtomicLongArray(0);
     /// The number of keys that may still be added before the filter is rebuilt.
-    private long additionsLeft;
+    private long remainingAdditions;
 
     PagedKeys(RocksDB rocks) {
         this.rocks = rocks;
@@ -27,29 +27,29 @@ final class PagedKeys {
     }
 
     private void build() {
-        AtomicLongArray fresh = new AtomicLongArray(BITS / Long.SIZE);
+        AtomicLongArray newBits = new AtomicLongArray(BITS / Long.SIZE);
         // The stored keys are added to the allowance, so that a larger filter is rebuilt less often.
-        additionsLeft = ADDED_MAX;
-        try (RowCursor keys = new RowCursor(rocks, RowKeys.ALL_PAGED)) {
-            for (; keys.hasEntry(); keys.next()) {
-                set(fresh, RowKeys.hashInPaged(keys.storageKey()));
-                additionsLeft++;
+        remainingAdditions = ADDITIONS_MAX;
+        try (RowCursor cursor = new RowCursor(rocks, RowKeys.ALL_PAGED)) {
+            for (; cursor.hasEntry(); cursor.next()) {
+                setBits(newBits, RowKeys.hashInPaged(cursor.storageKey()));
+                remainingAdditions++;
             }
         }
-        bits = fresh;
+        bits = newBits;
     }
 
     /// Rebuilds the filter if many keys were added. Call this only when RocksDB has the entries of all added keys.
     void rebuildIfDue() {
-        if (additionsLeft < 0) {
+        if (remainingAdditions < 0) {
             build();
         }
     }
 
     void add(Key key) {
         if (!mayContain(key)) {
-            set(bits, key.hash());
-            additionsLeft--;
+            setBits(bits, key.hash());
+            remainingAdditions--;
         }
     }
 
@@ -58,7 +58,7 @@ final class PagedKeys {
         return isSet(current, firstBitOf(key.hash())) && isSet(current, secondBitOf(key.hash()));
     }
 
-    private static void set(AtomicLongArray bits, long hash) {
+    private static void setBits(AtomicLongArray bits, long hash) {
         for (int bit : new int[] {firstBitOf(hash), secondBitOf(hash)}) {
             // Java takes the shift distance modulo 64, so `1L << bit` selects the bit within its word.
             bits.set(bit / Long.SIZE, bits.get(bit / Long.SIZE) | (1L << bit));

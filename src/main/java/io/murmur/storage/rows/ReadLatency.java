@@ -7,22 +7,22 @@ package io.murmur.storage.rows;
 final class ReadLatency {
 
     /// The approximate cost of handing a read to another thread and back.
-    private static final long LOW_NANOS = 40_000;
+    private static final long HANDOVER_NANOS = 40_000;
     /// The cap on one sample, so that a descheduled thread does not make the disk look slow.
-    private static final long COUNTED_NANOS_MAX = 1_000_000;
+    private static final long SAMPLE_NANOS_MAX = 1_000_000;
     /// The approximate number of reads in the moving average.
-    private static final int READS = 128;
+    private static final int WINDOW_READS = 128;
 
     /// The moving average. Its initial value makes the disk count as slow.
-    private volatile long averageNanos = 2 * LOW_NANOS;
+    private volatile long averageNanos = 2 * HANDOVER_NANOS;
 
     /// Returns whether an average read costs less than handing it to another thread.
     boolean isLow() {
-        return averageNanos < LOW_NANOS;
+        return averageNanos < HANDOVER_NANOS;
     }
 
-    void note(long nanos) {
-        long before = averageNanos;
-        averageNanos = before + (Math.min(nanos, COUNTED_NANOS_MAX) - before) / READS;
+    void record(long nanos) {
+        long previousNanos = averageNanos;
+        averageNanos = previousNanos + (Math.min(nanos, SAMPLE_NANOS_MAX) - previousNanos) / WINDOW_READS;
     }
 }

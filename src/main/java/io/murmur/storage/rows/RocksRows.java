@@ -62,11 +62,11 @@ import org.rocksdb.WriteOptions;
 /// its old expiry entry in place, so each expiry entry is compared with its row before use.
 public final class RocksRows implements StoredRows {
 
-    private static final int FILTER_BITS = 10;
+    private static final int FILTER_BITS_PER_KEY = 10;
     private static final int OPEN_FILES_MAX = 256;
     /// The size up to which the memory of a write batch is reused.
     private static final int KEPT_BATCH_BYTES = 4 << 20;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_VALUE = {};
     /// The maximum number of expiry entries that one search examines.
     private static final int EXPIRY_ENTRIES_MAX = 4_000;
     /// If a search finds this number of past expiry times, the next search follows soon. The rows of the keys that
@@ -75,22 +75,22 @@ public final class RocksRows implements StoredRows {
     /// The number of deleted rows below which skipping them costs no noticeable time.
     private static final long DELETIONS_MIN = 10_000;
     /// Rows are flushed and compacted early when the deletions reach the number of rows divided by this value.
-    private static final int DELETED_PART = 4;
+    private static final int DELETED_SHARE_DIVISOR = 4;
     /// The share of a write buffer that its Bloom filter takes.
-    private static final double BUFFER_FILTER = 0.02;
+    private static final double BUFFER_FILTER_SHARE = 0.02;
 
-    private final List<AbstractImmutableNativeReference> owned = new ArrayList<>();
+    private final List<AbstractImmutableNativeReference> nativeResources = new ArrayList<>();
     /// Held while writing or closing.
     private final Lock writeLock = new ReentrantLock();
     /// Held shared while reading in the background, and exclusively while closing.
-    private final ReadWriteLock loading = new ReentrantReadWriteLock();
+    private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
     private boolean isClosed;
-    private WriteBatch checkpoint;
+    private WriteBatch checkpointBatch;
     private final RocksDB rocks;
-    private final WriteOptions synced;
-    private final WriteOptions unlogged;
-    private final FlushOptions flushing;
-    private final FlushOptions flushingInBackground;
+    private final WriteOptions syncedWrite;
+    private final WriteOptions unloggedWrite;
+    private final FlushOptions blockingFlush;
+    private final FlushOptions backgroundFlush;
     private final long bufferBytes;
     /// The number of bytes written since the last flush.
     private volatile long unflushedBytes;
@@ -98,12 +98,12 @@ public final class RocksRows implements StoredRows {
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
     private volatile int usedDatabases;
 
-    private final PagedKeys paged;
+    private final PagedKeys pagedKeys;
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final ReadLatency latency = new ReadLatency();
     private final AtomicLong writes = new AtomicLong();
     private final ReadOptions reading;
-    private final ReadOptions cached;
+    private final ReadOptions cacheOnlyRead;
 
     /// Opens the rows in `directory`, and creates the directory if needed.
     ///
@@ -113,41 +113,41 @@ public final class RocksRows implements StoredRows {
         this.bufferBytes = bufferBytes;
         Files.createDirectories(directory);
         NativeLibrary.load(directory);
-        synced = own(new WriteOptions().setSync(true));
-        unlogged = own(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
+        syncedWrite = closeLater(new WriteOptions().setSync(true));
+        unloggedWrite = closeLater(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
         // By default a flush waits for lagging compactions, while changed rows pile up in the heap. With write stalls
         // allowed, RocksDB slows the checkpoints down gradually instead.
-        flushing = own(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
-        flushingInBackground = own(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(false));
-        reading = own(new ReadOptions().setVerifyChecksums(true));
-        cached = own(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));
-        Options options = own(new Options()
+        blockingFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
+        backgroundFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(false));
+        reading = closeLater(new ReadOptions().setVerifyChecksums(true));
+        cacheOnlyRead = closeLater(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));
+        Options options = closeLater(new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(bufferBytes)
                 .setMemtableWholeKeyFiltering(true)
-                .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER)
+                .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 // A compaction merges level 0 with the whole base level, and must fit into the disk's reserve.
                 .setMaxBytesForLevelBase(2 * bufferBytes)
                 .setMaxOpenFiles(OPEN_FILES_MAX)
                 .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setBlockCache(own(new LRUCache(cacheBytes)))
-                        .setFilterPolicy(own(new BloomFilter(FILTER_BITS)))));
+                        .setBlockCache(closeLater(new LRUCache(cacheBytes)))
+                        .setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY)))));
         try {
-            rocks = own(RocksDB.open(options, directory.toString()));
+            rocks = closeLater(RocksDB.open(options, directory.toString()));
             usedDatabases =
                     RowMigration.run(rocks, Files.getFileStore(directory).getUsableSpace());
-            paged = new PagedKeys(rocks);
-        } catch (RocksDBException | IOException | UncheckedIOException failed) {
-            owned.reversed().forEach(AbstractImmutableNativeReference::close);
-            throw new IOException("the rows in " + directory + " cannot be opened: " + failed.getMessage(), failed);
+            pagedKeys = new PagedKeys(rocks);
+        } catch (RocksDBException | IOException | UncheckedIOException failure) {
+            nativeResources.reversed().forEach(AbstractImmutableNativeReference::close);
+            throw new IOException("the rows in " + directory + " cannot be opened: " + failure.getMessage(), failure);
         }
-        checkpoint = new WriteBatch();
+        checkpointBatch = new WriteBatch();
     }
 
-    private <T extends AbstractImmutableNativeReference> T own(T option) {
-        owned.add(option);
+    private <T extends AbstractImmutableNativeReference> T closeLater(T option) {
+        nativeResources.add(option);
         return option;
     }
 
@@ -166,28 +166,28 @@ public final class RocksRows implements StoredRows {
     private void writeBatch(List<Changes> changes, long record) throws IOException {
         BytesWriter value = new BytesWriter(256);
         try {
-            for (Changes one : changes) {
-                one.state().writeTo(value.reset());
-                checkpoint.put(prefix(one.group(), RowKeys.STATE), value.toByteArray());
-                for (Map.Entry<Key, @Nullable Row> row : roughlySorted(one.rows())) {
-                    put(one.group(), row.getKey(), row.getValue(), value.reset());
+            for (Changes current : changes) {
+                current.state().writeTo(value.reset());
+                checkpointBatch.put(prefix(current.group(), RowKeys.STATE), value.toByteArray());
+                for (Map.Entry<Key, @Nullable Row> row : roughlySorted(current.rows())) {
+                    put(current.group(), row.getKey(), row.getValue(), value.reset());
                 }
             }
-            checkpoint.put(RowKeys.KNOWN_RECORD, value.reset().i64(record).toByteArray());
-            checkpoint.put(RowKeys.DATABASES, value.reset().i64(usedDatabases).toByteArray());
-            long before = unflushedBytes;
-            unflushedBytes = before + checkpoint.getDataSize();
-            rocks.write(unlogged, checkpoint);
+            checkpointBatch.put(RowKeys.KNOWN_RECORD, value.reset().i64(record).toByteArray());
+            checkpointBatch.put(RowKeys.DATABASES, value.reset().i64(usedDatabases).toByteArray());
+            long previous = unflushedBytes;
+            unflushedBytes = previous + checkpointBatch.getDataSize();
+            rocks.write(unloggedWrite, checkpointBatch);
             writes.incrementAndGet();
-            paged.rebuildIfDue();
-        } catch (RocksDBException | UncheckedIOException failed) {
-            throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
+            pagedKeys.rebuildIfDue();
+        } catch (RocksDBException | UncheckedIOException failure) {
+            throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         } finally {
-            if (checkpoint.getDataSize() > KEPT_BATCH_BYTES) {
-                checkpoint.close();
-                checkpoint = new WriteBatch();
+            if (checkpointBatch.getDataSize() > KEPT_BATCH_BYTES) {
+                checkpointBatch.close();
+                checkpointBatch = new WriteBatch();
             }
-            checkpoint.clear();
+            checkpointBatch.clear();
         }
     }
 
@@ -210,18 +210,18 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public void reset(SortedMap<GroupId, @Nullable State> blank, long firstRecord) throws IOException {
+    public void reset(SortedMap<GroupId, @Nullable State> initialStates, long firstRecord) throws IOException {
         writeLock.lock();
         try (WriteBatch batch = new WriteBatch()) {
-            for (var one : blank.entrySet()) {
-                GroupId group = one.getKey();
+            for (var current : initialStates.entrySet()) {
+                GroupId group = current.getKey();
                 byte[] first = prefix(group, RowKeys.FIRST_RECORD);
                 if (!isClosed && state(group) != null) {
                     batch.deleteRange(prefix(group, RowKeys.STATE), RowKeys.prefix(group.number() + 1, RowKeys.STATE));
-                    batch.deleteRange(RowKeys.pagedOf(group.number()), RowKeys.pagedOf(group.number() + 1));
+                    batch.deleteRange(RowKeys.pagedPrefix(group.number()), RowKeys.pagedPrefix(group.number() + 1));
                 }
                 batch.put(first, new BytesWriter(8).i64(firstRecord).toByteArray());
-                State state = one.getValue();
+                State state = current.getValue();
                 if (state != null) {
                     BytesWriter value = new BytesWriter(64);
                     state.writeTo(value);
@@ -229,11 +229,11 @@ public final class RocksRows implements StoredRows {
                 }
             }
             if (!isClosed) {
-                rocks.write(synced, batch);
+                rocks.write(syncedWrite, batch);
                 writes.incrementAndGet();
             }
-        } catch (RocksDBException failed) {
-            throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
+        } catch (RocksDBException failure) {
+            throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         } finally {
             writeLock.unlock();
         }
@@ -263,12 +263,12 @@ public final class RocksRows implements StoredRows {
     }
 
     private long count(byte[] prefix, int limit, long bytesMax) {
-        ByteBuffer none = ByteBuffer.allocateDirect(0);
+        ByteBuffer emptyBuffer = ByteBuffer.allocateDirect(0);
         long keys = 0;
         long bytes = 0;
         try (RowCursor rows = new RowCursor(rocks, prefix)) {
             for (; rows.hasEntry(); rows.next()) {
-                bytes += rows.valueLength(none);
+                bytes += rows.valueLength(emptyBuffer);
                 if (keys + 1 == limit || (keys > 0 && bytes > bytesMax)) {
                     // Hashes are uniform, so divide the count by the fraction of the hash range that was covered.
                     return Math.round(keys / ((RowKeys.orderIn(rows.storageKey()) >>> 1) * 0x1p-63));
@@ -286,7 +286,7 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public boolean isFull() {
+    public boolean isFlushDue() {
         return unflushedBytes >= bufferBytes / 2 || wereManyDeleted();
     }
 
@@ -299,7 +299,7 @@ public final class RocksRows implements StoredRows {
         }
         Long stored = whileOpen(
                 () -> tables().stream().mapToLong(RowFiles.Table::entries).sum());
-        return stored != null && deletions >= stored / DELETED_PART;
+        return stored != null && deletions >= stored / DELETED_SHARE_DIVISOR;
     }
 
     @Override
@@ -310,25 +310,25 @@ public final class RocksRows implements StoredRows {
     /// Returns whether a large share of the files' entries are deletions. Deletions in the last level do not count,
     /// because [#reclaim] cannot move them.
     private boolean hasManyDeletions(List<LiveFileMetaData> files) {
-        int last = rocks.numberLevels() - 1;
+        int lastLevel = rocks.numberLevels() - 1;
         long deletions = files.stream()
-                .filter(file -> file.level() < last)
+                .filter(file -> file.level() < lastLevel)
                 .mapToLong(LiveFileMetaData::numDeletions)
                 .sum();
         long rows = files.stream()
                 .mapToLong(file -> file.numEntries() - file.numDeletions())
                 .sum();
-        return deletions >= Math.max(DELETIONS_MIN, rows / DELETED_PART);
+        return deletions >= Math.max(DELETIONS_MIN, rows / DELETED_SHARE_DIVISOR);
     }
 
     @Override
     public void flush() throws IOException {
-        flush(flushing);
+        flush(blockingFlush);
     }
 
     @Override
     public void beginFlush() throws IOException {
-        flush(flushingInBackground);
+        flush(backgroundFlush);
     }
 
     /// Checks for immutable write buffers. RocksDB drops such a buffer only after its file and the manifest are
@@ -338,8 +338,8 @@ public final class RocksRows implements StoredRows {
         writeLock.lock();
         try {
             return isClosed || rocks.getLongProperty("rocksdb.num-immutable-mem-table") > 0;
-        } catch (RocksDBException failed) {
-            throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
+        } catch (RocksDBException failure) {
+            throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         } finally {
             writeLock.unlock();
         }
@@ -353,8 +353,8 @@ public final class RocksRows implements StoredRows {
                 unflushedBytes = 0;
                 unflushedDeletions = 0;
             }
-        } catch (RocksDBException failed) {
-            throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
+        } catch (RocksDBException failure) {
+            throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         } finally {
             writeLock.unlock();
         }
@@ -366,29 +366,29 @@ public final class RocksRows implements StoredRows {
     /// @param value an empty buffer for encoding the row
     private void put(GroupId group, Key key, @Nullable Row row, BytesWriter value) throws RocksDBException {
         if (row != null && row.item().content().hasPages()) {
-            paged.add(key);
-            checkpoint.put(RowKeys.paged(group.number(), key), NOTHING);
-        } else if (paged.mayContain(key)) {
-            checkpoint.delete(RowKeys.paged(group.number(), key));
+            pagedKeys.add(key);
+            checkpointBatch.put(RowKeys.paged(group.number(), key), EMPTY_VALUE);
+        } else if (pagedKeys.mayContain(key)) {
+            checkpointBatch.delete(RowKeys.paged(group.number(), key));
         }
         byte[] storageKey = RowKeys.row(group.number(), key);
         if (row == null) {
-            long before = unflushedDeletions;
+            long previous = unflushedDeletions;
             // Deletions of transaction rows do not count, because these rows reuse the same few keys.
-            unflushedDeletions = before + (key.isIn(HiddenKeys.OF_TRANSACTIONS) ? 0 : 1);
-            checkpoint.delete(storageKey);
+            unflushedDeletions = previous + (key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES) ? 0 : 1);
+            checkpointBatch.delete(storageKey);
             return;
         }
         int used = usedDatabases;
-        if (!key.isIn(used)) {
+        if (!key.isInAnyOf(used)) {
             usedDatabases = used | (1 << key.database());
         }
         row.item().writeTo(value.varint(row.index()));
-        checkpoint.put(storageKey, value.toByteArray());
+        checkpointBatch.put(storageKey, value.toByteArray());
         if (row.item().dueAt() != Item.NEVER) {
             byte[] expiry =
                     RowKeys.of(group.number(), RowKeys.EXPIRY, row.item().dueAt(), key.bytes());
-            checkpoint.put(expiry, NOTHING);
+            checkpointBatch.put(expiry, EMPTY_VALUE);
         }
     }
 
@@ -397,14 +397,14 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public boolean reclaim(LongPredicate fits) throws IOException {
-        loading.readLock().lock();
+    public boolean reclaim(LongPredicate hasSpaceFor) throws IOException {
+        closeLock.readLock().lock();
         try {
-            return !isClosed && Compactions.step(rocks, rocks.getDefaultColumnFamily(), fits);
-        } catch (RocksDBException failed) {
-            throw new IOException("rows cannot be compacted: " + failed.getMessage(), failed);
+            return !isClosed && Compactions.step(rocks, rocks.getDefaultColumnFamily(), hasSpaceFor);
+        } catch (RocksDBException failure) {
+            throw new IOException("rows cannot be compacted: " + failure.getMessage(), failure);
         } finally {
-            loading.readLock().unlock();
+            closeLock.readLock().unlock();
         }
     }
 
@@ -424,9 +424,9 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public long nextStart(long least) throws IOException {
+    public long nextStartNumber(long minimum) throws IOException {
         byte[] bytes = get(RowKeys.STARTS);
-        long next = Math.max(least, 1 + (bytes == null ? 0 : new BytesReader(bytes).i64()));
+        long next = Math.max(minimum, 1 + (bytes == null ? 0 : new BytesReader(bytes).i64()));
         put(RowKeys.STARTS, next);
         return next;
     }
@@ -455,14 +455,14 @@ public final class RocksRows implements StoredRows {
 
     private void put(byte[] storageKey, long number) throws IOException {
         try {
-            rocks.put(synced, storageKey, new BytesWriter(8).i64(number).toByteArray());
-        } catch (RocksDBException failed) {
-            throw new IOException("rows cannot be written: " + failed.getMessage(), failed);
+            rocks.put(syncedWrite, storageKey, new BytesWriter(8).i64(number).toByteArray());
+        } catch (RocksDBException failure) {
+            throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         }
     }
 
     @Override
-    public long knownRecord() {
+    public long lastSyncedRecord() {
         byte[] bytes = get(RowKeys.KNOWN_RECORD);
         return bytes == null ? 0 : new BytesReader(bytes).i64();
     }
@@ -474,10 +474,10 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public @Nullable Row find(GroupId group, Key key) {
-        long began = System.nanoTime();
+        long beganNanos = System.nanoTime();
         byte[] bytes = get(RowKeys.row(group.number(), key));
-        latency.note(System.nanoTime() - began);
-        return bytes == null ? null : rowOf(bytes);
+        latency.record(System.nanoTime() - beganNanos);
+        return bytes == null ? null : decodeRow(bytes);
     }
 
     @Override
@@ -496,17 +496,17 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public <T> @Nullable T whileOpen(Supplier<? extends @Nullable T> reading) {
-        loading.readLock().lock();
+        closeLock.readLock().lock();
         try {
             return isClosed ? null : reading.get();
         } finally {
-            loading.readLock().unlock();
+            closeLock.readLock().unlock();
         }
     }
 
     @Override
     public boolean mayHavePages(Key key) {
-        return paged.mayContain(key);
+        return pagedKeys.mayContain(key);
     }
 
     @Override
@@ -515,54 +515,54 @@ public final class RocksRows implements StoredRows {
             return find(group, key);
         }
         try {
-            byte[] bytes = rocks.get(cached, RowKeys.row(group.number(), key));
-            return bytes == null ? null : rowOf(bytes);
-        } catch (RocksDBException failed) {
-            Status status = failed.getStatus();
+            byte[] bytes = rocks.get(cacheOnlyRead, RowKeys.row(group.number(), key));
+            return bytes == null ? null : decodeRow(bytes);
+        } catch (RocksDBException failure) {
+            Status status = failure.getStatus();
             // A cache-only read reports "incomplete" when it would have to read the disk.
             if (status != null && status.getCode() == Status.Code.Incomplete) {
                 throw new RowOnDisk(WantedRows.of(key));
             }
-            throw unreadable(failed);
+            throw unreadable(failure);
         }
     }
 
-    private static UncheckedIOException unreadable(RocksDBException failed) {
-        return new UncheckedIOException(new IOException("a row cannot be read: " + failed.getMessage(), failed));
+    private static UncheckedIOException unreadable(RocksDBException failure) {
+        return new UncheckedIOException(new IOException("a row cannot be read: " + failure.getMessage(), failure));
     }
 
     private byte @Nullable [] get(byte[] storageKey) {
         try {
             return rocks.get(reading, storageKey);
-        } catch (RocksDBException failed) {
-            throw unreadable(failed);
+        } catch (RocksDBException failure) {
+            throw unreadable(failure);
         }
     }
 
-    static Row rowOf(byte[] bytes) {
+    static Row decodeRow(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         long index = in.varint();
         return new Row(Item.readFrom(in), index);
     }
 
     @Override
-    public FrozenRows.Stored freeze(GroupId group) {
+    public FrozenRows.StoredSnapshot freeze(GroupId group) {
         Snapshot snapshot = rocks.getSnapshot();
         snapshots.add(snapshot);
-        return new FrozenRows.Stored() {
+        return new FrozenRows.StoredSnapshot() {
             @Override
             public @Nullable Row find(Key key) {
                 try (ReadOptions options = new ReadOptions().setSnapshot(snapshot)) {
                     byte[] bytes = rocks.get(options, RowKeys.row(group.number(), key));
-                    return bytes == null ? null : rowOf(bytes);
-                } catch (RocksDBException failed) {
-                    throw unreadable(failed);
+                    return bytes == null ? null : decodeRow(bytes);
+                } catch (RocksDBException failure) {
+                    throw unreadable(failure);
                 }
             }
 
             @Override
             public List<KeyedRow> after(WantedRows page) {
-                return pageOf(group, page, snapshot);
+                return readPage(group, page, snapshot);
             }
 
             @Override
@@ -576,23 +576,23 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public List<KeyedRow> after(GroupId group, WantedRows page) {
-        return pageOf(group, page, null);
+        return readPage(group, page, null);
     }
 
     /// Reads a page of rows from all requested databases, merged in key order.
     ///
     /// @param snapshot the snapshot to read, or null for the current rows
-    private List<KeyedRow> pageOf(GroupId group, WantedRows page, @Nullable Snapshot snapshot) {
+    private List<KeyedRow> readPage(GroupId group, WantedRows page, @Nullable Snapshot snapshot) {
         List<RowCursor> cursors = new ArrayList<>();
         try {
             databasesIn(page.databases())
                     .forEach(database -> cursors.add(cursorAfter(group, database, page.key(), snapshot)));
             List<KeyedRow> found = new ArrayList<>();
             int bytes = 0;
-            for (RowCursor first = firstOf(cursors); first != null; first = firstOf(cursors)) {
+            for (RowCursor first = cursorWithSmallestKey(cursors); first != null; first = cursorWithSmallestKey(cursors)) {
                 byte[] value = first.value();
                 bytes += value.length;
-                found.add(new KeyedRow(RowKeys.keyIn(first.storageKey()), rowOf(value)));
+                found.add(new KeyedRow(RowKeys.keyIn(first.storageKey()), decodeRow(value)));
                 if (found.size() == page.limit() || bytes >= Rows.PAGE_BYTES) {
                     break;
                 }
@@ -616,16 +616,16 @@ public final class RocksRows implements StoredRows {
                 snapshot);
     }
 
-    private static @Nullable RowCursor firstOf(List<RowCursor> cursors) {
+    private static @Nullable RowCursor cursorWithSmallestKey(List<RowCursor> cursors) {
         RowCursor first = null;
-        for (RowCursor one : cursors) {
-            first = one.hasEntry() && (first == null || one.isBefore(first)) ? one : first;
+        for (RowCursor current : cursors) {
+            first = current.hasEntry() && (first == null || current.isBefore(first)) ? current : first;
         }
         return first;
     }
 
     @Override
-    public ExpiredKeys expiredBy(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
+    public ExpiredKeys findExpired(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
         byte[] start = RowKeys.of(
                 group.number(),
                 RowKeys.EXPIRY,
@@ -634,32 +634,32 @@ public final class RocksRows implements StoredRows {
         List<Key> found = new ArrayList<>();
         ExpiryMark next = ExpiryMark.NEVER;
         int examined = 0;
-        try (RowCursor times = new RowCursor(rocks, start);
-                WriteBatch gone = new WriteBatch()) {
-            for (; times.hasEntry(); times.next()) {
-                long millis = RowKeys.orderIn(times.storageKey());
-                Key key = RowKeys.keyIn(times.storageKey());
-                boolean stops = millis > wallMillis || found.size() >= limit || ++examined > EXPIRY_ENTRIES_MAX;
-                ExpiryStatus meaning = stops ? ExpiryStatus.CHANGING : judge.judge(key, millis);
-                switch (meaning) {
+        try (RowCursor expiryEntries = new RowCursor(rocks, start);
+                WriteBatch staleEntries = new WriteBatch()) {
+            for (; expiryEntries.hasEntry(); expiryEntries.next()) {
+                long millis = RowKeys.orderIn(expiryEntries.storageKey());
+                Key key = RowKeys.keyIn(expiryEntries.storageKey());
+                boolean shouldStop = millis > wallMillis || found.size() >= limit || ++examined > EXPIRY_ENTRIES_MAX;
+                ExpiryStatus status = shouldStop ? ExpiryStatus.CHANGING : judge.judge(key, millis);
+                switch (status) {
                     case DUE -> found.add(key);
-                    case GONE -> gone.delete(times.storageKey());
+                    case GONE -> staleEntries.delete(expiryEntries.storageKey());
                     case CHANGING -> {}
                 }
                 // The next search starts at the first entry that this search did not delete.
-                if (meaning != ExpiryStatus.GONE && next.equals(ExpiryMark.NEVER)) {
+                if (status != ExpiryStatus.GONE && next.equals(ExpiryMark.NEVER)) {
                     next = new ExpiryMark(millis, Value.ofOwned(key.bytes()));
                 }
-                if (stops) {
+                if (shouldStop) {
                     break;
                 }
             }
-            if (gone.count() > 0) {
+            if (staleEntries.count() > 0) {
                 // This write needs no log: entries that reappear after a crash are deleted again.
-                rocks.write(unlogged, gone);
+                rocks.write(unloggedWrite, staleEntries);
             }
-        } catch (RocksDBException failed) {
-            throw new UncheckedIOException(new IOException("rows cannot be written: " + failed.getMessage(), failed));
+        } catch (RocksDBException failure) {
+            throw new UncheckedIOException(new IOException("rows cannot be written: " + failure.getMessage(), failure));
         }
         return new ExpiredKeys(found, next, examined >= MANY_EXPIRED);
     }
@@ -668,15 +668,15 @@ public final class RocksRows implements StoredRows {
     @Override
     public void close() {
         writeLock.lock();
-        loading.writeLock().lock();
+        closeLock.writeLock().lock();
         try {
             isClosed = true;
-            checkpoint.close();
+            checkpointBatch.close();
             snapshots.forEach(rocks::releaseSnapshot);
             snapshots.clear();
-            owned.reversed().forEach(AbstractImmutableNativeReference::close);
+            nativeResources.reversed().forEach(AbstractImmutableNativeReference::close);
         } finally {
-            loading.writeLock().unlock();
+            closeLock.writeLock().unlock();
             writeLock.unlock();
         }
     }

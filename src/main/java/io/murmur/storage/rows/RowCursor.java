@@ -17,9 +17,9 @@ import org.rocksdb.Snapshot;
 /// skipping deleted entries beyond the prefix could take long. Not thread-safe.
 final class RowCursor implements AutoCloseable {
 
-    private final Slice bound;
+    private final Slice upperBound;
     private final ReadOptions options;
-    private final RocksIterator entries;
+    private final RocksIterator iterator;
 
     /// The key of the current entry, or null after the last entry.
     private byte @Nullable [] storageKey;
@@ -31,11 +31,11 @@ final class RowCursor implements AutoCloseable {
 
     /// @param snapshot the snapshot to read, or null for the current entries
     RowCursor(RocksDB rocks, byte[] from, @Nullable Snapshot snapshot) {
-        bound = new Slice(RowKeys.upperBound(from));
-        options = new ReadOptions().setIterateUpperBound(bound).setSnapshot(snapshot);
-        entries = rocks.newIterator(options);
-        entries.seek(from);
-        storageKey = entries.isValid() ? entries.key() : null;
+        upperBound = new Slice(RowKeys.upperBound(from));
+        options = new ReadOptions().setIterateUpperBound(upperBound).setSnapshot(snapshot);
+        iterator = rocks.newIterator(options);
+        iterator.seek(from);
+        storageKey = iterator.isValid() ? iterator.key() : null;
     }
 
     /// Returns whether the cursor is at an entry.
@@ -46,10 +46,10 @@ final class RowCursor implements AutoCloseable {
             return true;
         }
         try {
-            entries.status();
+            iterator.status();
             return false;
-        } catch (RocksDBException failed) {
-            throw new UncheckedIOException(new IOException("rows cannot be read: " + failed.getMessage(), failed));
+        } catch (RocksDBException failure) {
+            throw new UncheckedIOException(new IOException("rows cannot be read: " + failure.getMessage(), failure));
         }
     }
 
@@ -58,33 +58,33 @@ final class RowCursor implements AutoCloseable {
     }
 
     byte[] value() {
-        return entries.value();
+        return iterator.value();
     }
 
     /// Returns the length of the value without copying it.
     ///
     /// @param empty a direct buffer with a capacity of 0
     int valueLength(ByteBuffer empty) {
-        return entries.value(empty);
+        return iterator.value(empty);
     }
 
     void next() {
-        entries.next();
-        storageKey = entries.isValid() ? entries.key() : null;
+        iterator.next();
+        storageKey = iterator.isValid() ? iterator.key() : null;
     }
 
     /// Returns whether the current key sorts before that of `other`, ignoring their prefixes.
     boolean isBefore(RowCursor other) {
-        byte[] own = storageKey();
-        byte[] others = other.storageKey();
+        byte[] thisKey = storageKey();
+        byte[] otherKey = other.storageKey();
         int from = RowKeys.PREFIX_BYTES;
-        return Arrays.compareUnsigned(own, from, own.length, others, from, others.length) < 0;
+        return Arrays.compareUnsigned(thisKey, from, thisKey.length, otherKey, from, otherKey.length) < 0;
     }
 
     @Override
     public void close() {
-        entries.close();
+        iterator.close();
         options.close();
-        bound.close();
+        upperBound.close();
     }
 }

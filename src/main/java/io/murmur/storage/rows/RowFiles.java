@@ -18,11 +18,11 @@ public final class RowFiles {
     /// The subdirectory of a data directory that holds the rows and the log of `raft` namespaces.
     public static final String PARTITIONS = "partitions";
     /// The marker file that records that a data directory has had [#PARTITIONS].
-    public static final String MARK = "raft";
+    public static final String MARKER_FILE = "raft";
     /// The subdirectory of [#PARTITIONS] that holds the rows.
     public static final String ROWS = "rows";
     /// The suffix of a damaged directory that was set aside.
-    public static final String DAMAGED = ".damaged";
+    public static final String DAMAGED_SUFFIX = ".damaged";
 
     private static final int OPEN_FILES_MAX = 64;
 
@@ -34,7 +34,7 @@ public final class RowFiles {
     private RowFiles() {}
 
     /// Returns RocksDB's message if `failure` was caused by corrupt or unreadable data, and null otherwise.
-    public static @Nullable String damageIn(Throwable failure) {
+    public static @Nullable String describeDamage(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof RocksDBException rocks && rocks.getStatus() != null) {
                 String message = String.valueOf(rocks.getMessage());
@@ -62,12 +62,12 @@ public final class RowFiles {
 
     /// Fails if the rows of a data directory need a migration and the disk has too little space for it. Changes
     /// nothing.
-    public static void requireRoomToMigrate(Path dataDirectory) throws IOException {
+    public static void requireSpaceToMigrate(Path dataDirectory) throws IOException {
         Path directory = dataDirectory.resolve(PARTITIONS).resolve(ROWS);
         if (Files.exists(directory)) {
             try (Options options = new Options().setMaxOpenFiles(OPEN_FILES_MAX);
                     RocksDB rocks = RocksDB.openReadOnly(options, directory.toString())) {
-                RowMigration.requireRoom(rocks, Files.getFileStore(directory).getUsableSpace());
+                RowMigration.requireSpace(rocks, Files.getFileStore(directory).getUsableSpace());
             } catch (RocksDBException unreadable) {
                 // The shard reports or replaces damaged rows when it opens them.
             }
@@ -76,19 +76,19 @@ public final class RowFiles {
 
     /// Returns whether a data directory once had a Raft log and now has none. Either the log was removed, or its
     /// replacement was interrupted.
-    public static boolean areGone(Path dataDirectory) {
-        return Files.exists(dataDirectory.resolve(MARK))
+    public static boolean isLogMissing(Path dataDirectory) {
+        return Files.exists(dataDirectory.resolve(MARKER_FILE))
                 && !Files.exists(dataDirectory.resolve(PARTITIONS).resolve("log"));
     }
 
     /// Returns the path to which [#setAside] moves a directory.
-    public static Path asideOf(Path directory) {
-        return directory.resolveSibling(directory.getFileName() + DAMAGED);
+    public static Path setAsidePath(Path directory) {
+        return directory.resolveSibling(directory.getFileName() + DAMAGED_SUFFIX);
     }
 
     /// Renames a damaged directory durably. Its files must be closed.
     public static void setAside(Path directory) throws IOException {
-        Files.move(directory, asideOf(directory));
+        Files.move(directory, setAsidePath(directory));
         try (FileChannel parent =
                 FileChannel.open(directory.toAbsolutePath().resolveSibling(""), StandardOpenOption.READ)) {
             parent.force(true);

@@ -18,7 +18,7 @@ final class RowKeys {
     static final int PREFIX_BYTES = 5;
 
     /// The base of the kinds of Redis databases other than 0: database `n` has the kind `DATABASE + n`.
-    private static final int DATABASE = 16;
+    private static final int DATABASE_KIND_BASE = 16;
     /// The group number of the entries that belong to the shard as a whole.
     private static final int SHARD_GROUP = -1;
     private static final int PAGED = 4;
@@ -53,7 +53,7 @@ final class RowKeys {
 
     /// Returns the kind under which the rows of a database are stored.
     static int kindOf(int database) {
-        return database == 0 ? ROW : DATABASE + database;
+        return database == 0 ? ROW : DATABASE_KIND_BASE + database;
     }
 
     static byte[] row(int group, Key key) {
@@ -73,14 +73,14 @@ final class RowKeys {
     }
 
     /// Returns the prefix of the [#paged] keys of a group.
-    static byte[] pagedOf(int group) {
+    static byte[] pagedPrefix(int group) {
         return new BytesWriter(0).raw(ALL_PAGED).i32(group).toByteArray();
     }
 
     /// Returns the key of the entry which records that the value of `key` is split into pages.
     static byte[] paged(int group, Key key) {
         return new BytesWriter(0)
-                .raw(pagedOf(group))
+                .raw(pagedPrefix(group))
                 .i64(key.hash())
                 .raw(key.bytes())
                 .toByteArray();
@@ -99,7 +99,7 @@ final class RowKeys {
     }
 
     static boolean isRow(byte[] storageKey) {
-        return groupIn(storageKey) != SHARD_GROUP && (kindIn(storageKey) == ROW || kindIn(storageKey) > DATABASE);
+        return groupIn(storageKey) != SHARD_GROUP && (kindIn(storageKey) == ROW || kindIn(storageKey) > DATABASE_KIND_BASE);
     }
 
     /// Returns the hash or the expiry time in a key.

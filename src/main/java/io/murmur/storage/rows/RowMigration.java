@@ -30,28 +30,28 @@ final class RowMigration {
     ///
     /// @param freeBytes the free space of the disk
     static int run(RocksDB rocks, long freeBytes) throws RocksDBException, IOException {
-        byte[] known = rocks.get(RowKeys.DATABASES);
-        if (known != null) {
-            return (int) new BytesReader(known).i64();
+        byte[] storedDatabases = rocks.get(RowKeys.DATABASES);
+        if (storedDatabases != null) {
+            return (int) new BytesReader(storedDatabases).i64();
         }
         if (rocks.get(RowKeys.KNOWN_RECORD) != null) {
             LOG.info("Converting the rows of raft namespaces to a new format, which reads all of them twice");
         }
-        requireRoom(rocks, freeBytes);
-        try (WriteOptions synced = new WriteOptions().setSync(true)) {
-            moveIncarnation(rocks, synced);
+        requireSpace(rocks, freeBytes);
+        try (WriteOptions syncedWrite = new WriteOptions().setSync(true)) {
+            moveIncarnation(rocks, syncedWrite);
             int databases = moveRows(rocks);
             rocks.put(
-                    synced, RowKeys.DATABASES, new BytesWriter(0).i64(databases).toByteArray());
+                    syncedWrite, RowKeys.DATABASES, new BytesWriter(0).i64(databases).toByteArray());
             return databases;
         }
     }
 
     /// Fails if the rows still need the migration and the disk has too little space for it. Changes nothing.
-    static void requireRoom(RocksDB rocks, long freeBytes) throws RocksDBException, IOException {
-        long needed = rocks.get(RowKeys.DATABASES) == null ? bytesToMove(rocks) : 0;
-        if (needed > freeBytes) {
-            throw new IOException("converting the rows of raft namespaces needs " + needed
+    static void requireSpace(RocksDB rocks, long freeBytes) throws RocksDBException, IOException {
+        long neededBytes = rocks.get(RowKeys.DATABASES) == null ? bytesToMove(rocks) : 0;
+        if (neededBytes > freeBytes) {
+            throw new IOException("converting the rows of raft namespaces needs " + neededBytes
                     + " bytes of free disk space, and there are " + freeBytes);
         }
     }
@@ -77,31 +77,31 @@ final class RowMigration {
                 != RowKeys.kindOf(RowKeys.keyIn(storageKey).database());
     }
 
-    private static void moveIncarnation(RocksDB rocks, WriteOptions synced) throws RocksDBException {
+    private static void moveIncarnation(RocksDB rocks, WriteOptions syncedWrite) throws RocksDBException {
         byte[] incarnation = rocks.get(RowKeys.INCARNATION_OF_FORMAT_1);
         if (incarnation != null) {
             try (WriteBatch batch = new WriteBatch()) {
                 batch.put(RowKeys.INCARNATION, incarnation);
                 batch.delete(RowKeys.INCARNATION_OF_FORMAT_1);
-                rocks.write(synced, batch);
+                rocks.write(syncedWrite, batch);
             }
         }
     }
 
     private static int moveRows(RocksDB rocks) throws RocksDBException {
         int databases = 0;
-        try (WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
-                FlushOptions flushing = new FlushOptions().setWaitForFlush(true);
+        try (WriteOptions unloggedWrite = new WriteOptions().setDisableWAL(true);
+                FlushOptions flushOptions = new FlushOptions().setWaitForFlush(true);
                 WriteBatch batch = new WriteBatch();
                 RocksIterator entries = rocks.newIterator()) {
             entries.seekToFirst();
             while (entries.isValid()) {
                 byte[] storageKey = entries.key();
                 if (RowKeys.isRow(storageKey)) {
-                    databases |= 1 << move(storageKey, entries.value(), batch);
+                    databases |= 1 << migrateRow(storageKey, entries.value(), batch);
                 }
                 if (batch.getDataSize() > BATCH_BYTES) {
-                    rocks.write(unlogged, batch);
+                    rocks.write(unloggedWrite, batch);
                     batch.clear();
                     // An iterator pins the files that it started with, which would keep compactions from freeing
                     // space.
@@ -114,22 +114,22 @@ final class RowMigration {
             }
             entries.status();
             if (databases != 0) {
-                rocks.write(unlogged, batch);
-                rocks.flush(flushing);
+                rocks.write(unloggedWrite, batch);
+                rocks.flush(flushOptions);
             }
         }
         return databases;
     }
 
     /// Adds the writes that migrate one row to `batch`. Returns the database of the row.
-    private static int move(byte[] storageKey, byte[] row, WriteBatch batch) throws RocksDBException {
+    private static int migrateRow(byte[] storageKey, byte[] row, WriteBatch batch) throws RocksDBException {
         int group = RowKeys.groupIn(storageKey);
         Key key = RowKeys.keyIn(storageKey);
         if (isMisplaced(storageKey)) {
             batch.put(RowKeys.row(group, key), row);
             batch.delete(storageKey);
         }
-        if (RocksRows.rowOf(row).item().content().hasPages()) {
+        if (RocksRows.decodeRow(row).item().content().hasPages()) {
             batch.put(RowKeys.paged(group, key), new byte[0]);
         }
         return key.database();

@@ -30,17 +30,17 @@ public final class RowScrub {
     private final ScrubSettings settings;
     private final LongAdder rows = new LongAdder();
     private final LongAdder bytes = new LongAdder();
-    private final LongAdder flaws = new LongAdder();
+    private final LongAdder damageCount = new LongAdder();
     private volatile long finishedNanos = System.nanoTime();
 
     // The state of the current pass over all files.
     private final ArrayDeque<RowFiles.Table> remainingTables = new ArrayDeque<>();
-    private long entries;
+    private long entriesInPass;
     /// The time that remains of the interval for this pass.
-    private long millisLeft;
+    private long remainingMillis;
     /// The native objects that are open for the current file, newest first.
-    private final ArrayDeque<AbstractImmutableNativeReference> owned = new ArrayDeque<>();
-    private @Nullable SstFileReaderIterator current;
+    private final ArrayDeque<AbstractImmutableNativeReference> nativeResources = new ArrayDeque<>();
+    private @Nullable SstFileReaderIterator currentFile;
 
     public RowScrub(ScrubSettings settings) {
         this.settings = settings;
@@ -50,61 +50,61 @@ public final class RowScrub {
     ///
     /// @return the milliseconds until the next page is due
     /// @throws UncheckedIOException if a file cannot be read
-    public synchronized long readPage(StoredRows stored) {
-        if (current == null && remainingTables.isEmpty()) {
-            remainingTables.addAll(stored.tables());
-            entries =
+    public synchronized long readPage(StoredRows storedRows) {
+        if (currentFile == null && remainingTables.isEmpty()) {
+            remainingTables.addAll(storedRows.tables());
+            entriesInPass =
                     remainingTables.stream().mapToLong(RowFiles.Table::entries).sum();
-            millisLeft = settings.everyMillis();
+            remainingMillis = settings.cycleMillis();
         }
         try {
-            while (current == null && !remainingTables.isEmpty()) {
+            while (currentFile == null && !remainingTables.isEmpty()) {
                 open(remainingTables.remove().path());
             }
-            long pause = current == null ? 0 : read(current);
-            if (current == null && remainingTables.isEmpty()) {
+            long pauseMillis = currentFile == null ? 0 : read(currentFile);
+            if (currentFile == null && remainingTables.isEmpty()) {
                 finishedNanos = System.nanoTime();
                 // The pass is complete. Wait for the rest of its interval before the next one.
-                return Math.max(pause, millisLeft);
+                return Math.max(pauseMillis, remainingMillis);
             }
-            millisLeft -= pause;
-            return pause;
-        } catch (RocksDBException failed) {
+            remainingMillis -= pauseMillis;
+            return pauseMillis;
+        } catch (RocksDBException failure) {
             closeFile();
-            throw new UncheckedIOException(new IOException("rows cannot be read: " + failed.getMessage(), failed));
+            throw new UncheckedIOException(new IOException("rows cannot be read: " + failure.getMessage(), failure));
         }
     }
 
     private void open(Path file) throws RocksDBException {
-        Options options = own(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
-        SstFileReader reader = own(new SstFileReader(options));
+        Options options = closeLater(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
+        SstFileReader reader = closeLater(new SstFileReader(options));
         try {
             reader.open(file.toString());
-            current = own(reader.newIterator(own(new ReadOptions().setVerifyChecksums(true))));
-            current.seekToFirst();
-        } catch (RocksDBException failed) {
+            currentFile = closeLater(reader.newIterator(closeLater(new ReadOptions().setVerifyChecksums(true))));
+            currentFile.seekToFirst();
+        } catch (RocksDBException failure) {
             closeFile();
             // A missing file was replaced by a compaction, which has also verified it.
             if (Files.exists(file)) {
-                throw failed;
+                throw failure;
             }
         }
     }
 
-    private <T extends AbstractImmutableNativeReference> T own(T opened) {
-        owned.push(opened);
+    private <T extends AbstractImmutableNativeReference> T closeLater(T opened) {
+        nativeResources.push(opened);
         return opened;
     }
 
     /// Reads one page of the file, and returns the pause before the next page in milliseconds.
     private long read(SstFileReaderIterator file) throws RocksDBException {
-        ByteBuffer none = ByteBuffer.allocateDirect(0);
+        ByteBuffer emptyBuffer = ByteBuffer.allocateDirect(0);
         long count = 0;
         long length = 0;
         for (; file.isValid() && length < settings.pageBytes(); file.next()) {
             count++;
             // With an empty buffer, these calls return the lengths without copying.
-            length += file.key(none) + file.value(none);
+            length += file.key(emptyBuffer) + file.value(emptyBuffer);
         }
         rows.add(count);
         bytes.add(length);
@@ -115,13 +115,13 @@ public final class RowScrub {
         // Stay below the byte rate, and spread the pass evenly over its interval.
         return Math.max(
                 length * MILLIS_PER_SECOND / settings.bytesPerSecond(),
-                settings.everyMillis() * count / Math.max(1, entries));
+                settings.cycleMillis() * count / Math.max(1, entriesInPass));
     }
 
     private void closeFile() {
-        current = null;
-        owned.forEach(AbstractImmutableNativeReference::close);
-        owned.clear();
+        currentFile = null;
+        nativeResources.forEach(AbstractImmutableNativeReference::close);
+        nativeResources.clear();
     }
 
     /// Ends the current pass and closes its file. The next page starts a new pass.
@@ -131,12 +131,12 @@ public final class RowScrub {
     }
 
     /// Counts one case of damage, whether the scrub or another reader found it.
-    public void noteFlaw() {
-        flaws.increment();
+    public void recordDamage() {
+        damageCount.increment();
     }
 
-    public long flaws() {
-        return flaws.sum();
+    public long damageCount() {
+        return damageCount.sum();
     }
 
     public long rows() {

@@ -42,9 +42,9 @@ public interface StoredRows extends AutoCloseable {
             return new ExpiryMark(millis, Value.EMPTY);
         }
 
-        /// Returns the earlier of this position and the position before all keys that expire at `time`.
-        public ExpiryMark including(long time) {
-            return time > millis || time == Item.NEVER ? this : at(time);
+        /// Returns the earlier of this position and the position before all keys that expire at `expiryMillis`.
+        public ExpiryMark earlierOf(long expiryMillis) {
+            return expiryMillis > millis || expiryMillis == Item.NEVER ? this : at(expiryMillis);
         }
     }
 
@@ -68,7 +68,7 @@ public interface StoredRows extends AutoCloseable {
     /// Compares a stored expiry time with the row of its key.
     @FunctionalInterface
     interface ExpiryCheck {
-        ExpiryStatus judge(Key key, long end);
+        ExpiryStatus judge(Key key, long expiryMillis);
     }
 
     /// Writes rows and their protocol states atomically. They are durable after the next [#flush].
@@ -78,10 +78,10 @@ public interface StoredRows extends AutoCloseable {
 
     /// Durably deletes all rows and the state of some groups.
     ///
-    /// @param blank the new initial state of each group, or null if this node has stopped being a replica of the
-    ///     group
+    /// @param initialStates the new initial state of each group, or null if this node has stopped being a replica of
+    ///     the group
     /// @param firstRecord the first log record that may belong to the new replicas
-    void reset(SortedMap<GroupId, @Nullable State> blank, long firstRecord) throws IOException;
+    void reset(SortedMap<GroupId, @Nullable State> initialStates, long firstRecord) throws IOException;
 
     /// Returns the first log record that applies to a group. Earlier records belong to a replica that was dropped.
     long firstRecord(GroupId group);
@@ -99,7 +99,7 @@ public interface StoredRows extends AutoCloseable {
     long count(GroupId group, int limit, long bytesMax);
 
     /// Returns whether enough rows were written or deleted that a flush is due.
-    boolean isFull();
+    boolean isFlushDue();
 
     /// Returns whether the files have enough deletions that [#reclaim] would make scans faster. May be called from
     /// any thread.
@@ -115,7 +115,7 @@ public interface StoredRows extends AutoCloseable {
     boolean isFlushing() throws IOException;
 
     /// Runs one step of a compaction that frees space. May be called from any thread.
-    boolean reclaim(LongPredicate fits) throws IOException;
+    boolean reclaim(LongPredicate hasSpaceFor) throws IOException;
 
     /// Returns the files that currently hold rows. Must be called inside [#whileOpen].
     List<RowFiles.Table> tables();
@@ -123,9 +123,9 @@ public interface StoredRows extends AutoCloseable {
     /// Returns the approximate size of the files on disk.
     long fileBytes();
 
-    /// Stores and returns the number of this start of the node. It is at least `least`, and greater than all numbers
+    /// Stores and returns the number of this start of the node. It is at least `minimum`, and greater than all numbers
     /// stored before.
-    long nextStart(long least) throws IOException;
+    long nextStartNumber(long minimum) throws IOException;
 
     /// Returns the incarnation of the node that the rows belong to, or 0 if none is stored.
     long incarnation();
@@ -140,7 +140,7 @@ public interface StoredRows extends AutoCloseable {
     void setEarlierRecords(long earlier) throws IOException;
 
     /// Returns the last log record that was synced before the latest write of rows, or 0 if there was no write.
-    long knownRecord();
+    long lastSyncedRecord();
 
     /// Returns the protocol state that was stored with the rows of a group, or null if nothing was written.
     byte @Nullable [] state(GroupId group);
@@ -167,12 +167,12 @@ public interface StoredRows extends AutoCloseable {
     @Nullable
     Row findCached(GroupId group, Key key);
 
-    /// Returns a page of rows, see [Rows#after].
+    /// Returns a page of rows, see [Rows#readPage].
     List<KeyedRow> after(GroupId group, WantedRows page);
 
     /// Returns a snapshot of the rows of a group. It is valid until it is released or the rows are closed. Must be
     /// used on the thread that closes the rows.
-    FrozenRows.Stored freeze(GroupId group);
+    FrozenRows.StoredSnapshot freeze(GroupId group);
 
     /// Returns keys that have expired by `wallMillis`, earliest first.
     ///
@@ -180,7 +180,7 @@ public interface StoredRows extends AutoCloseable {
     ///     entries
     /// @param limit the maximum number of keys, at least 1
     /// @param judge compares each expiry entry with its row. Stale entries are deleted
-    ExpiredKeys expiredBy(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge);
+    ExpiredKeys findExpired(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge);
 
     @Override
     void close();

@@ -22,7 +22,7 @@ public final class NodeHosts {
     private static final String WILDCARD = "*.";
 
     private volatile List<String> hosts;
-    private volatile Runnable unknownHost = () -> {};
+    private volatile Runnable unknownHostListener = () -> {};
 
     /// @param hosts the hosts as written in `murmur.cluster.nodes`
     public NodeHosts(Collection<String> hosts) {
@@ -30,8 +30,8 @@ public final class NodeHosts {
     }
 
     /// Replaces the hosts. Open connections are not affected.
-    void replace(Collection<String> current) {
-        hosts = canonical(current);
+    void replace(Collection<String> newHosts) {
+        hosts = canonical(newHosts);
     }
 
     private static List<String> canonical(Collection<String> hosts) {
@@ -45,19 +45,19 @@ public final class NodeHosts {
     ///     also tries other forms of a host's name. These forms are not configured, so the certificate of any node
     ///     is accepted for them
     public @Nullable String rejectionReason(X509Certificate certificate, @Nullable String dialedHost) {
-        List<String> names = namesIn(certificate);
+        List<String> names = alternativeNames(certificate);
         if (names.isEmpty()) {
             return "names no host, so it is not a node certificate: issue one with the node's host in"
                     + " murmur.cluster.nodes as subjectAltName";
         }
         String host = dialedHost == null ? null : canonical(dialedHost);
         if (host != null && hosts.contains(host)) {
-            return isNamed(host, names)
+            return matchesAnyName(host, names)
                     ? null
                     : "is for " + String.join(", ", names) + ", not for " + host
                             + ": issue one with that host as subjectAltName, or correct murmur.cluster.nodes";
         }
-        return hosts.stream().anyMatch(each -> isNamed(each, names))
+        return hosts.stream().anyMatch(nodeHost -> matchesAnyName(nodeHost, names))
                 ? null
                 : "is for " + String.join(", ", names) + ", and murmur.cluster.nodes has no such host: issue one with"
                         + " the node's host as subjectAltName, or correct murmur.cluster.nodes. A new node is announced"
@@ -65,31 +65,31 @@ public final class NodeHosts {
     }
 
     /// Runs `listener` whenever a peer connects with a valid certificate that names only unknown hosts.
-    void whenUnknownHostCalls(Runnable listener) {
-        unknownHost = listener;
+    void onUnknownHost(Runnable listener) {
+        unknownHostListener = listener;
     }
 
     /// Reports an incoming connection whose certificate chains to a trusted authority, but names no host of the
     /// cluster.
-    void noteRefused(X509Certificate certificate) {
-        if (!namesIn(certificate).isEmpty()) {
-            unknownHost.run();
+    void reportRejected(X509Certificate certificate) {
+        if (!alternativeNames(certificate).isEmpty()) {
+            unknownHostListener.run();
         }
     }
 
     /// Returns whether `names` has the host itself or, for a DNS name, a wildcard that covers it, such as
     /// `*.example.com` for `a.example.com`.
-    private static boolean isNamed(String host, List<String> names) {
+    private static boolean matchesAnyName(String host, List<String> names) {
         int dot = host.indexOf('.');
         return names.contains(host)
                 || (dot > 0 && !isAddress(host) && names.contains(WILDCARD + host.substring(dot + 1)));
     }
 
     /// Returns the DNS names and IP addresses among the certificate's subject alternative names.
-    private static List<String> namesIn(X509Certificate certificate) {
+    private static List<String> alternativeNames(X509Certificate certificate) {
         try {
-            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-            return Objects.requireNonNullElse(all, List.<List<?>>of()).stream()
+            Collection<List<?>> entries = certificate.getSubjectAlternativeNames();
+            return Objects.requireNonNullElse(entries, List.<List<?>>of()).stream()
                     .filter(name -> DNS_NAME.equals(name.getFirst()) || IP_ADDRESS.equals(name.getFirst()))
                     .map(name -> canonical(String.valueOf(name.get(1))))
                     .toList();

@@ -43,13 +43,13 @@ public final class NodeTls {
     }
 
     /// Replaces the hosts whose certificates are accepted.
-    public void trust(List<String> current) {
-        hosts.replace(current);
+    public void setTrustedHosts(List<String> newHosts) {
+        hosts.replace(newHosts);
     }
 
     /// Runs `listener` whenever a peer is rejected whose certificate is valid, but names no host of this cluster.
-    public void whenUnknownHostCalls(Runnable listener) {
-        hosts.whenUnknownHostCalls(listener);
+    public void onUnknownHost(Runnable listener) {
+        hosts.onUnknownHost(listener);
     }
 
     /// Returns whether connections without TLS are rejected.
@@ -60,13 +60,13 @@ public final class NodeTls {
     /// Creates an engine for an encrypted incoming connection.
     ///
     /// @param connection describes the connection's source or port, for log messages
-    public SSLEngine accepting(String connection) {
-        return OptionalTlsEngine.encrypted(serverEngine(), cause -> failed(connection, cause));
+    public SSLEngine incomingEngine(String connection) {
+        return OptionalTlsEngine.encrypted(serverEngine(), cause -> logFailure(connection, cause));
     }
 
     /// Creates an engine for an incoming connection, which may be plain unless TLS is required.
-    public SSLEngine acceptingEither(String connection) {
-        return isRequired ? accepting(connection) : OptionalTlsEngine.server(serverEngine());
+    public SSLEngine incomingEngineAllowingPlain(String connection) {
+        return isRequired ? incomingEngine(connection) : OptionalTlsEngine.server(serverEngine());
     }
 
     private SSLEngine serverEngine() {
@@ -81,12 +81,12 @@ public final class NodeTls {
     }
 
     /// Creates an engine for an encrypted connection to another node.
-    public SSLEngine connecting(String host, int port) {
-        return OptionalTlsEngine.encrypted(clientEngine(host, port), cause -> failed("to " + host + ":" + port, cause));
+    public SSLEngine outgoingEngine(String host, int port) {
+        return OptionalTlsEngine.encrypted(clientEngine(host, port), cause -> logFailure("to " + host + ":" + port, cause));
     }
 
     /// Creates an engine for a plain connection to a node that does not use TLS.
-    public SSLEngine connectingPlain(String host, int port) {
+    public SSLEngine plainOutgoingEngine(String host, int port) {
         return OptionalTlsEngine.plain(clientEngine(host, port));
     }
 
@@ -100,7 +100,7 @@ public final class NodeTls {
         return certificates.context(authorities -> new NodeTrust(authorities, hosts, refusals, isRequired));
     }
 
-    private void failed(String connection, SSLException cause) {
+    private void logFailure(String connection, SSLException cause) {
         // NodeTrust has logged why it refused a certificate.
         if (Stream.<Throwable>iterate(cause, Objects::nonNull, Throwable::getCause)
                 .noneMatch(CertificateException.class::isInstance)) {
@@ -114,7 +114,7 @@ public final class NodeTls {
     }
 
     /// Returns the number of rejected connections for each reason.
-    public Map<String, LongSupplier> refused() {
+    public Map<String, LongSupplier> refusalCounters() {
         return refusals.counters();
     }
 }

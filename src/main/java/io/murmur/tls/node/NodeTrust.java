@@ -33,9 +33,9 @@ final class NodeTrust extends X509ExtendedTrustManager {
         void run() throws CertificateException;
     }
 
-    private void check(X509Certificate[] chain, @Nullable String dialedHost, Check signature)
+    private void check(X509Certificate[] chain, @Nullable String dialedHost, Check authorityCheck)
             throws CertificateException {
-        String rejectionReason = rejectionReason(chain[0], dialedHost, signature);
+        String rejectionReason = rejectionReason(chain[0], dialedHost, authorityCheck);
         if (rejectionReason == null) {
             return;
         }
@@ -50,56 +50,56 @@ final class NodeTrust extends X509ExtendedTrustManager {
     }
 
     private @Nullable String rejectionReason(
-            X509Certificate certificate, @Nullable String dialedHost, Check signature) {
+            X509Certificate certificate, @Nullable String dialedHost, Check authorityCheck) {
         try {
             certificate.checkValidity();
-            signature.run();
+            authorityCheck.run();
         } catch (CertificateExpiredException expired) {
             return "expired at " + certificate.getNotAfter().toInstant() + ": issue a new one for that node";
         } catch (CertificateNotYetValidException early) {
             return "is not valid before " + certificate.getNotBefore().toInstant() + ": compare the clocks";
-        } catch (CertificateException foreign) {
+        } catch (CertificateException untrusted) {
             return "does not chain to murmur.tls.authorities of this node: issue one that does, for"
                     + " servers and clients ("
-                    + foreign.getMessage() + ")";
+                    + untrusted.getMessage() + ")";
         }
         String rejectionReason = hosts.rejectionReason(certificate, dialedHost);
         // The certificate of this incoming connection is valid but names no known host, so the peer may be a new
         // node.
         if (rejectionReason != null && dialedHost == null && isRequired) {
-            hosts.noteRefused(certificate);
+            hosts.reportRejected(certificate);
         }
         return rejectionReason;
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain, null, () -> authorities.checkClientTrusted(chain, type, engine));
+    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+        check(chain, null, () -> authorities.checkClientTrusted(chain, authType, engine));
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        check(chain, engine.getPeerHost(), () -> authorities.checkServerTrusted(chain, type, engine));
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) throws CertificateException {
+        check(chain, engine.getPeerHost(), () -> authorities.checkServerTrusted(chain, authType, engine));
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        checkClientTrusted(chain, type);
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        checkClientTrusted(chain, authType);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        checkServerTrusted(chain, type);
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        checkServerTrusted(chain, authType);
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain, null, () -> authorities.checkClientTrusted(chain, type));
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        check(chain, null, () -> authorities.checkClientTrusted(chain, authType));
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        check(chain, null, () -> authorities.checkServerTrusted(chain, type));
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        check(chain, null, () -> authorities.checkServerTrusted(chain, authType));
     }
 
     /// Returns no issuers. Given a list, a peer would withhold a certificate from another authority, and the log

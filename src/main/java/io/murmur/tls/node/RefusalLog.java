@@ -26,13 +26,13 @@ final class RefusalLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
     private static final long LOG_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
-    private static final int KNOWN_MAX = 1_000;
+    private static final int REMEMBERED_MESSAGES_MAX = 1_000;
     private static final int CHARACTERS_MAX = 1_000;
 
     private final Map<Reason, LongAdder> counts =
             Arrays.stream(Reason.values()).collect(Collectors.toMap(reason -> reason, _ -> new LongAdder()));
     /// The monotonic time at which each message was last logged.
-    private final SequencedMap<String, Long> logged = new LinkedHashMap<>();
+    private final SequencedMap<String, Long> lastLoggedNanos = new LinkedHashMap<>();
 
     /// Counts a rejection, and logs it unless the same message was logged recently.
     ///
@@ -40,7 +40,7 @@ final class RefusalLog {
     ///     text from the peer
     void add(Reason reason, String message) {
         Objects.requireNonNull(counts.get(reason)).increment();
-        if (isNew(message)) {
+        if (shouldLog(message)) {
             LOG.warn(
                     "{}",
                     message.substring(0, Math.min(message.length(), CHARACTERS_MAX))
@@ -48,16 +48,16 @@ final class RefusalLog {
         }
     }
 
-    private synchronized boolean isNew(String message) {
-        long now = System.nanoTime();
-        Long before = logged.get(message);
-        if (before != null && now - before < LOG_INTERVAL_NANOS) {
+    private synchronized boolean shouldLog(String message) {
+        long nowNanos = System.nanoTime();
+        Long previousNanos = lastLoggedNanos.get(message);
+        if (previousNanos != null && nowNanos - previousNanos < LOG_INTERVAL_NANOS) {
             return false;
         }
-        if (logged.size() == KNOWN_MAX) {
-            logged.pollFirstEntry();
+        if (lastLoggedNanos.size() == REMEMBERED_MESSAGES_MAX) {
+            lastLoggedNanos.pollFirstEntry();
         }
-        logged.put(message, now);
+        lastLoggedNanos.put(message, nowNanos);
         return true;
     }
 

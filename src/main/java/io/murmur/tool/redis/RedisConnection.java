@@ -49,9 +49,9 @@ public final class RedisConnection implements Closeable {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout((int) timeout.toMillis());
             SSLContext tls = login.tls();
-            Socket outer = tls == null ? socket : encrypted(socket, tls, host);
-            in = new RespReader(outer.getInputStream());
-            out = new BufferedOutputStream(outer.getOutputStream(), BUFFER_BYTES);
+            Socket dataSocket = tls == null ? socket : startTls(socket, tls, host);
+            in = new RespReader(dataSocket.getInputStream());
+            out = new BufferedOutputStream(dataSocket.getOutputStream(), BUFFER_BYTES);
             logIn(login);
         } catch (IOException failed) {
             socket.close();
@@ -59,29 +59,29 @@ public final class RedisConnection implements Closeable {
         }
     }
 
-    private static Socket encrypted(Socket plain, SSLContext tls, String host) throws IOException {
-        SSLSocket outer = (SSLSocket) tls.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
-        SSLParameters parameters = outer.getSSLParameters();
+    private static Socket startTls(Socket plainSocket, SSLContext tls, String host) throws IOException {
+        SSLSocket dataSocket = (SSLSocket) tls.getSocketFactory().createSocket(plainSocket, host, plainSocket.getPort(), true);
+        SSLParameters parameters = dataSocket.getSSLParameters();
         // This makes the JDK check that the certificate matches the host name. It does not involve HTTP.
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        outer.setSSLParameters(parameters);
-        outer.startHandshake();
-        return outer;
+        dataSocket.setSSLParameters(parameters);
+        dataSocket.startHandshake();
+        return dataSocket;
     }
 
     private void logIn(RedisLogin login) throws IOException {
         String user = login.user();
         String password = login.password();
         if (password != null
-                && (user == null ? ask("AUTH", password) : ask("AUTH", user, password))
+                && (user == null ? call("AUTH", password) : call("AUTH", user, password))
                         instanceof Reply.Failure refusal) {
             throw new LoginRefused(refusal.text());
         }
     }
 
     /// Sends a command, and reads its reply.
-    public Reply ask(String... words) throws IOException {
-        send(List.of(words));
+    public Reply call(String... arguments) throws IOException {
+        send(List.of(arguments));
         return receive();
     }
 
@@ -90,7 +90,7 @@ public final class RedisConnection implements Closeable {
     }
 
     /// Sends commands as a pipeline, and passes each reply to `replies` as it arrives.
-    public void exchange(List<Request> requests, Consumer<Reply> replies) throws IOException {
+    public void sendPipeline(List<Request> requests, Consumer<Reply> replies) throws IOException {
         if (requests.stream().mapToLong(Request::weight).sum() <= NONBLOCKING_WRITE_BYTES) {
             write(requests);
         } else {
@@ -113,10 +113,10 @@ public final class RedisConnection implements Closeable {
 
     private synchronized void write(List<Request> requests) throws IOException {
         for (Request request : requests) {
-            writeLine('*', request.size());
+            writeHeader('*', request.size());
             for (int i = 0; i < request.size(); i++) {
-                writeLine('$', request.at(i).length);
-                out.write(request.at(i));
+                writeHeader('$', request.bytesAt(i).length);
+                out.write(request.bytesAt(i));
                 out.write('\r');
                 out.write('\n');
             }
@@ -124,13 +124,13 @@ public final class RedisConnection implements Closeable {
         out.flush();
     }
 
-    private void writeLine(char kind, int number) throws IOException {
-        out.write((kind + Integer.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    private void writeHeader(char typeMarker, int number) throws IOException {
+        out.write((typeMarker + Integer.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /// Reads a reply in RESP2.
     public Reply receive() throws IOException {
-        return in.reply();
+        return in.readReply();
     }
 
     /// Returns the reader of the incoming bytes, for data that is not a reply, such as a snapshot.

@@ -35,22 +35,22 @@ public final class RespReader {
     }
 
     /// Reads a reply. It also reads the commands of a replication stream, which are encoded as arrays.
-    public Reply reply() throws IOException {
-        return reply(0);
+    public Reply readReply() throws IOException {
+        return readReply(0);
     }
 
-    private Reply reply(int depth) throws IOException {
+    private Reply readReply(int depth) throws IOException {
         String text = line();
         if (text.isEmpty() || depth > DEPTH_MAX) {
             throw protocolError();
         }
-        String rest = text.substring(1);
+        String payload = text.substring(1);
         return switch (text.charAt(0)) {
-            case '+' -> new Reply.Simple(rest);
-            case '-' -> failureOf(rest);
-            case ':' -> Reply.number(number(rest));
-            case '$' -> bulk(number(rest));
-            case '*' -> listing(number(rest), depth);
+            case '+' -> new Reply.Simple(payload);
+            case '-' -> parseError(payload);
+            case ':' -> Reply.number(parseNumber(payload));
+            case '$' -> readBulkString(parseNumber(payload));
+            case '*' -> readArray(parseNumber(payload), depth);
             default -> throw protocolError();
         };
     }
@@ -59,7 +59,7 @@ public final class RespReader {
         return new ProtocolException("the reply is not in the Redis protocol");
     }
 
-    private static long number(String text) throws ProtocolException {
+    private static long parseNumber(String text) throws ProtocolException {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException _) {
@@ -67,30 +67,30 @@ public final class RespReader {
         }
     }
 
-    private static Reply failureOf(String text) {
+    private static Reply parseError(String text) {
         String[] parts = text.split(" ", 2);
         return new Reply.Failure(parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
-    private Reply bulk(long length) throws IOException {
+    private Reply readBulkString(long length) throws IOException {
         if (length < 0) {
             return Replies.NULL;
         } else if (length > Runtime.getRuntime().maxMemory() / 2 || length >= Integer.MAX_VALUE) {
             throw new ProtocolException("a value of " + length + " bytes needs a larger MURMUR_HEAP_MAX");
         }
         byte[] bytes = new byte[(int) length];
-        for (int done = 0; done < bytes.length; ) {
-            done += read(bytes, done, bytes.length - done);
+        for (int filled = 0; filled < bytes.length; ) {
+            filled += read(bytes, filled, bytes.length - filled);
         }
         // Skip the CR LF that follows the bytes.
         line();
         return Reply.bulk(bytes);
     }
 
-    private Reply listing(long size, int depth) throws IOException {
+    private Reply readArray(long size, int depth) throws IOException {
         List<Reply> elements = new ArrayList<>();
         for (long i = 0; i < size; i++) {
-            elements.add(reply(depth + 1));
+            elements.add(readReply(depth + 1));
         }
         return new Reply.Array(elements);
     }
@@ -99,7 +99,7 @@ public final class RespReader {
     public String line() throws IOException {
         line.reset();
         while (line.size() < LINE_BYTES_MAX) {
-            fill();
+            fillIfEmpty();
             int from = bufferPosition;
             while (bufferPosition < bufferEnd && buffer[bufferPosition] != '\n') {
                 bufferPosition++;
@@ -116,15 +116,15 @@ public final class RespReader {
     }
 
     /// Reads between 1 and `length` raw bytes, and returns the number of bytes read.
-    public int read(byte[] into, int offset, int length) throws IOException {
-        fill();
+    public int read(byte[] target, int offset, int length) throws IOException {
+        fillIfEmpty();
         int count = Math.min(length, bufferEnd - bufferPosition);
-        System.arraycopy(buffer, bufferPosition, into, offset, count);
+        System.arraycopy(buffer, bufferPosition, target, offset, count);
         bufferPosition += count;
         return count;
     }
 
-    private void fill() throws IOException {
+    private void fillIfEmpty() throws IOException {
         if (bufferPosition == bufferEnd) {
             int count = in.read(buffer);
             if (count < 0) {

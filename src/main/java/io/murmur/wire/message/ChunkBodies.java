@@ -17,65 +17,65 @@ final class ChunkBodies {
     private ChunkBodies() {}
 
     static void writeOffered(Offered offered, BytesWriter out) {
-        writeTransfer(offered.transfer(), out);
+        writeTransferId(offered.transfer(), out);
         out.i64(offered.targetBoot()).varint(offered.bytes()).varint(offered.pieceBytes());
         // The remaining time is written plus 1, because it is -1 if there is no deadline, and varints are unsigned.
         out.i32(offered.checksum()).varint(offered.remainingMillis() + 1L);
     }
 
     static Offered readOffered(BytesReader in) {
-        TransferId transfer = readTransfer(in);
+        TransferId transfer = readTransferId(in);
         long targetBoot = in.i64();
         int bytes = Fields.readAmount(in);
         int pieceBytes = Fields.readAmount(in);
         if (bytes == 0 || pieceBytes < Offered.PIECE_BYTES_MIN) {
             throw new MalformedBytes(bytes + " bytes are offered in pieces of " + pieceBytes);
         }
-        return new Offered(transfer, targetBoot, bytes, pieceBytes, in.i32(), readRemaining(in));
+        return new Offered(transfer, targetBoot, bytes, pieceBytes, in.i32(), readRemainingMillis(in));
     }
 
-    private static int readRemaining(BytesReader in) {
-        long next = in.varint();
-        if (next < 0 || next > Integer.MAX_VALUE + 1L) {
-            throw new MalformedBytes("a remaining time is written as " + Long.toUnsignedString(next));
+    private static int readRemainingMillis(BytesReader in) {
+        long encoded = in.varint();
+        if (encoded < 0 || encoded > Integer.MAX_VALUE + 1L) {
+            throw new MalformedBytes("a remaining time is written as " + Long.toUnsignedString(encoded));
         }
-        return (int) (next - 1);
+        return (int) (encoded - 1);
     }
 
     static void writeGranted(Granted granted, BytesWriter out) {
-        writeTransfer(granted.transfer(), out);
+        writeTransferId(granted.transfer(), out);
         out.varint(granted.received()).i64(granted.beyond()).varint(granted.upToPiece());
     }
 
     static Granted readGranted(BytesReader in) {
-        return new Granted(readTransfer(in), Fields.readAmount(in), in.i64(), Fields.readAmount(in));
+        return new Granted(readTransferId(in), Fields.readAmount(in), in.i64(), Fields.readAmount(in));
     }
 
     static void writeSent(Sent sent, BytesWriter out) {
-        writeTransfer(sent.transfer(), out);
+        writeTransferId(sent.transfer(), out);
         out.varint(sent.index()).varint(sent.piece().length());
         sent.piece().writeTo(out);
     }
 
     /// Decodes a piece without copying it. The result refers to the bytes of the frame.
     static Sent readSent(BytesReader in) {
-        return new Sent(readTransfer(in), Fields.readAmount(in), in.slice(in.count(in.remaining())));
+        return new Sent(readTransferId(in), Fields.readAmount(in), in.slice(in.count(in.remaining())));
     }
 
     static void writeStopped(Stopped stopped, BytesWriter out) {
-        writeTransfer(stopped.transfer(), out);
+        writeTransferId(stopped.transfer(), out);
         Codes.STOP_REASON.write(stopped.reason(), out);
     }
 
     static Stopped readStopped(BytesReader in) {
-        return new Stopped(readTransfer(in), Codes.STOP_REASON.read(in));
+        return new Stopped(readTransferId(in), Codes.STOP_REASON.read(in));
     }
 
-    private static void writeTransfer(TransferId transfer, BytesWriter out) {
+    private static void writeTransferId(TransferId transfer, BytesWriter out) {
         out.i64(transfer.number()).i64(transfer.boot());
     }
 
-    private static TransferId readTransfer(BytesReader in) {
+    private static TransferId readTransferId(BytesReader in) {
         return new TransferId(in.i64(), in.i64());
     }
 }

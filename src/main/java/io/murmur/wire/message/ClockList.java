@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 /// instead of 60.
 final class ClockList {
 
-    private static final int KNOWN_BYTES_MIN = 3;
-    private static final int CLOCK_BYTES_MIN = KNOWN_BYTES_MIN + Long.BYTES + 1;
-    private static final int LOOKED_BYTES_MIN = KNOWN_BYTES_MIN + Long.BYTES;
+    private static final int BARE_CLOCK_BYTES_MIN = 3;
+    private static final int CLOCK_BYTES_MIN = BARE_CLOCK_BYTES_MIN + Long.BYTES + 1;
+    private static final int LOOKED_BYTES_MIN = BARE_CLOCK_BYTES_MIN + Long.BYTES;
     private static final int FLAG_COMPLETE = 1;
     private static final int FLAG_COVERS_KNOWN = 2;
 
@@ -31,59 +31,59 @@ final class ClockList {
     }
 
     static void write(List<ReplicaClock> clocks, BytesWriter out) {
-        ClockList list = begin(clocks.stream().map(ReplicaClock::clock), clocks.size(), out);
+        ClockList codec = writeHeader(clocks.stream().map(ReplicaClock::clock), clocks.size(), out);
         for (ReplicaClock clock : clocks) {
             out.varint(clock.partition())
                     .varint(clock.epoch())
                     .i64(clock.root())
                     .varint(clock.purgeEpoch());
-            list.write(clock.clock(), out);
+            codec.write(clock.clock(), out);
         }
     }
 
     static List<ReplicaClock> read(BytesReader in) {
-        ClockList list = new ClockList(readActors(in));
+        ClockList codec = new ClockList(readActors(in));
         // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
         int count = in.count(in.remaining() / CLOCK_BYTES_MIN);
         List<ReplicaClock> clocks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             clocks.add(
-                    new ReplicaClock(Fields.readPartition(in), in.varint(), in.i64(), in.varint(), list.readClock(in)));
+                    new ReplicaClock(Fields.readPartition(in), in.varint(), in.i64(), in.varint(), codec.readClock(in)));
         }
         return clocks;
     }
 
     /// Encodes the clocks without their Merkle roots and purge epochs.
     static void writeKnown(List<ReplicaClock> clocks, BytesWriter out) {
-        ClockList list = begin(clocks.stream().map(ReplicaClock::clock), clocks.size(), out);
+        ClockList codec = writeHeader(clocks.stream().map(ReplicaClock::clock), clocks.size(), out);
         for (ReplicaClock clock : clocks) {
             out.varint(clock.partition()).varint(clock.epoch());
-            list.write(clock.clock(), out);
+            codec.write(clock.clock(), out);
         }
     }
 
     static List<ReplicaClock> readKnown(BytesReader in) {
-        ClockList list = new ClockList(readActors(in));
-        int count = in.count(in.remaining() / KNOWN_BYTES_MIN);
+        ClockList codec = new ClockList(readActors(in));
+        int count = in.count(in.remaining() / BARE_CLOCK_BYTES_MIN);
         List<ReplicaClock> clocks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            clocks.add(new ReplicaClock(Fields.readPartition(in), in.varint(), 0, 0, list.readClock(in)));
+            clocks.add(new ReplicaClock(Fields.readPartition(in), in.varint(), 0, 0, codec.readClock(in)));
         }
         return clocks;
     }
 
     /// Encodes, for each replica, the dots that a reply with missing writes covers.
     static void writeLooked(List<Looked> replicas, BytesWriter out) {
-        ClockList list = begin(replicas.stream().map(Looked::dots), replicas.size(), out);
+        ClockList codec = writeHeader(replicas.stream().map(Looked::dots), replicas.size(), out);
         for (Looked replica : replicas) {
             int flags = (replica.complete() ? FLAG_COMPLETE : 0) | (replica.coversKnown() ? FLAG_COVERS_KNOWN : 0);
             out.varint(replica.partition()).i64(replica.root()).u8(flags);
-            list.write(replica.dots(), out);
+            codec.write(replica.dots(), out);
         }
     }
 
     static List<Looked> readLooked(BytesReader in) {
-        ClockList list = new ClockList(readActors(in));
+        ClockList codec = new ClockList(readActors(in));
         int count = in.count(in.remaining() / LOOKED_BYTES_MIN);
         List<Looked> replicas = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -93,7 +93,7 @@ final class ClockList {
             replicas.add(new Looked(
                     partition,
                     root,
-                    list.readClock(in),
+                    codec.readClock(in),
                     (flags & FLAG_COMPLETE) != 0,
                     (flags & FLAG_COVERS_KNOWN) != 0));
         }
@@ -102,10 +102,10 @@ final class ClockList {
 
     /// Writes the table of writers and the number of clocks. Returns the object that encodes clocks with this
     /// table.
-    private static ClockList begin(Stream<PartitionClock> clocks, int count, BytesWriter out) {
-        TreeSet<ActorId> named = new TreeSet<>();
-        clocks.forEach(clock -> named.addAll(clock.byActor().keySet()));
-        List<ActorId> actors = List.copyOf(named);
+    private static ClockList writeHeader(Stream<PartitionClock> clocks, int count, BytesWriter out) {
+        TreeSet<ActorId> sortedActors = new TreeSet<>();
+        clocks.forEach(clock -> sortedActors.addAll(clock.byActor().keySet()));
+        List<ActorId> actors = List.copyOf(sortedActors);
         out.varint(actors.size());
         actors.forEach(actor -> actor.writeTo(out));
         out.varint(count);
@@ -135,15 +135,15 @@ final class ClockList {
     private PartitionClock readClock(BytesReader in) {
         PartitionClock clock = new PartitionClock();
         int size = in.count(actors.size());
-        int last = -1;
+        int previousIndex = -1;
         for (int i = 0; i < size; i++) {
-            int place = in.count(actors.size() - 1);
+            int actorIndex = in.count(actors.size() - 1);
             IntervalSet counters = IntervalSet.readFrom(in);
-            if (place <= last || counters.isEmpty()) {
+            if (actorIndex <= previousIndex || counters.isEmpty()) {
                 throw new MalformedBytes("the actors of a clock are not in order, or have no dot");
             }
-            last = place;
-            clock.addAll(actors.get(place), counters);
+            previousIndex = actorIndex;
+            clock.addAll(actors.get(actorIndex), counters);
         }
         return clock;
     }

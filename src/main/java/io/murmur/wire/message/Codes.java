@@ -24,24 +24,24 @@ final class Codes<E extends Enum<E>> {
     static final Codes<Stage> STAGE = new Codes<>(Stage.values(), Codes::codeOf);
     static final Codes<Failure> FAILURE = new Codes<>(Failure.values(), Codes::codeOf);
     static final Codes<StopReason> STOP_REASON = new Codes<>(StopReason.values(), Codes::codeOf);
-    static final Codes<Visibility> SHOWN = new Codes<>(Visibility.values(), Codes::codeOf);
+    static final Codes<Visibility> VISIBILITY = new Codes<>(Visibility.values(), Codes::codeOf);
 
     private final E[] constants;
-    private final ToIntFunction<E> codes;
+    private final ToIntFunction<E> toCode;
 
-    private Codes(E[] constants, ToIntFunction<E> codes) {
+    private Codes(E[] constants, ToIntFunction<E> toCode) {
         this.constants = constants;
-        this.codes = codes;
+        this.toCode = toCode;
     }
 
     void write(E constant, BytesWriter out) {
-        out.u8(codes.applyAsInt(constant));
+        out.u8(toCode.applyAsInt(constant));
     }
 
     E read(BytesReader in) {
         int code = in.u8();
         for (E constant : constants) {
-            if (codes.applyAsInt(constant) == code) {
+            if (toCode.applyAsInt(constant) == code) {
                 return constant;
             }
         }
@@ -56,8 +56,8 @@ final class Codes<E extends Enum<E>> {
         };
     }
 
-    private static int codeOf(Visibility shown) {
-        return switch (shown) {
+    private static int codeOf(Visibility visibility) {
+        return switch (visibility) {
             case LIVING -> 1;
             case ENDED -> 2;
             case NOTHING -> 3;

@@ -117,11 +117,11 @@ final class Fields {
         return readFlags(in, 1) == 1;
     }
 
-    /// Reads a byte of flags, and rejects any bit outside `known`. An unknown flag would change the meaning of the
+    /// Reads a byte of flags, and rejects any bit outside `knownFlags`. An unknown flag would change the meaning of the
     /// message.
-    static int readFlags(BytesReader in, int known) {
+    static int readFlags(BytesReader in, int knownFlags) {
         int flags = in.u8();
-        if ((flags & ~known) != 0) {
+        if ((flags & ~knownFlags) != 0) {
             throw new MalformedBytes("a message has flags " + flags + " that are not known to this version");
         }
         return flags;
@@ -137,13 +137,13 @@ final class Fields {
     }
 
     /// Reads an expiry time, for a write whose flags say that it has one.
-    static long readEnd(BytesReader in) {
-        long end = in.i64();
+    static long readExpiry(BytesReader in) {
+        long expiry = in.i64();
         // Valid are a positive time and `KEPT` (-1), which keeps the old expiry. `PLAIN` (0) means no expiry, and
         // contradicts the flag.
-        if (end < Lifetime.KEPT || end == Lifetime.PLAIN) {
-            throw new MalformedBytes("a value expires at " + end);
+        if (expiry < Lifetime.KEPT || expiry == Lifetime.PLAIN) {
+            throw new MalformedBytes("a value expires at " + expiry);
         }
-        return end;
+        return expiry;
     }
 }

@@ -24,13 +24,13 @@ import java.util.List;
 /// that matches a reply to its request.
 final class InspectionBodies {
 
-    private static final int KEY_BYTES_MIN = 10;
+    private static final int LISTED_KEY_BYTES_MIN = 10;
     private static final int FLAW_BYTES_MIN = 3;
 
     private InspectionBodies() {}
 
-    static void writeListKeys(ListKeys list, BytesWriter out) {
-        SyncBodies.writeSegments(list.segments(), out.i64(list.correlation()));
+    static void writeListKeys(ListKeys request, BytesWriter out) {
+        SyncBodies.writeSegments(request.segments(), out.i64(request.correlation()));
     }
 
     static ListKeys readListKeys(BytesReader in) {
@@ -49,7 +49,7 @@ final class InspectionBodies {
     static KeysListed readKeysListed(BytesReader in) {
         long correlation = in.i64();
         // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
-        int count = in.count(in.remaining() / KEY_BYTES_MIN);
+        int count = in.count(in.remaining() / LISTED_KEY_BYTES_MIN);
         List<ListedKey> keys = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             keys.add(new ListedKey(Fields.readPartition(in), Fields.readKey(in), in.i64()));
@@ -57,8 +57,8 @@ final class InspectionBodies {
         return new KeysListed(correlation, keys);
     }
 
-    static void writeShowKey(ShowKey show, BytesWriter out) {
-        Fields.writeKey(show.key(), out.i64(show.correlation()).varint(show.partition()));
+    static void writeShowKey(ShowKey request, BytesWriter out) {
+        Fields.writeKey(request.key(), out.i64(request.correlation()).varint(request.partition()));
     }
 
     static ShowKey readShowKey(BytesReader in) {
@@ -90,16 +90,16 @@ final class InspectionBodies {
     }
 
     static ExplainKey readExplainKey(BytesReader in) {
-        ShowKey show = readShowKey(in);
-        return new ExplainKey(show.correlation(), show.partition(), show.key());
+        ShowKey request = readShowKey(in);
+        return new ExplainKey(request.correlation(), request.partition(), request.key());
     }
 
     static void writeKeyExplained(KeyExplained explained, BytesWriter out) {
         writeKeyShown(explained.shown(), out);
-        Provenance arrival = explained.arrival();
-        Fields.writeFlag(arrival != null, out);
-        if (arrival != null) {
-            arrival.writeTo(out);
+        Provenance provenance = explained.arrival();
+        Fields.writeFlag(provenance != null, out);
+        if (provenance != null) {
+            provenance.writeTo(out);
         }
     }
 

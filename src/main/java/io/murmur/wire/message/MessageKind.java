@@ -53,11 +53,11 @@ public enum MessageKind {
     FILL_VOID(4, MEMBER, ReplicaRequest.FillVoid.class, RequestBodies::writeFillVoid, RequestBodies::readFillVoid),
     READ(5, MEMBER, ReplicaRequest.Read.class, RequestBodies::writeRead, RequestBodies::readRead),
     COUNT(7, MEMBER, ReplicaRequest.Count.class, RequestBodies::writeCount, RequestBodies::readCount),
-    VOUCH(8, MEMBER, ReplicaRequest.PurgeVote.class, RequestBodies::writeVote, RequestBodies::readVote),
+    VOUCH(8, MEMBER, ReplicaRequest.PurgeVote.class, RequestBodies::writePurgeVote, RequestBodies::readPurgeVote),
     PURGE(9, MEMBER, ReplicaRequest.Purge.class, RequestBodies::writePurge, RequestBodies::readPurge),
     READ_AFTER(10, MEMBER, ReplicaRequest.ReadAfter.class, RequestBodies::writeReadAfter, RequestBodies::readReadAfter),
     LIST_ROWS(11, MEMBER, ReplicaRequest.ListRows.class, RequestBodies::writeListRows, RequestBodies::readListRows),
-    VOUCH_VOID(12, MEMBER, ReplicaRequest.VoidVote.class, RequestBodies::writeVoteVoid, RequestBodies::readVoteVoid),
+    VOUCH_VOID(12, MEMBER, ReplicaRequest.VoidVote.class, RequestBodies::writeVoidVote, RequestBodies::readVoidVote),
     MERGE_CHANGE(
             13,
             MEMBER,
@@ -65,7 +65,7 @@ public enum MessageKind {
             RequestBodies::writeMergeChange,
             RequestBodies::readMergeChange),
 
-    PARTITIONS(14, MEMBER, ShardFrame.class, MessageKind::writePartitions, MessageKind::readPartitions),
+    PARTITIONS(14, MEMBER, ShardFrame.class, MessageKind::writeShardFrame, MessageKind::readShardFrame),
 
     BROKER(15, MEMBER, BrokerFrame.class, BrokerFrame::writeTo, BrokerFrame::readFrom),
     RECALLED(17, MEMBER, ReplicaReply.Recalled.class, ReplyBodies::writeRecalled, ReplyBodies::readRecalled),
@@ -75,7 +75,7 @@ public enum MessageKind {
     COUNTED(23, MEMBER, ReplicaReply.Counted.class, ReplyBodies::writeCounted, ReplyBodies::readCounted),
     STALE_EPOCH(24, MEMBER, ReplicaReply.StaleEpoch.class, ReplyBodies::writeStaleEpoch, ReplyBodies::readStaleEpoch),
     REFUSED(25, MEMBER, ReplicaReply.Refused.class, ReplyBodies::writeRefused, ReplyBodies::readRefused),
-    VOUCHED(26, MEMBER, ReplicaReply.PurgeVoted.class, ReplyBodies::writeVoted, ReplyBodies::readVoted),
+    VOUCHED(26, MEMBER, ReplicaReply.PurgeVoted.class, ReplyBodies::writePurgeVoted, ReplyBodies::readPurgeVoted),
     HELD_BEHIND(27, MEMBER, ReplicaReply.HeldBehind.class, ReplyBodies::writeHeldBehind, ReplyBodies::readHeldBehind),
     ROWS_LISTED(28, MEMBER, ReplicaReply.RowsListed.class, ReplyBodies::writeRowsListed, ReplyBodies::readRowsListed),
 
@@ -163,8 +163,8 @@ public enum MessageKind {
     LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom);
 
     private static final int TAG_MAX = 255;
-    private static final Map<Class<?>, MessageKind> BY_TYPE = byType();
-    private static final Tags BY_TAG = new Tags();
+    private static final Map<Class<?>, MessageKind> BY_TYPE = indexByType();
+    private static final TagTable BY_TAG = new TagTable();
 
     private final int tag;
     private final Audience audience;
@@ -244,29 +244,29 @@ public enum MessageKind {
         return reader.apply(in);
     }
 
-    private static void writePartitions(ShardFrame frame, BytesWriter out) {
+    private static void writeShardFrame(ShardFrame frame, BytesWriter out) {
         out.shared(frame.content().bytes());
     }
 
-    private static ShardFrame readPartitions(BytesReader in) {
+    private static ShardFrame readShardFrame(BytesReader in) {
         return new ShardFrame(Value.ofOwned(in.bytes()));
     }
 
-    private static Map<Class<?>, MessageKind> byType() {
+    private static Map<Class<?>, MessageKind> indexByType() {
         Map<Class<?>, MessageKind> kinds = new HashMap<>();
         for (MessageKind kind : values()) {
-            MessageKind twin = kinds.put(kind.type, kind);
-            Invariant.check(twin == null, () -> kind + " and " + twin + " have the same message class");
+            MessageKind duplicate = kinds.put(kind.type, kind);
+            Invariant.check(duplicate == null, () -> kind + " and " + duplicate + " have the same message class");
         }
         return Collections.unmodifiableMap(kinds);
     }
 
     /// The kinds by tag; null for unused tags.
-    private static final class Tags {
+    private static final class TagTable {
 
         private final @Nullable MessageKind[] kinds = new @Nullable MessageKind[TAG_MAX + 1];
 
-        private Tags() {
+        private TagTable() {
             for (MessageKind kind : values()) {
                 Invariant.check(kind.tag > 0 && kinds[kind.tag] == null, () -> "tag " + kind.tag + " is taken");
                 kinds[kind.tag] = kind;

@@ -24,28 +24,28 @@ final class MutationField {
 
     private static final int HAS_VALUE = 1;
     private static final int HAS_CONTEXT = 2;
-    private static final int HAS_END = 16;
+    private static final int HAS_EXPIRY = 16;
 
-    /// The flag of an increment. An increment has no expiry, so together with [#HAS_END] this flag marks a change
+    /// The flag of an increment. An increment has no expiry, so together with [#HAS_EXPIRY] this flag marks a change
     /// to another data type instead.
     private static final int HAS_AMOUNT = 32;
 
     /// The flag of an increment in its second round. The dot with which the first round added the amount follows.
-    private static final int HAS_BEFORE = 64;
+    private static final int HAS_FIRST_ROUND_DOT = 64;
     private static final int HAS_TOTALS = 128;
 
     /// All flags that this class may set.
-    static final int FLAGS = HAS_VALUE | HAS_CONTEXT | HAS_END | HAS_AMOUNT | HAS_BEFORE | HAS_TOTALS;
+    static final int FLAGS = HAS_VALUE | HAS_CONTEXT | HAS_EXPIRY | HAS_AMOUNT | HAS_FIRST_ROUND_DOT | HAS_TOTALS;
 
     private MutationField() {}
 
     static int flagsOf(Mutation mutation, @Nullable CausalPast past) {
         int flags = past == null ? 0 : past.totals().isEmpty() ? HAS_CONTEXT : HAS_CONTEXT | HAS_TOTALS;
         return switch (mutation) {
-            case CounterAdd(_, var before) -> flags | (before == null ? HAS_AMOUNT : HAS_AMOUNT | HAS_BEFORE);
-            case TypeChange _ -> flags | HAS_END | HAS_AMOUNT;
+            case CounterAdd(_, var firstRoundDot) -> flags | (firstRoundDot == null ? HAS_AMOUNT : HAS_AMOUNT | HAS_FIRST_ROUND_DOT);
+            case TypeChange _ -> flags | HAS_EXPIRY | HAS_AMOUNT;
             case Mutation.OfWholeKey write ->
-                flags | (write.value() == null ? 0 : HAS_VALUE) | (write.end() == Lifetime.PLAIN ? 0 : HAS_END);
+                flags | (write.value() == null ? 0 : HAS_VALUE) | (write.end() == Lifetime.PLAIN ? 0 : HAS_EXPIRY);
         };
     }
 
@@ -67,17 +67,17 @@ final class MutationField {
     }
 
     /// A decoded mutation with its causal past.
-    record Read(Mutation mutation, @Nullable CausalPast past) {}
+    record DecodedMutation(Mutation mutation, @Nullable CausalPast past) {}
 
-    static Read read(int flags, BytesReader in) {
+    static DecodedMutation read(int flags, BytesReader in) {
         Value value = has(flags, HAS_VALUE) ? Fields.readValue(in) : null;
         VersionVector context = has(flags, HAS_CONTEXT) ? VersionVector.readFrom(in) : null;
         Mutation mutation = mutation(flags, value, in);
-        if (has(flags, HAS_AMOUNT) && (value != null || (has(flags, HAS_END) && has(flags, HAS_BEFORE)))) {
+        if (has(flags, HAS_AMOUNT) && (value != null || (has(flags, HAS_EXPIRY) && has(flags, HAS_FIRST_ROUND_DOT)))) {
             throw new MalformedBytes("an increment or a change of another data type has contradictory flags");
         }
         Totals totals = has(flags, HAS_TOTALS) ? Totals.readFrom(in) : Totals.EMPTY;
-        return new Read(mutation, context == null ? null : CausalPast.validated(context, totals));
+        return new DecodedMutation(mutation, context == null ? null : CausalPast.validated(context, totals));
     }
 
     private static boolean has(int flags, int flag) {
@@ -86,21 +86,21 @@ final class MutationField {
 
     private static Mutation mutation(int flags, @Nullable Value value, BytesReader in) {
         if (!has(flags, HAS_AMOUNT)) {
-            return plain(flags, value, in);
+            return readWholeKeyWrite(flags, value, in);
         }
-        return has(flags, HAS_END) ? DataTypes.readChange(in) : addition(flags, in);
+        return has(flags, HAS_EXPIRY) ? DataTypes.readChange(in) : readIncrement(flags, in);
     }
 
-    private static Mutation plain(int flags, @Nullable Value value, BytesReader in) {
-        long end = has(flags, HAS_END) ? Fields.readEnd(in) : Lifetime.PLAIN;
+    private static Mutation readWholeKeyWrite(int flags, @Nullable Value value, BytesReader in) {
+        long expiry = has(flags, HAS_EXPIRY) ? Fields.readExpiry(in) : Lifetime.PLAIN;
         // Without a value, the write only sets an expiry, so it cannot ask to keep the old one.
-        if (value == null && end == Lifetime.KEPT) {
+        if (value == null && expiry == Lifetime.KEPT) {
             throw new MalformedBytes("an expiry has no time");
         }
-        return Mutation.of(value, end);
+        return Mutation.of(value, expiry);
     }
 
-    private static Mutation addition(int flags, BytesReader in) {
-        return new CounterAdd(in.i64(), has(flags, HAS_BEFORE) ? Dot.readFrom(in) : null);
+    private static Mutation readIncrement(int flags, BytesReader in) {
+        return new CounterAdd(in.i64(), has(flags, HAS_FIRST_ROUND_DOT) ? Dot.readFrom(in) : null);
     }
 }

@@ -28,8 +28,8 @@ final class OperationField {
     private static final int CONFIRM = 7;
 
     /// The flags of a write. They use the two bits that [MutationField] leaves free.
-    private static final int SENT_AGAIN = 4;
-    private static final int SENT_ONCE = 8;
+    private static final int FLAG_RETRY = 4;
+    private static final int FLAG_NEVER_RETRIED = 8;
 
     private OperationField() {}
 
@@ -41,8 +41,8 @@ final class OperationField {
                 Fields.writeAmount(readQuorum, out);
             }
             case Put put -> writePut(put, out.u8(PUT));
-            case ClientOperation.InSession(var inner, var seen) -> {
-                seen.writeTo(out.u8(IN_SESSION));
+            case ClientOperation.InSession(var inner, var sessionEvents) -> {
+                sessionEvents.writeTo(out.u8(IN_SESSION));
                 write(inner, out);
             }
             case ClientOperation.List(var partition, var fromHash, var limit, var database, _) -> {
@@ -84,10 +84,10 @@ final class OperationField {
     }
 
     private static ClientOperation.InSession readInSession(BytesReader in) {
-        VersionVector seen = VersionVector.readFrom(in);
+        VersionVector sessionEvents = VersionVector.readFrom(in);
         // This overload does not accept the session tag, so sessions cannot be nested.
         if (read(in.u8(), in) instanceof ClientOperation.OfKey operation) {
-            return new ClientOperation.InSession(operation, seen);
+            return new ClientOperation.InSession(operation, sessionEvents);
         }
         throw new MalformedBytes("only reads and writes of keys are in a session");
     }
@@ -100,33 +100,33 @@ final class OperationField {
         MutationField.write(put.mutation(), put.past(), out);
     }
 
-    private static int flagOf(AttemptCount tries) {
-        return switch (tries) {
-            case ONLY -> SENT_ONCE;
+    private static int flagOf(AttemptCount attempts) {
+        return switch (attempts) {
+            case ONLY -> FLAG_NEVER_RETRIED;
             case FIRST -> 0;
-            case AGAIN -> SENT_AGAIN;
+            case AGAIN -> FLAG_RETRY;
         };
     }
 
-    private static AttemptCount triesOf(int flags) {
-        return switch (flags & (SENT_AGAIN | SENT_ONCE)) {
+    private static AttemptCount attemptsOf(int flags) {
+        return switch (flags & (FLAG_RETRY | FLAG_NEVER_RETRIED)) {
             case 0 -> AttemptCount.FIRST;
-            case SENT_AGAIN -> AttemptCount.AGAIN;
-            case SENT_ONCE -> AttemptCount.ONLY;
+            case FLAG_RETRY -> AttemptCount.AGAIN;
+            case FLAG_NEVER_RETRIED -> AttemptCount.ONLY;
             default -> throw new MalformedBytes("a write is flagged both as a retry and as never retried");
         };
     }
 
     private static Put readPut(BytesReader in) {
-        int flags = Fields.readFlags(in, MutationField.FLAGS | SENT_AGAIN | SENT_ONCE);
+        int flags = Fields.readFlags(in, MutationField.FLAGS | FLAG_RETRY | FLAG_NEVER_RETRIED);
         Key key = Fields.readKey(in);
         OperationId operation = OperationId.readFrom(in);
         int writeQuorum = Fields.readAmount(in);
-        MutationField.Read decoded = MutationField.read(flags, in);
-        AttemptCount tries = triesOf(flags);
-        if (!decoded.mutation().isOfWholeKey() && tries != AttemptCount.ONLY) {
+        MutationField.DecodedMutation decoded = MutationField.read(flags, in);
+        AttemptCount attempts = attemptsOf(flags);
+        if (!decoded.mutation().isOfWholeKey() && attempts != AttemptCount.ONLY) {
             throw new MalformedBytes("an increment, or a change of elements, is flagged as safe to retry");
         }
-        return new Put(key, decoded.mutation(), decoded.past(), operation, tries, writeQuorum);
+        return new Put(key, decoded.mutation(), decoded.past(), operation, attempts, writeQuorum);
     }
 }

@@ -19,9 +19,9 @@ final class OutcomeField {
     private static final int COUNTED = 4;
     private static final int FAILED = 5;
 
-    private static final int EXISTED = 1;
-    private static final int HAS_NUMBER = 2;
-    private static final int HAS_TOTALS = 4;
+    private static final int FLAG_EXISTED = 1;
+    private static final int FLAG_HAS_NUMBER = 2;
+    private static final int FLAG_HAS_TOTALS = 4;
 
     /// The tag that precedes the spans of an operation. The outcome follows after the spans.
     static final int DETAILED = 6;
@@ -32,11 +32,11 @@ final class OutcomeField {
         switch (outcome) {
             case Outcome.Read(var object) -> Fields.writeObject(object, out.u8(READ));
             case Outcome.Written written -> writeWritten(written, out.u8(WRITTEN));
-            case Outcome.Listed(var keys, var nextHash, var last) -> {
+            case Outcome.Listed(var keys, var nextHash, var isLastPage) -> {
                 Fields.writeKeys(keys, out.u8(LISTED));
-                Fields.writeFlag(last, out.i64(nextHash));
+                Fields.writeFlag(isLastPage, out.i64(nextHash));
             }
-            case Outcome.Counted(var numbers) -> numbers.writeTo(out.u8(COUNTED));
+            case Outcome.Counted(var keyCounts) -> keyCounts.writeTo(out.u8(COUNTED));
             case Outcome.Described _ -> throw new InvariantViolation("descriptions of keys are not sent");
             case Outcome.Failed(var failure) -> Codes.FAILURE.write(failure, out.u8(FAILED));
         }
@@ -46,9 +46,9 @@ final class OutcomeField {
         Totals totals = written.past().totals();
         written.past().context().writeTo(out);
         // The flags say which optional fields follow. A number of 0 and empty totals are omitted.
-        out.u8((written.existed() ? EXISTED : 0)
-                | (written.number() == 0 ? 0 : HAS_NUMBER)
-                | (totals.isEmpty() ? 0 : HAS_TOTALS));
+        out.u8((written.existed() ? FLAG_EXISTED : 0)
+                | (written.number() == 0 ? 0 : FLAG_HAS_NUMBER)
+                | (totals.isEmpty() ? 0 : FLAG_HAS_TOTALS));
         if (written.number() != 0) {
             out.i64(written.number());
         }
@@ -59,10 +59,10 @@ final class OutcomeField {
 
     private static Outcome readWritten(BytesReader in) {
         VersionVector context = VersionVector.readFrom(in);
-        int flags = Fields.readFlags(in, EXISTED | HAS_NUMBER | HAS_TOTALS);
-        long number = (flags & HAS_NUMBER) == 0 ? 0 : in.i64();
-        Totals totals = (flags & HAS_TOTALS) == 0 ? Totals.EMPTY : Totals.readFrom(in);
-        return new Outcome.Written(CausalPast.validated(context, totals), (flags & EXISTED) != 0, number);
+        int flags = Fields.readFlags(in, FLAG_EXISTED | FLAG_HAS_NUMBER | FLAG_HAS_TOTALS);
+        long number = (flags & FLAG_HAS_NUMBER) == 0 ? 0 : in.i64();
+        Totals totals = (flags & FLAG_HAS_TOTALS) == 0 ? Totals.EMPTY : Totals.readFrom(in);
+        return new Outcome.Written(CausalPast.validated(context, totals), (flags & FLAG_EXISTED) != 0, number);
     }
 
     static Outcome read(BytesReader in) {

@@ -11,7 +11,7 @@ import java.util.List;
 /// one node. The number of spans comes first, and then the stage, node and nanoseconds of each.
 final class PathField {
 
-    private static final int BYTES_MIN = 1 + Long.BYTES + 1;
+    private static final int SPAN_BYTES_MIN = 1 + Long.BYTES + 1;
 
     private PathField() {}
 
@@ -25,7 +25,7 @@ final class PathField {
 
     static List<Span> read(BytesReader in) {
         // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
-        int count = in.count(in.remaining() / BYTES_MIN);
+        int count = in.count(in.remaining() / SPAN_BYTES_MIN);
         List<Span> path = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             path.add(new Span(Codes.STAGE.read(in), new NodeId(in.i64()), in.varint()));

@@ -42,31 +42,31 @@ final class ReplyBodies {
         out.i64(stored.correlation());
         // The replica's state of the key, if it has siblings that the request did not cover. Its context is always
         // written, and the whole object only if it has more than a context.
-        StoredObject beyond = stored.beyond();
-        beyond.context().writeTo(out);
-        if (!isContext(beyond)) {
-            Fields.writeObject(beyond, out);
+        StoredObject uncovered = stored.beyond();
+        uncovered.context().writeTo(out);
+        if (!hasOnlyContext(uncovered)) {
+            Fields.writeObject(uncovered, out);
         }
     }
 
-    private static boolean isContext(StoredObject beyond) {
-        return beyond.siblings().isEmpty() && beyond.superseded().isEmpty();
+    private static boolean hasOnlyContext(StoredObject uncovered) {
+        return uncovered.siblings().isEmpty() && uncovered.superseded().isEmpty();
     }
 
     static Stored readStored(BytesReader in) {
         long correlation = in.i64();
         VersionVector context = VersionVector.readFrom(in);
-        StoredObject beyond = in.isAtEnd() ? StoredObject.of(context, List.of()) : Fields.readObject(in);
-        return new Stored(correlation, beyond);
+        StoredObject uncovered = in.isAtEnd() ? StoredObject.of(context, List.of()) : Fields.readObject(in);
+        return new Stored(correlation, uncovered);
     }
 
-    static void writeVoted(PurgeVoted voted, BytesWriter out) {
+    static void writePurgeVoted(PurgeVoted voted, BytesWriter out) {
         out.i64(voted.correlation());
         Fields.writeFlag(voted.agrees(), out);
         out.i64(voted.incarnations());
     }
 
-    static PurgeVoted readVoted(BytesReader in) {
+    static PurgeVoted readPurgeVoted(BytesReader in) {
         return new PurgeVoted(in.i64(), Fields.readFlag(in), in.i64());
     }
 
@@ -101,7 +101,7 @@ final class ReplyBodies {
         out.i64(page.correlation()).varint(page.rows().size());
         for (ListedRow row : page.rows()) {
             Fields.writeKey(row.key(), out);
-            Codes.SHOWN.write(row.visibility(), out.i64(row.content()));
+            Codes.VISIBILITY.write(row.visibility(), out.i64(row.content()));
         }
         out.i64(page.nextHash());
         Fields.writeFlag(page.last(), out);
@@ -113,7 +113,7 @@ final class ReplyBodies {
         int count = in.count(in.remaining() / ROW_BYTES_MIN);
         List<ListedRow> rows = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            rows.add(new ListedRow(Fields.readKey(in), in.i64(), Codes.SHOWN.read(in)));
+            rows.add(new ListedRow(Fields.readKey(in), in.i64(), Codes.VISIBILITY.read(in)));
         }
         return new RowsListed(correlation, rows, in.i64(), Fields.readFlag(in));
     }

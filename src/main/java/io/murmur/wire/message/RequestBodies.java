@@ -59,12 +59,12 @@ final class RequestBodies {
     static MergeChange readMergeChange(BytesReader in) {
         Routing routing = Fields.readRouting(in);
         Key key = Fields.readKey(in);
-        VersionVector before = VersionVector.readFrom(in);
+        VersionVector earlierContext = VersionVector.readFrom(in);
         StoredObject change = Fields.readObject(in);
-        if (!change.context().dominates(before)) {
-            throw new MalformedBytes("the context of a change does not cover its earlier context: " + before);
+        if (!change.context().dominates(earlierContext)) {
+            throw new MalformedBytes("the context of a change does not cover its earlier context: " + earlierContext);
         }
-        return new MergeChange(routing, key, before, change, Fields.readDots(in));
+        return new MergeChange(routing, key, earlierContext, change, Fields.readDots(in));
     }
 
     static void writeFillVoid(FillVoid fill, BytesWriter out) {
@@ -76,7 +76,7 @@ final class RequestBodies {
         Routing routing = Fields.readRouting(in);
         ActorId actor = ActorId.readFrom(in);
         long from = in.varint();
-        return new FillVoid(routing, actor, from, readEnd(from, in));
+        return new FillVoid(routing, actor, from, readRangeEnd(from, in));
     }
 
     /// Writes a range of a writer's void counters, which are counters for which no event exists.
@@ -85,7 +85,7 @@ final class RequestBodies {
         out.varint(from).varint(to);
     }
 
-    private static long readEnd(long from, BytesReader in) {
+    private static long readRangeEnd(long from, BytesReader in) {
         long to = in.varint();
         if (from <= 0 || to < from) {
             throw new MalformedBytes("a range of void counters extends from " + from + " to " + to);
@@ -93,25 +93,25 @@ final class RequestBodies {
         return to;
     }
 
-    static void writeVoteVoid(VoidVote vote, BytesWriter out) {
+    static void writeVoidVote(VoidVote vote, BytesWriter out) {
         Fields.writeRouting(vote.routing(), out);
         writeRange(vote.actor(), vote.from(), vote.to(), out);
     }
 
-    static VoidVote readVoteVoid(BytesReader in) {
+    static VoidVote readVoidVote(BytesReader in) {
         Routing routing = Fields.readRouting(in);
         ActorId actor = ActorId.readFrom(in);
         long from = in.varint();
-        return new VoidVote(routing, actor, from, readEnd(from, in));
+        return new VoidVote(routing, actor, from, readRangeEnd(from, in));
     }
 
-    static void writeVote(PurgeVote vote, BytesWriter out) {
+    static void writePurgeVote(PurgeVote vote, BytesWriter out) {
         Fields.writeRouting(vote.routing(), out);
         Fields.writeKey(vote.key(), out);
         out.i64(vote.digest());
     }
 
-    static PurgeVote readVote(BytesReader in) {
+    static PurgeVote readPurgeVote(BytesReader in) {
         return new PurgeVote(Fields.readRouting(in), Fields.readKey(in), in.i64());
     }
 

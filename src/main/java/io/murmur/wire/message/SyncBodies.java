@@ -61,10 +61,10 @@ final class SyncBodies {
         return new Pulled(in.i64());
     }
 
-    static void writeDescribeHoldings(DescribeHoldings describe, BytesWriter out) {
-        out.i64(describe.correlation());
-        Fields.writeAmount(describe.symbols(), out);
-        switch (describe.scope()) {
+    static void writeDescribeHoldings(DescribeHoldings request, BytesWriter out) {
+        out.i64(request.correlation());
+        Fields.writeAmount(request.symbols(), out);
+        switch (request.scope()) {
             case Scope.Shared(var peer) -> out.u8(SCOPE_SHARED).i64(peer.bits());
             case Scope.Segments(var partitions) -> writePartitions(partitions, out.u8(SCOPE_SEGMENTS));
             case Scope.Keys(var segments) -> writeSegments(segments, out.u8(SCOPE_KEYS));
@@ -74,12 +74,12 @@ final class SyncBodies {
     static DescribeHoldings readDescribeHoldings(BytesReader in) {
         long correlation = in.i64();
         int symbols = in.count(Sketch.SYMBOLS_MAX);
-        int kind = in.u8();
-        Scope scope = switch (kind) {
+        int scopeTag = in.u8();
+        Scope scope = switch (scopeTag) {
             case SCOPE_SHARED -> new Scope.Shared(new NodeId(in.i64()));
             case SCOPE_SEGMENTS -> new Scope.Segments(readPartitions(in));
             case SCOPE_KEYS -> new Scope.Keys(readSegments(in));
-            default -> throw new MalformedBytes("scopes of kind " + kind + " are not known to this version");
+            default -> throw new MalformedBytes("scopes of kind " + scopeTag + " are not known to this version");
         };
         return new DescribeHoldings(correlation, scope, symbols);
     }
@@ -113,17 +113,17 @@ final class SyncBodies {
         return segments;
     }
 
-    static void writeShowClocks(ShowClocks show, BytesWriter out) {
-        writePartitions(show.partitions(), out.i64(show.correlation()));
+    static void writeShowClocks(ShowClocks request, BytesWriter out) {
+        writePartitions(request.partitions(), out.i64(request.correlation()));
     }
 
     static ShowClocks readShowClocks(BytesReader in) {
         return new ShowClocks(in.i64(), readPartitions(in));
     }
 
-    static void writeSendMissing(SendMissing missing, BytesWriter out) {
-        Fields.writeAmount(missing.bytesMax(), out.i64(missing.correlation()));
-        ClockList.writeKnown(missing.known(), out);
+    static void writeSendMissing(SendMissing request, BytesWriter out) {
+        Fields.writeAmount(request.bytesMax(), out.i64(request.correlation()));
+        ClockList.writeKnown(request.known(), out);
     }
 
     static SendMissing readSendMissing(BytesReader in) {
@@ -132,11 +132,11 @@ final class SyncBodies {
         return new SendMissing(correlation, ClockList.readKnown(in), bytesMax);
     }
 
-    static void writeSendObjects(SendObjects wanted, BytesWriter out) {
-        out.i64(wanted.correlation());
-        writeSegments(wanted.segments(), out);
-        wanted.items().writeTo(out);
-        Fields.writeAmount(wanted.bytesMax(), out);
+    static void writeSendObjects(SendObjects request, BytesWriter out) {
+        out.i64(request.correlation());
+        writeSegments(request.segments(), out);
+        request.items().writeTo(out);
+        Fields.writeAmount(request.bytesMax(), out);
     }
 
     static SendObjects readSendObjects(BytesReader in) {

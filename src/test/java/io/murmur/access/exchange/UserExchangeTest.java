@@ -38,7 +38,7 @@ final class UserExchangeTest {
             new UserExchange(() -> List.of(ANT, BEE), new SplittableRandom(1), Safeguards.ALL);
 
     private static UserTable user(String name) {
-        return UserTable.EMPTY.with(name, new UserRecord("on", 1, BEE));
+        return UserTable.EMPTY.withChange(name, new UserRecord("on", 1, BEE));
     }
 
     private List<Message> after(UserInput input) {

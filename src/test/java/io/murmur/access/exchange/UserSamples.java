@@ -18,8 +18,8 @@ public final class UserSamples {
     /// Returns the fixed samples, keyed by the names of their golden files.
     public static Map<String, Message> golden() {
         UserTable users = UserTable.EMPTY
-                .with("alice", new UserRecord("on ~app:* &* -@all +@read", 1_700_000_000_000L, new NodeId(0x11)))
-                .with("bob", new UserRecord(null, 1_700_000_000_001L, new NodeId(-1)));
+                .withChange("alice", new UserRecord("on ~app:* &* -@all +@read", 1_700_000_000_000L, new NodeId(0x11)))
+                .withChange("bob", new UserRecord(null, 1_700_000_000_001L, new NodeId(-1)));
         Map<String, Message> named = new LinkedHashMap<>();
         named.put("users-compared", new UserMessage.Compare(CORRELATION, -3));
         named.put("users-told", new UserMessage.Tell(CORRELATION, true, users));
@@ -35,7 +35,7 @@ public final class UserSamples {
         UserTable users = UserTable.EMPTY;
         for (int left = random.nextInt(8); left > 0; left--) {
             String text = random.nextInt(3) == 0 ? null : "on ~" + random.nextInt();
-            users = users.with(
+            users = users.withChange(
                     "user" + random.nextInt(100),
                     new UserRecord(text, random.nextLong(), new NodeId(random.nextLong())));
         }

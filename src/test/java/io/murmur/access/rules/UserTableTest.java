@@ -22,7 +22,7 @@ class UserTableTest {
         for (int i = random.nextInt(6); i > 0; i--) {
             String text = random.nextBoolean() ? null : "on +get" + random.nextInt(2);
             UserRecord change = new UserRecord(text, random.nextInt(3), new NodeId(random.nextInt(2)));
-            table = table.with("user" + random.nextInt(3), change);
+            table = table.withChange("user" + random.nextInt(3), change);
         }
         return table;
     }
@@ -45,13 +45,13 @@ class UserTableTest {
     @Test
     void keepsTheNewestChange() {
         NodeId node = new NodeId(1);
-        UserTable old = UserTable.EMPTY.with("a", new UserRecord("on", 5, node));
-        UserTable deleted = UserTable.EMPTY.with("a", new UserRecord(null, 6, node));
+        UserTable old = UserTable.EMPTY.withChange("a", new UserRecord("on", 5, node));
+        UserTable deleted = UserTable.EMPTY.withChange("a", new UserRecord(null, 6, node));
         assertEquals(deleted, old.merge(deleted));
         assertSame(deleted, deleted.merge(old));
         assertSame(
                 deleted.records().get("a"),
-                deleted.with("a", new UserRecord("on", 5, node)).records().get("a"));
+                deleted.withChange("a", new UserRecord("on", 5, node)).records().get("a"));
     }
 
     @Test

@@ -40,10 +40,10 @@ class UserTest {
         try (InputStream in = UserTest.class.getResourceAsStream("decisions.txt")) {
             rows = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
         }
-        User user = User.blank("t");
+        User user = User.withoutPermissions("t");
         for (String row : rows.split("\n", -1)) {
             if (row.startsWith("user ")) {
-                user = User.of("t", row.substring("user ".length()));
+                user = User.parse("t", row.substring("user ".length()));
             } else if (!row.isEmpty() && !row.startsWith("#")) {
                 String verdict = row.substring(0, row.indexOf(':'));
                 for (String command : row.substring(row.indexOf(':') + 2).split(", ", -1)) {
@@ -56,7 +56,7 @@ class UserTest {
     private static String verdict(User user, String command) {
         Request request = Request.of(command.split(" ", -1));
         CommandFacts subcommand = table.findSubcommand(request);
-        CommandFacts facts = subcommand == null ? table.find(request.at(0)) : subcommand;
+        CommandFacts facts = subcommand == null ? table.find(request.bytesAt(0)) : subcommand;
         Refusal refusal = user.refusal(Objects.requireNonNull(facts, command), request);
         return refusal == null ? "ok" : refusal.reason() == Refusal.Reason.KEY ? "key" : "command";
     }
@@ -74,7 +74,7 @@ class UserTest {
         "+get nocommands sanitize-payload, off resetchannels -@all",
     })
     void printsTheShortestRules(String rules, String printed) {
-        assertEquals(printed, User.of("t", rules).text());
+        assertEquals(printed, User.parse("t", rules).text());
     }
 
     private static String messageOf(Executable refused) {
@@ -84,7 +84,7 @@ class UserTest {
     @ParameterizedTest
     @ValueSource(strings = {"hallo", "%X~a", "%~a", "%R", "~* ~a", "&* &a", "+", "-", "!none", "(~a +get)", "+get\t"})
     void errorNamesInvalidRuleAndUser(String rules) {
-        String message = messageOf(() -> User.of("tim", rules));
+        String message = messageOf(() -> User.parse("tim", rules));
         String wrong = rules.substring(rules.lastIndexOf(' ') + 1);
         assertTrue(message.contains(wrong.startsWith("+get)") ? "(~a" : wrong), message);
         assertTrue(message.contains("user tim"), message);
@@ -93,10 +93,10 @@ class UserTest {
     @ParameterizedTest
     @ValueSource(strings = {"+nosuch", "-nosuch", "+@nosuch", "+config|nosuch", "+get|x"})
     void rejectsUnknownCommandsOnlyInStrictMode(String word) {
-        UserEditor strict = new UserEditor(User.blank("t"), table);
+        UserEditor strict = new UserEditor(User.withoutPermissions("t"), table);
         String message = messageOf(() -> strict.apply(word));
         assertTrue(message.contains("Unknown command or category name in ACL"), message);
-        assertTrue(User.of("t", word).text().endsWith(word));
+        assertTrue(User.parse("t", word).text().endsWith(word));
     }
 
     /// After any sequence of rules, parsing the printed text must give the same user. The text must contain each
@@ -112,7 +112,7 @@ class UserTest {
         }
         Random random = new Random(20261221);
         for (int round = 0; round < 5_000; round++) {
-            UserEditor editor = new UserEditor(User.blank("t"), null);
+            UserEditor editor = new UserEditor(User.withoutPermissions("t"), null);
             for (int i = 0; i < 12; i++) {
                 String word = words.get(random.nextInt(words.size()));
                 try {
@@ -122,8 +122,8 @@ class UserTest {
                     // unchanged.
                 }
             }
-            User user = editor.user();
-            assertEquals(user, User.of("t", user.text()));
+            User user = editor.build();
+            assertEquals(user, User.parse("t", user.text()));
             assertTrue(user.commands().size() <= 9, user.text());
         }
     }
@@ -138,8 +138,8 @@ class UserTest {
                 text.append(letters.charAt(random.nextInt(letters.length())));
             }
             try {
-                User user = User.of("t", text.toString());
-                assertEquals(user.text(), User.of("t", user.text()).text());
+                User user = User.parse("t", text.toString());
+                assertEquals(user.text(), User.parse("t", user.text()).text());
             } catch (MalformedBytes fault) {
                 assertFalse(String.valueOf(fault.getMessage()).isEmpty());
             }
@@ -148,9 +148,9 @@ class UserTest {
 
     @Test
     void isUnlimitedOnlyWithAllCommandsAndKeys() {
-        assertTrue(User.of("t", "off ~* +@all").isUnlimited());
-        assertFalse(User.of("t", "on nopass %R~* +@all").isUnlimited());
-        assertFalse(User.of("t", "on nopass ~* +@all -get").isUnlimited());
-        assertFalse(User.of("t", "on nopass ~* +@read").isUnlimited());
+        assertTrue(User.parse("t", "off ~* +@all").isUnlimited());
+        assertFalse(User.parse("t", "on nopass %R~* +@all").isUnlimited());
+        assertFalse(User.parse("t", "on nopass ~* +@all -get").isUnlimited());
+        assertFalse(User.parse("t", "on nopass ~* +@read").isUnlimited());
     }
 }

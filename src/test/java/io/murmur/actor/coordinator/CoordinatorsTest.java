@@ -45,7 +45,7 @@ final class CoordinatorsTest {
         List<CoordinatorActor.Command> taken = new ArrayList<>();
         coordinators.inbox(0).drain(MANY, taken::add);
         assertEquals(2, taken.size());
-        assertInstanceOf(CoordinatorActor.Command.Take.class, taken.getFirst());
+        assertInstanceOf(CoordinatorActor.Command.Input.class, taken.getFirst());
     }
 
     @Test

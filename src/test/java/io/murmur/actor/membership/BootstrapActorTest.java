@@ -145,7 +145,7 @@ class BootstrapActorTest {
         testNodes
                 .getLast()
                 .actor()
-                .tell(new BootstrapActor.Command.HearQuestion(
+                .tell(new BootstrapActor.Command.RequestReceived(
                         new BootstrapMessage.Request("cat", stranger, 42, false, "stranger.example:1")));
 
         var answer = probe.expectMessageClass(BootstrapMessage.Answer.class, PATIENCE);

@@ -49,7 +49,7 @@ final class BootstrapNode {
     private ActorRef<BootstrapActor.Command> start() {
         Introduction self = new Introduction(name, node, 1, random.nextLong() | 1);
         String address = InMemoryNetwork.addressOf(name);
-        BootstrapActor.Plan plan = new BootstrapActor.Plan(new RequestSender(self, address), terms, LIMITS, random);
+        BootstrapActor.Parameters plan = new BootstrapActor.Parameters(new RequestSender(self, address), terms, LIMITS, random);
         BootstrapActor.Dependencies surroundings = new BootstrapActor.Dependencies(
                 file, InMemoryNetwork.addresses(), this::send, statuses::add, InMemoryNetwork::now);
         ActorRef<BootstrapActor.Command> started = kit.spawn(BootstrapActor.create(plan, surroundings));
@@ -59,8 +59,8 @@ final class BootstrapNode {
 
     static BootstrapActor.Command commandFor(Message message) {
         return switch (message) {
-            case BootstrapMessage.Request question -> new BootstrapActor.Command.HearQuestion(question);
-            case BootstrapMessage.Answer answer -> new BootstrapActor.Command.HearAnswer(answer);
+            case BootstrapMessage.Request question -> new BootstrapActor.Command.RequestReceived(question);
+            case BootstrapMessage.Answer answer -> new BootstrapActor.Command.ReplyReceived(answer);
             default -> throw new AssertionError("formation does not say " + message);
         };
     }

@@ -40,7 +40,7 @@ class MembershipActorTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofMillis(20);
     private static final MembershipLimits LIMITS = new MembershipLimits(50, 1_000, 5_000);
-    private static final FormedCluster FORMED = FormedCluster.first(
+    private static final FormedCluster FORMED = FormedCluster.firstEpoch(
             new ClusterId(0, 0x77),
             new ClusterTerms(InMemoryNetwork.NAMES, List.of(), 2, 4, ""),
             InMemoryNetwork.NAMES.stream()
@@ -72,7 +72,7 @@ class MembershipActorTest {
         MembershipActor.Listeners listeners = new MembershipActor.Listeners(
                 view -> views.put(name, view), notices::add, refusals::add, _ -> {}, _ -> {});
         ActorRef<MembershipActor.Command> actor = kit.spawn(MembershipActor.create(
-                new MembershipActor.Plan(
+                new MembershipActor.Parameters(
                         self,
                         FORMED,
                         new ClientEndpoints(name + ".example", 7379, 7380),
@@ -91,7 +91,7 @@ class MembershipActorTest {
 
     private static MembershipActor.Command commandFor(Message message) {
         if (message instanceof Heartbeat heartbeat) {
-            return new MembershipActor.Command.HearHeartbeat(
+            return new MembershipActor.Command.HeartbeatReceived(
                     heartbeat, InMemoryNetwork.now().wallMillis());
         }
         throw new AssertionError("membership does not say " + message);
@@ -159,7 +159,7 @@ class MembershipActorTest {
         });
         assertEquals(List.of(new TransportNotice.JoinTransport(List.of("ant", "cat"))), transport.get("bee"));
 
-        ant.tell(new MembershipActor.Command.NoteTransport(true));
+        ant.tell(new MembershipActor.Command.TransportChanged(true));
         await("cat", "ant", MemberView::joined, true);
     }
 
@@ -170,7 +170,7 @@ class MembershipActorTest {
         await("ant", "bee", MemberView::reachable, true);
         stop("bee", bee);
         await("ant", "bee", MemberView::reachable, false);
-        ant.tell(new MembershipActor.Command.HearFrames(List.of(idOf("bee"), idOf("cat"))));
+        ant.tell(new MembershipActor.Command.FramesReceived(List.of(idOf("bee"), idOf("cat"))));
         await("ant", "bee", MemberView::reachable, true);
     }
 
@@ -178,7 +178,7 @@ class MembershipActorTest {
     void reportsANonMember() {
         ActorRef<MembershipActor.Command> ant = start("ant", 10);
         Introduction stranger = new Introduction("dog", new NodeId(1), 1, 1);
-        ant.tell(new MembershipActor.Command.HearHeartbeat(
+        ant.tell(new MembershipActor.Command.HeartbeatReceived(
                 new Heartbeat(
                         FORMED.cluster(),
                         stranger,

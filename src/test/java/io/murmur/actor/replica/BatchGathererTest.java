@@ -61,7 +61,7 @@ final class BatchGathererTest {
                 gatherer.add(self, request.of(new Routing(1, 0, 0), Key.of("k" + added)));
                 added++;
             }
-            assertEquals(added, gatherer.take().size());
+            assertEquals(added, gatherer.takeBatch().size());
             assertFalse(gatherer.isFull());
             return added;
         }

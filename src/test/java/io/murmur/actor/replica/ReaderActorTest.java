@@ -115,7 +115,7 @@ final class ReaderActorTest {
         }
 
         @Override
-        public boolean synced() {
+        public boolean requiresSync() {
             return true;
         }
     }
@@ -140,8 +140,8 @@ final class ReaderActorTest {
             NodeId self = dataDirectory.identity().node();
             Inbox<ReaderActor.Command> inbox = new Inbox<>(2);
             var request = new ReplicaRequest.Read(new Routing(1, 0, 1), KEY, 0);
-            inbox.offer(new ReaderActor.Command.Look(self, request, Deadline.NEVER, 0));
-            inbox.offer(new ReaderActor.Command.Look(self, request, Deadline.NEVER, 0));
+            inbox.offer(new ReaderActor.Command.ReadRequest(self, request, Deadline.NEVER, 0));
+            inbox.offer(new ReaderActor.Command.ReadRequest(self, request, Deadline.NEVER, 0));
             var ways = ways(self, clock, checksBehind);
             var reader = kit.spawn(ReaderActor.create(supplies(dataDirectory, clock, ways), inbox));
             List<Arrival> received = arrivals.receiveSeveralMessages(2, PATIENCE);
@@ -215,7 +215,7 @@ final class ReaderActorTest {
             supplies.statistics().livingKeys(0, keys);
             Inbox<ReaderActor.Command> inbox = new Inbox<>(1);
             var request = new ReplicaRequest.ListRows(new Routing(1, 0, 1), 0, 10, 0, database);
-            inbox.offer(new ReaderActor.Command.Look(self, request, Deadline.NEVER, 0));
+            inbox.offer(new ReaderActor.Command.ReadRequest(self, request, Deadline.NEVER, 0));
             var reader = kit.spawn(ReaderActor.create(supplies, inbox));
             Message reply = arrivals.receiveMessage(PATIENCE).message();
             kit.stop(reader);

@@ -50,7 +50,7 @@ final class ArchiveTest {
     void readsBackAllWrittenKeys() throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(100, 10);
         Backups.put(keys, "larger than a chunk", 3_000_000, new Random(1));
-        Key other = Key.in(3, new byte[] {0, -1});
+        Key other = Key.inDatabase(3, new byte[] {0, -1});
         keys.put(other, new DumpedKey(other, 12345, Value.EMPTY, List.of(Value.of("a"), Value.EMPTY)));
         Manifest written = Backups.write(open(), keys, 256);
         assertEquals(written, open().find(null));
@@ -83,7 +83,7 @@ final class ArchiveTest {
     @Test
     void restartedPartReplacesAbandonedPart() throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(5, 10);
-        try (BackupWriter writer = open().begin("cluster")) {
+        try (BackupWriter writer = open().beginBackup("cluster")) {
             Backups.writeParts(writer, Backups.keys(20, 10), 1, 1);
             BackupWriter.Part abandoned = writer.part("default", 0);
             abandoned.add(keys.lastEntry().getValue());
@@ -100,10 +100,10 @@ final class ArchiveTest {
     @Test
     void resumesAlthoughKeysHaveChanged() throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(2000, 200);
-        try (BackupWriter interrupted = open().begin("cluster")) {
+        try (BackupWriter interrupted = open().beginBackup("cluster")) {
             Backups.writeParts(interrupted, keys, 8, 7);
         }
-        assertEquals(List.of(), open().names());
+        assertEquals(List.of(), open().backupNames());
         IntStream.range(0, 40).forEach(i -> keys.remove(Key.of("key:" + i)));
         Manifest resumed = Backups.write(open(), keys, 8);
         assertTrue(resumed.uploadedBytes() < resumed.bytes() / 4, resumed::toString);
@@ -114,7 +114,7 @@ final class ArchiveTest {
     void resumesWithinAPartitionSeveralTimes() throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(2000, 200);
         for (int written : List.of(300, 0, 1800)) {
-            try (BackupWriter interrupted = open().begin("cluster")) {
+            try (BackupWriter interrupted = open().beginBackup("cluster")) {
                 BackupWriter.Part part = interrupted.part("default", 0);
                 for (DumpedKey key : keys.values().stream().limit(written).toList()) {
                     part.add(key);
@@ -180,7 +180,7 @@ final class ArchiveTest {
     void refusesForeignDirectoryAndNewerFormat() throws IOException {
         Files.writeString(directory.resolve("thesis.txt"), "mine");
         assertFails("contains files that are not backups", this::open);
-        Files.writeString(directory.resolve(Descriptor.NAME), "Murmur backups, format 3\nwho knows");
+        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 3\nwho knows");
         assertFails("has backup format 3", this::open);
     }
 
@@ -193,10 +193,10 @@ final class ArchiveTest {
         Manifest encrypted = Backups.write(Archive.open(store, key, true), keys, 1);
         assertEquals(keys, Backups.read(Archive.open(store, key, false), encrypted.name()));
         assertNotEquals(
-                Backups.write(open(), keys, 1).files().toList(),
-                encrypted.files().toList());
+                Backups.write(open(), keys, 1).chunkFiles().toList(),
+                encrypted.chunkFiles().toList());
 
-        String chunk = encrypted.files().findFirst().orElseThrow();
+        String chunk = encrypted.chunkFiles().findFirst().orElseThrow();
         assertFails("cannot be decompressed", () -> new SealedFiles(store, null).read(chunk));
         store.write("renamed", Objects.requireNonNull(store.read(chunk)));
         assertFails("was changed, renamed", () -> new SealedFiles(store, key).read("renamed"));
@@ -210,7 +210,7 @@ final class ArchiveTest {
     void pruneKeepsNewestBackupOfEachCluster() throws IOException {
         Archive archive = open();
         String foreign;
-        try (BackupWriter writer = archive.begin("another cluster")) {
+        try (BackupWriter writer = archive.beginBackup("another cluster")) {
             foreign = writer.commit(Backups.STATE).name();
         }
         List<String> old = new ArrayList<>();
@@ -221,21 +221,21 @@ final class ArchiveTest {
         Pruning.Result result = archive.prune(1);
         assertEquals(old, result.deleted());
         assertTrue(result.freedBytes() > 0);
-        assertEquals(List.of(foreign, newest.name()), archive.names());
+        assertEquals(List.of(foreign, newest.name()), archive.backupNames());
         assertEquals(
-                newest.files().map(directory::resolve).sorted().toList(), Backups.files(directory.resolve("chunks")));
+                newest.chunkFiles().map(directory::resolve).sorted().toList(), Backups.files(directory.resolve("chunks")));
         assertEquals(Backups.keys(13, 100), Backups.read(archive, newest.name()));
     }
 
     @Test
     void pruneLeavesTheFilesOfRunningBackup() throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(10_000, 10);
-        try (BackupWriter writer = open().begin("cluster")) {
+        try (BackupWriter writer = open().beginBackup("cluster")) {
             Backups.writeParts(writer, keys, 20, 20);
             assertTrue(open().prune(1).isBackupRunning());
             assertEquals(keys, Backups.read(open(), writer.commit(Backups.STATE).name()));
         }
-        Path abandoned = Files.writeString(directory.resolve(Lease.BACKUP + "killed"), "");
+        Path abandoned = Files.writeString(directory.resolve(Lease.BACKUP_PREFIX + "killed"), "");
         Files.setLastModifiedTime(abandoned, FileTime.from(Instant.EPOCH));
         assertFalse(open().prune(1).isBackupRunning());
         assertFalse(Files.exists(abandoned));
@@ -245,22 +245,22 @@ final class ArchiveTest {
     void ignoresAFreshLeaseOnlyIfItsProcessIsKnownToHaveEnded() throws IOException {
         Backups.write(open(), Backups.keys(10, 10), 1);
         long ended = new ProcessBuilder("true").start().onExit().join().pid();
-        Path prune = Files.createFile(directory.resolve(Lease.PRUNE + "killed" + LeaseHolder.of(ended)));
+        Path prune = Files.createFile(directory.resolve(Lease.PRUNE_PREFIX + "killed" + LeaseHolder.suffixFor(ended)));
         Backups.write(open(), Backups.keys(10, 10), 1);
         assertFalse(Files.exists(prune));
-        Files.createFile(directory.resolve(Lease.BACKUP + "killed" + LeaseHolder.of(ended)));
+        Files.createFile(directory.resolve(Lease.BACKUP_PREFIX + "killed" + LeaseHolder.suffixFor(ended)));
         assertFalse(open().prune(1).isBackupRunning());
-        Files.createFile(directory.resolve(Lease.BACKUP + "running_elsewhere_" + ended));
+        Files.createFile(directory.resolve(Lease.BACKUP_PREFIX + "running_elsewhere_" + ended));
         assertTrue(open().prune(1).isBackupRunning());
     }
 
     /// A signal releases the lease while the backup still runs.
     @Test
     void completesNoBackupAfterItsLeaseWasReleased() throws IOException {
-        BackupWriter writer = open().begin("cluster");
+        BackupWriter writer = open().beginBackup("cluster");
         writer.close();
         assertFails("was interrupted", () -> writer.commit(Backups.STATE));
-        assertEquals(List.of(), open().names());
+        assertEquals(List.of(), open().backupNames());
     }
 
     @Test
@@ -268,7 +268,7 @@ final class ArchiveTest {
         Backups.write(open(), Backups.keys(10, 10), 1);
         Files.delete(chunk(Backups.write(open(), Backups.keys(11, 10), 1), 1, 0));
         assertFails("Nothing was pruned", () -> open().prune(1));
-        assertEquals(2, open().names().size());
+        assertEquals(2, open().backupNames().size());
     }
 
     @Test
@@ -276,7 +276,7 @@ final class ArchiveTest {
         Backups.write(open(), Backups.keys(10, 10), 1);
         Files.writeString(chunk(Backups.write(open(), Backups.keys(11, 10), 1), 1, 0), "");
         assertFails("is truncated. Nothing was pruned", () -> open().prune(1));
-        assertEquals(2, open().names().size());
+        assertEquals(2, open().backupNames().size());
     }
 
     @Test
@@ -292,10 +292,10 @@ final class ArchiveTest {
     void explainsHowToReplaceALostDescriptor(@TempDir Path other) throws IOException {
         Files.createFile(directory.resolve(".DS_Store"));
         String name = Backups.write(open(), Backups.keys(10, 10), 1).name();
-        Files.delete(directory.resolve(Descriptor.NAME));
+        Files.delete(directory.resolve(Descriptor.FILE_NAME));
         assertFails("copy the file of the same name", this::open);
         Archive.open(new DirectoryStore(other), null, true).close();
-        Files.copy(other.resolve(Descriptor.NAME), directory.resolve(Descriptor.NAME));
+        Files.copy(other.resolve(Descriptor.FILE_NAME), directory.resolve(Descriptor.FILE_NAME));
         assertEquals(Backups.keys(10, 10), Backups.read(open(), name));
     }
 
@@ -312,12 +312,12 @@ final class ArchiveTest {
     @Test
     void commitFailsIfReusedFileWasDeleted() throws IOException {
         Manifest first = Backups.write(open(), Backups.keys(10, 10), 1);
-        try (BackupWriter writer = open().begin("cluster")) {
+        try (BackupWriter writer = open().beginBackup("cluster")) {
             Backups.writeParts(writer, Backups.keys(10, 10), 1, 1);
             Files.delete(chunk(first, 0, 0));
             assertFails("was deleted while the backup ran", () -> writer.commit(Backups.STATE));
         }
-        assertEquals(List.of(first.name()), open().names());
+        assertEquals(List.of(first.name()), open().backupNames());
     }
 
     @Test
@@ -325,7 +325,7 @@ final class ArchiveTest {
         Archive archive = open();
         Files.writeString(directory.resolve("chunks"), "in the way");
         assertFails("chunks", () -> Backups.write(archive, Backups.keys(10, 10), 1));
-        assertEquals(List.of(), archive.names());
+        assertEquals(List.of(), archive.backupNames());
     }
 
     private static void assertFails(String expected, Executable action) {

@@ -47,7 +47,7 @@ public final class Backups {
     }
 
     public static Manifest write(Archive archive, SortedMap<Key, DumpedKey> keys, int partitions) throws IOException {
-        try (BackupWriter writer = archive.begin("cluster")) {
+        try (BackupWriter writer = archive.beginBackup("cluster")) {
             writeParts(writer, keys, partitions, partitions);
             return writer.commit(STATE);
         }

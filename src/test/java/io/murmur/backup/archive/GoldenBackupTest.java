@@ -30,10 +30,10 @@ final class GoldenBackupTest {
             String kept = "kept (database 3) = shown [sibling] until 4000000000000";
             assertEquals(
                     Set.of(kept, "changed = old []", "deleted = old []"),
-                    keysOf(archive, archive.names().getFirst()));
+                    keysOf(archive, archive.backupNames().getFirst()));
             assertEquals(
                     Set.of(kept, "changed = new []"),
-                    keysOf(archive, archive.names().getLast()));
+                    keysOf(archive, archive.backupNames().getLast()));
 
             Manifest newest = archive.find(null);
             assertEquals(2, archive.verify(newest));

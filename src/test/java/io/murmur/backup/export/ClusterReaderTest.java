@@ -15,7 +15,7 @@ import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -105,7 +105,7 @@ final class ClusterReaderTest {
                 setAll(client, "active:{one}", "old");
                 setAll(client, "paxos:{one}", "old");
                 setAll(client, "", "old");
-                client.require(0, "SCRIPT", "LOAD", "return 1");
+                client.sendOrThrow(0, "SCRIPT", "LOAD", "return 1");
 
                 export(cluster, "first", () -> setAll(client, "", "new"));
                 assertTrue(export(cluster, "second", () -> displaceCut(client)) > 0);
@@ -123,11 +123,11 @@ final class ClusterReaderTest {
         try (TargetNode node = new TargetNode(folder);
                 TargetSession client = node.cluster(node.plainPort()).session();
                 ClusterReader reader = readerOf(node.cluster(node.plainPort()))) {
-            client.require(0, "SET", "key", "value");
-            Callable<Reply> fence = () -> client.require(
-                    0, "KV.FENCE", Words.text(client.require(0, "KV.LOCK", "lock", "me", 1000)), "GET", "spread:key");
+            client.sendOrThrow(0, "SET", "key", "value");
+            Callable<Reply> fence = () -> client.sendOrThrow(
+                    0, "KV.FENCE", Resp.text(client.sendOrThrow(0, "KV.LOCK", "lock", "me", 1000)), "GET", "spread:key");
             reader.read(new DisturbingSink(new DiscardingSink(), fence), new DiscardingSink());
-            long token = Words.number(client.require(0, "KV.UNFENCE", "spread:key"), 0);
+            long token = Resp.number(client.sendOrThrow(0, "KV.UNFENCE", "spread:key"), 0);
             assertTrue(token > 0);
             assertEquals(token, reader.fencingTokens().get("default"));
         }
@@ -136,19 +136,19 @@ final class ClusterReaderTest {
     private static List<TargetSession.Result> setAll(TargetSession client, String prefix, String value)
             throws CommandFailed, InterruptedException {
         return client.sendAll(IntStream.range(0, KEYS)
-                .mapToObj(key -> new TargetCommand(0, Words.request("SET", prefix + key, value.repeat(40))))
+                .mapToObj(key -> new TargetCommand(0, Resp.request("SET", prefix + key, value.repeat(40))))
                 .toList());
     }
 
     /// Makes the leader drop the reader's cut. A leader keeps only four cuts.
     private static Reply displaceCut(TargetSession client) throws CommandFailed, InterruptedException {
-        long group = Layout.of(client.require(0, "KV.BACKUP", "LAYOUT"))
+        long group = Layout.parse(client.sendOrThrow(0, "KV.BACKUP", "LAYOUT"))
                 .namespaces()
                 .getFirst()
                 .groups()
                 .getFirst();
         for (int other = 0; other < 4; other++) {
-            client.require(0, "KV.BACKUP", "CUT", group, "HOLD", other);
+            client.sendOrThrow(0, "KV.BACKUP", "CUT", group, "HOLD", other);
         }
         Reply malformed = client.send(0, "KV.BACKUP", "CUT", group, "ROWS", "unknown", "x");
         return assertInstanceOf(Reply.Failure.class, malformed);

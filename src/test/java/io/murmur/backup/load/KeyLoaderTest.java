@@ -17,7 +17,7 @@ import io.murmur.resp.Reply;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.redis.RedisLogin;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ final class KeyLoaderTest {
 
     private static DumpedKey key(int database, String name, long expiresAt, Content content) {
         return new DumpedKey(
-                Key.in(database, name.getBytes(StandardCharsets.UTF_8)),
+                Key.inDatabase(database, name.getBytes(StandardCharsets.UTF_8)),
                 expiresAt,
                 Value.ofOwned(DumpWriter.write(content)));
     }
@@ -104,14 +104,14 @@ final class KeyLoaderTest {
     }
 
     private void assertHolds(DumpedKey key) throws Exception {
-        Reply found = session.send(TargetCommand.on(key.key(), "DUMP"));
+        Reply found = session.send(TargetCommand.forKey(key.key(), "DUMP"));
         assertTrue(
                 found instanceof Reply.Bulk bulk
                         && Payloads.haveSameContent(bulk.bytes(), key.payload().bytes()),
                 key.key().toString());
         assertEquals(
                 Reply.number(key.expiresAt() == DumpedKey.NEVER ? -1 : key.expiresAt()),
-                session.send(TargetCommand.on(key.key(), "PEXPIRETIME")));
+                session.send(TargetCommand.forKey(key.key(), "PEXPIRETIME")));
     }
 
     @Test
@@ -120,14 +120,14 @@ final class KeyLoaderTest {
         List<DumpedKey> keys = IntStream.range(0, 600)
                 .mapToObj(i -> key(i % 3, prefixes.get(i % 4) + i, i % 5 == 0 ? FAR : DumpedKey.NEVER, text("v" + i)))
                 .toList();
-        session.require(1, "SET", "spread:1", "old");
+        session.sendOrThrow(1, "SET", "spread:1", "old");
         assertEquals(
                 List.of(keys.get(1).key()),
-                session.existing(keys.stream().map(DumpedKey::key).toList()));
+                session.findExisting(keys.stream().map(DumpedKey::key).toList()));
 
         LoadResult first = load(cluster, false, keys);
         assertEquals(List.of(599L, 1L), List.of(first.loaded(), first.existed()));
-        assertEquals("old", Words.text(session.send(1, "GET", "spread:1")));
+        assertEquals("old", Resp.text(session.send(1, "GET", "spread:1")));
 
         assertEquals(20, load(cluster, true, keys.subList(0, 20)).loaded());
         for (DumpedKey key : keys) {
@@ -140,11 +140,11 @@ final class KeyLoaderTest {
         List<DumpedKey> keys = IntStream.range(0, 10)
                 .mapToObj(i -> key(0, "group-" + i, DumpedKey.NEVER, text("v" + i)))
                 .toList();
-        session.require(0, "SET", "group-0", "old", "PXAT", FAR);
+        session.sendOrThrow(0, "SET", "group-0", "old", "PXAT", FAR);
 
         LoadResult result = load(cluster, false, keys);
         assertEquals(List.of(9L, 1L), List.of(result.loaded(), result.existed()));
-        assertEquals("old", Words.text(session.send(0, "GET", "group-0")));
+        assertEquals("old", Resp.text(session.send(0, "GET", "group-0")));
         assertHolds(keys.getLast());
 
         assertEquals(10, load(cluster, true, keys).loaded());
@@ -215,14 +215,14 @@ final class KeyLoaderTest {
         assertEquals(Set.of(ExistingKeys.State.EQUAL), Set.copyOf(new ExistingKeys(cluster, session).compare(keys)));
 
         // The loader reports changes by clients, and does not mistake them for an interrupted load.
-        session.require(2, "RPOP", "large-list");
-        session.require(0, "HSET", "large-hash", element(MANY - 1), "other");
-        session.require(0, "PERSIST", "active:large-set");
-        session.require(0, "ZINCRBY", "spread:large-ranking", 1, element(900));
-        session.require(0, "XSETID", "large-stream", "90000-0", "ENTRIESADDED", MANY);
-        session.require(0, "HPERSIST", "large-fields", "FIELDS", 1, element(7));
-        session.require(0, "SET", "active:largest-text", "y".repeat(1 << 20), "KEEPTTL");
-        session.require(0, "SETRANGE", "large-text", 2_400_000, "x");
+        session.sendOrThrow(2, "RPOP", "large-list");
+        session.sendOrThrow(0, "HSET", "large-hash", element(MANY - 1), "other");
+        session.sendOrThrow(0, "PERSIST", "active:large-set");
+        session.sendOrThrow(0, "ZINCRBY", "spread:large-ranking", 1, element(900));
+        session.sendOrThrow(0, "XSETID", "large-stream", "90000-0", "ENTRIESADDED", MANY);
+        session.sendOrThrow(0, "HPERSIST", "large-fields", "FIELDS", 1, element(7));
+        session.sendOrThrow(0, "SET", "active:largest-text", "y".repeat(1 << 20), "KEEPTTL");
+        session.sendOrThrow(0, "SETRANGE", "large-text", 2_400_000, "x");
         Map<Key, ExistingKeys.State> skipped = new TreeMap<>();
         try (KeyLoader loader = new KeyLoader(cluster, false, skipped::put)) {
             for (DumpedKey key : keys) {
@@ -238,9 +238,9 @@ final class KeyLoaderTest {
     /// Interrupts the load of a key at `command`. The load runs as a user that may neither send this command nor
     /// clean up.
     private void interruptAt(String command, DumpedKey key) throws Exception {
-        session.require(
+        session.sendOrThrow(
                 0, "ACL", "SETUSER", "until-" + command, "on", ">secret", "allkeys", "+@all", "-del", "-" + command);
-        TargetCluster limited = TargetCluster.at(
+        TargetCluster limited = TargetCluster.discoverAt(
                 new Address("127.0.0.1", node.plainPort()),
                 new RedisLogin(null, "until-" + command, "secret"),
                 Duration.ofSeconds(60),
@@ -283,7 +283,7 @@ final class KeyLoaderTest {
         assertCompleted(new DumpedKey(Key.of("active:half"), DumpedKey.NEVER, shown, siblings), "kv.set", "persist");
         assertEquals(
                 3,
-                Words.elements(Words.field(session.send(0, "KV.GET", "active:half"), "values"))
+                Resp.elements(Resp.field(session.send(0, "KV.GET", "active:half"), "values"))
                         .size());
     }
 
@@ -291,22 +291,22 @@ final class KeyLoaderTest {
     void secondRunKeepsClientWritesToUnfinishedKey() throws Exception {
         DumpedKey key = key(0, "half-queue", FAR, longList());
         interruptAt("rpush", key);
-        session.require(0, "RPUSH", "half-queue", "new job");
+        session.sendOrThrow(0, "RPUSH", "half-queue", "new job");
         assertEquals(
                 "half-queue",
                 load(cluster, false, List.of(key)).refusals().getFirst().key());
-        assertEquals("new job", Words.text(session.send(0, "LINDEX", "half-queue", -1)));
+        assertEquals("new job", Resp.text(session.send(0, "LINDEX", "half-queue", -1)));
     }
 
     @Test
     void secondRunRemovesExpiredUnfinishedKey() throws Exception {
         interruptAt("rpush", key(0, "half-expired", FAR, longList()));
-        session.require(0, "SET", "not-expired", "v");
+        session.sendOrThrow(0, "SET", "not-expired", "v");
         List<DumpedKey> keys = List.of(key(0, "half-expired", 1, longList()), key(0, "not-expired", 1, text("v")));
         assertEquals(2, load(cluster, false, keys).expired());
         assertEquals(
                 List.of(Key.of("not-expired")),
-                session.existing(keys.stream().map(DumpedKey::key).toList()));
+                session.findExisting(keys.stream().map(DumpedKey::key).toList()));
     }
 
     @Test
@@ -322,11 +322,11 @@ final class KeyLoaderTest {
         assertEquals(List.of(2L, 1L), List.of(result.loaded(), result.withoutSiblings()));
         assertEquals(
                 List.of("a", "b", "shown"),
-                Words.elements(Words.field(session.send(0, "KV.GET", "active:siblings"), "values")).stream()
-                        .map(Words::text)
+                Resp.elements(Resp.field(session.send(0, "KV.GET", "active:siblings"), "values")).stream()
+                        .map(Resp::text)
                         .sorted()
                         .toList());
-        assertEquals("shown", Words.text(session.send(0, "GET", "active:siblings")));
+        assertEquals("shown", Resp.text(session.send(0, "GET", "active:siblings")));
     }
 
     @Test
@@ -348,7 +348,7 @@ final class KeyLoaderTest {
 
     @Test
     void respectsConnectionLimitOfUser() throws Exception {
-        TargetCluster limited = TargetCluster.at(
+        TargetCluster limited = TargetCluster.discoverAt(
                 new Address("127.0.0.1", node.plainPort()),
                 new RedisLogin(null, "limited", "secret"),
                 Duration.ofSeconds(60),
@@ -364,7 +364,7 @@ final class KeyLoaderTest {
     void reportsWrongPassword() {
         CommandFailed failed = assertThrows(
                 CommandFailed.class,
-                () -> TargetCluster.at(
+                () -> TargetCluster.discoverAt(
                         new Address("127.0.0.1", node.plainPort()),
                         new RedisLogin(null, "nobody", "wrong"),
                         Duration.ofSeconds(60),

@@ -59,7 +59,7 @@ public final class TargetNode implements AutoCloseable {
 
     /// Returns the cluster, accessed through `port`, which must be [#plainPort] or forward to it.
     public TargetCluster cluster(int port) throws CommandFailed, InterruptedException {
-        return TargetCluster.at(new Address("127.0.0.1", port), RedisLogin.NONE, PATIENCE, Key.DATABASES);
+        return TargetCluster.discoverAt(new Address("127.0.0.1", port), RedisLogin.NONE, PATIENCE, Key.DATABASES);
     }
 
     @Override

@@ -19,9 +19,9 @@ final class CutOverSignalTest {
             CutOverSignal signal = new CutOverSignal(new ImportSettings.CutOverSettings(false, null, false), input);
             keyboard.write("early\n".repeat(5_000).getBytes(StandardCharsets.UTF_8));
             assertTrue(signal.prompt().contains("press Enter"));
-            assertFalse(signal.isGiven());
+            assertFalse(signal.isRequested());
             keyboard.write('\n');
-            assertTrue(signal.isGiven());
+            assertTrue(signal.isRequested());
         }
     }
 }

@@ -60,7 +60,7 @@ final class ArchiveCommandsTest {
         assertTrue(
                 backup(ExitCode.FAILURE, "--verify", "--backup", first.name()).contains("has no backup named"));
 
-        Files.delete(directory.resolve(second.files().findFirst().orElseThrow()));
+        Files.delete(directory.resolve(second.chunkFiles().findFirst().orElseThrow()));
         assertTrue(backup(ExitCode.REFUSED, "--verify").contains("is missing"));
         Files.writeString(directory.resolve(Archive.manifestFile(second.name())), "MURMUR");
         assertTrue(backup(ExitCode.REFUSED, "--list").contains("is truncated"));

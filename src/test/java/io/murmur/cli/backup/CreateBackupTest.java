@@ -34,11 +34,11 @@ final class CreateBackupTest {
     void reportsKeysThatAnInterruptedRestoreLeftIncomplete() throws Exception {
         try (TargetNode node = new TargetNode(directory.resolve("node"));
                 TargetSession client = node.cluster(node.plainPort()).session()) {
-            client.require(0, "SET", "complete", "value", "EX", 3_600);
+            client.sendOrThrow(0, "SET", "complete", "value", "EX", 3_600);
             assertFalse(backUp(node, ExitCode.OK).contains("Warning"));
 
             for (String key : List.of("partial", "paxos:partial", "active:partial")) {
-                client.require(0, "SET", key, "first piece", "PXAT", LOADING_MARK);
+                client.sendOrThrow(0, "SET", key, "first piece", "PXAT", LOADING_MARK);
             }
             for (String output : List.of(backUp(node, ExitCode.OK), export(node))) {
                 assertTrue(output.contains("has loaded only a part of 3 keys, for example "), output);
@@ -51,7 +51,7 @@ final class CreateBackupTest {
     void requireExistingExplainsHowToMakeTheFirstBackup() throws Exception {
         try (TargetNode node = new TargetNode(directory.resolve("node"));
                 TargetSession client = node.cluster(node.plainPort()).session()) {
-            client.require(0, "SET", "key", "value");
+            client.sendOrThrow(0, "SET", "key", "value");
             String error = backUp(node, ExitCode.FAILURE, "--require-existing");
             assertTrue(error.contains("that its volume is mounted"), error);
             assertTrue(error.contains("run the command once without --require-existing"), error);

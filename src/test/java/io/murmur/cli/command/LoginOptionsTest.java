@@ -112,20 +112,20 @@ final class LoginOptionsTest {
     void findsLocalNode() throws Exception {
         Path installed = configuration(Address.parse(address).port());
         LoginOptions login = login(installed, "--user", "ops");
-        assertEquals("a", nameOfAnswering(login.target(List.of())));
+        assertEquals("a", nameOfAnswering(login.resolveTarget(List.of())));
     }
 
     @Test
     void usesDefaultAddressesIfNoNodeIsInstalled() throws CommandFailed {
-        LoginOptions.Target target = login(folder.resolve("absent.conf")).target(List.of());
-        assertEquals(List.of(Address.DEV_NODES, Address.ofLocalNode()), target.groups());
+        LoginOptions.Target target = login(folder.resolve("absent.conf")).resolveTarget(List.of());
+        assertEquals(List.of(Address.DEV_NODES, Address.localNodeCandidates()), target.addressGroups());
     }
 
     @Test
     void doesNotUseLocalPasswordForRemoteNodes() throws IOException {
         LoginOptions login = login(configuration(7380), "--user", "ops");
         CommandFailed failure =
-                assertThrows(CommandFailed.class, () -> login.target(List.of(Address.parse("db.example.org:7380"))));
+                assertThrows(CommandFailed.class, () -> login.resolveTarget(List.of(Address.parse("db.example.org:7380"))));
         assertTrue(String.valueOf(failure.getMessage()).contains("there is no password"), failure::getMessage);
     }
 
@@ -133,7 +133,7 @@ final class LoginOptionsTest {
     void errorNamesInvalidConfigurationFile() throws IOException {
         Path installed = Files.writeString(folder.resolve("murmur.conf"), "murmur.node.nmae = n");
         CommandFailed failure =
-                assertThrows(CommandFailed.class, () -> login(installed).target(List.of()));
+                assertThrows(CommandFailed.class, () -> login(installed).resolveTarget(List.of()));
         assertTrue(String.valueOf(failure.getMessage()).startsWith(installed.toString()), failure::getMessage);
     }
 
@@ -153,8 +153,8 @@ final class LoginOptionsTest {
     }
 
     private static String nameOfAnswering(LoginOptions.Target target) throws CommandFailed, InterruptedException {
-        List<Address> addresses = target.groups().stream().flatMap(List::stream).toList();
-        try (NodeClient node = NodeClient.find(target.http(), addresses, Duration.ofSeconds(10))) {
+        List<Address> addresses = target.addressGroups().stream().flatMap(List::stream).toList();
+        try (NodeClient node = NodeClient.connectToFirst(target.http(), addresses, Duration.ofSeconds(10))) {
             return node.status().node().name();
         }
     }

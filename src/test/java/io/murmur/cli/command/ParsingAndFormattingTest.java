@@ -46,11 +46,11 @@ final class ParsingAndFormattingTest {
 
     @Test
     void formatsDurationsInTwoUnits() {
-        assertEquals("0 s", Texts.span(0.2));
-        assertEquals("59 s", Texts.span(59.4));
-        assertEquals("1 min 0 s", Texts.span(59.6));
-        assertEquals("2 h 3 min", Texts.span(7_380));
-        assertEquals("1 d 1 h", Texts.span(90_000));
+        assertEquals("0 s", Texts.duration(0.2));
+        assertEquals("59 s", Texts.duration(59.4));
+        assertEquals("1 min 0 s", Texts.duration(59.6));
+        assertEquals("2 h 3 min", Texts.duration(7_380));
+        assertEquals("1 d 1 h", Texts.duration(90_000));
     }
 
     @Test

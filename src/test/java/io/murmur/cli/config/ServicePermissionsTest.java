@@ -36,10 +36,10 @@ final class ServicePermissionsTest {
         Files.copy(Path.of("config/murmur.service"), folder.resolve("murmur.service"));
         Path changes = Files.createDirectories(folder.resolve("murmur.service.d"));
         Files.writeString(changes.resolve("override.conf"), "[Service]\nUser=db\nReadWritePaths=-/srv/data /srv/more");
-        ServiceUnit unit = ServiceUnit.installed(folder, Path.of("/etc/murmur/murmur.conf"));
+        ServiceUnit unit = ServiceUnit.readInstalled(folder, Path.of("/etc/murmur/murmur.conf"));
         assertEquals(new ServiceUnit("db", List.of(STATE, Path.of("/srv/data"), Path.of("/srv/more"))), unit);
-        assertNull(ServiceUnit.installed(folder, Path.of("/home/alice/murmur.conf")));
-        assertNull(ServiceUnit.installed(changes, Path.of("/etc/murmur/murmur.conf")));
+        assertNull(ServiceUnit.readInstalled(folder, Path.of("/home/alice/murmur.conf")));
+        assertNull(ServiceUnit.readInstalled(changes, Path.of("/etc/murmur/murmur.conf")));
     }
 
     /// Covers the setting "data = data", which puts the data directory next to /etc/murmur/murmur.conf.
@@ -84,6 +84,6 @@ final class ServicePermissionsTest {
                 new Permission('r', open),
                 new Permission('w', open),
                 new Permission('r', closed));
-        assertEquals(rights.subList(2, 4), Account.ofSystem("nobody").missing(rights));
+        assertEquals(rights.subList(2, 4), Account.ofSystem("nobody").findMissing(rights));
     }
 }

@@ -102,7 +102,7 @@ final class ExplainCommandTest {
 
     @Test
     void namesDatabaseBesideKey() {
-        key = Key.in(1, "user:1".getBytes(StandardCharsets.UTF_8));
+        key = Key.inDatabase(1, "user:1".getBytes(StandardCharsets.UTF_8));
         know(List.of());
         run("user:1", "--database", "1");
         assertTrue(output.startsWith("key \"user:1\" of database 1, slot "), output);

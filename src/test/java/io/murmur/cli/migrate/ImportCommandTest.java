@@ -18,7 +18,7 @@ import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.tool.Pause;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RedisLogin;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -103,7 +103,7 @@ final class ImportCommandTest {
         murmur = connect(node.plainPort());
         // A session retries until all groups have leaders.
         try (TargetSession session = node.cluster(node.plainPort()).session()) {
-            session.require(0, "FLUSHALL");
+            session.sendOrThrow(0, "FLUSHALL");
         }
     }
 
@@ -137,19 +137,19 @@ final class ImportCommandTest {
 
     private static void send(RedisConnection to, String lines) throws IOException {
         for (String line : lines.lines().toList()) {
-            Reply reply = to.ask(line.split(" ", -1));
+            Reply reply = to.call(line.split(" ", -1));
             assertFalse(reply instanceof Reply.Failure, line + ": " + reply);
         }
     }
 
     private void assertSameReplies(String lines) throws IOException {
         for (String line : lines.lines().toList()) {
-            assertEquals(redis.ask(line.split(" ", -1)), murmur.ask(line.split(" ", -1)), line);
+            assertEquals(redis.call(line.split(" ", -1)), murmur.call(line.split(" ", -1)), line);
         }
     }
 
     private void assertNothingWasWritten() throws IOException {
-        assertEquals(Reply.number(0), murmur.ask("DBSIZE"));
+        assertEquals(Reply.number(0), murmur.call("DBSIZE"));
     }
 
     private Path saved() throws IOException {
@@ -170,7 +170,7 @@ final class ImportCommandTest {
     }
 
     private static void awaitReply(RedisConnection from, String command, String part) throws Exception {
-        while (!Words.text(from.ask(command.split(" ", -1))).contains(part)) {
+        while (!Resp.text(from.call(command.split(" ", -1))).contains(part)) {
             Pause.millis(20);
         }
     }
@@ -189,9 +189,9 @@ final class ImportCommandTest {
 
         send(murmur, "SET number mine\nDEL list");
         murmurImport().run(file).assertEnds(1, "8 x a key that the cluster has already", "nothing was imported");
-        assertEquals(Reply.number(0), murmur.ask("EXISTS", "list"));
+        assertEquals(Reply.number(0), murmur.call("EXISTS", "list"));
         murmurImport().run(file, "--keep-existing").assertEnds(0, "Loaded 1 key ", "8 keys left unchanged");
-        assertEquals("mine", Words.text(murmur.ask("GET", "number")));
+        assertEquals("mine", Resp.text(murmur.call("GET", "number")));
         murmurImport().run(file, "--replace").assertEnds(0, "Loaded 9 keys");
         assertSameReplies(READS);
     }
@@ -208,16 +208,16 @@ final class ImportCommandTest {
                 RedisConnection copy = connect(second.port())) {
             for (String line : List.of(
                     "DEBUG DIGEST", "PEXPIRETIME text", "XINFO STREAM stream FULL", "XINFO STREAM paxos:stream FULL")) {
-                Reply original = redis.ask(line.split(" ", -1));
+                Reply original = redis.call(line.split(" ", -1));
                 assertFalse(original instanceof Reply.Failure, line);
-                assertEquals(original, copy.ask(line.split(" ", -1)), line);
+                assertEquals(original, copy.call(line.split(" ", -1)), line);
             }
         }
     }
 
     @Test
     void reportsIncompatibleDataBeforeWriting() throws IOException {
-        redis.ask("FUNCTION", "LOAD", "#!lua name=mine\nredis.register_function('f', function() return 1 end)");
+        redis.call("FUNCTION", "LOAD", "#!lua name=mine\nredis.register_function('f', function() return 1 end)");
         send(redis, "SET active:text 1\nRPUSH active:list a\nSETRANGE paxos:large 3000000 x");
         send(redis, "SET " + "k".repeat(5_000) + " v\nRPUSH wide " + "v".repeat(1_100_000));
         Path file = saved();
@@ -242,7 +242,7 @@ final class ImportCommandTest {
         murmurImport()
                 .run(saved(), "--use-namespaces", "--replace", "--skip-unfit")
                 .assertEnds(0, "Loaded 9 keys", "Existing values of the skipped keys stay unchanged");
-        assertEquals(Reply.bulk("old"), murmur.ask("GET", "active:unfit"));
+        assertEquals(Reply.bulk("old"), murmur.call("GET", "active:unfit"));
     }
 
     @Test
@@ -303,11 +303,11 @@ final class ImportCommandTest {
                 .assertEnds(0, "11 keys with equal values", "2 keys expired, or written in the cluster");
         assertSameReplies(READS + "\nLRANGE paxos:list 0 -1\nZCARD spread:ranking\nSELECT 7\nGET moved");
         assertSameReplies("SELECT 5\nDBSIZE\nSELECT 0");
-        assertEquals("NOREPLICAS", ((Reply.Failure) redis.ask("SET", "late", "1")).code());
+        assertEquals("NOREPLICAS", ((Reply.Failure) redis.call("SET", "late", "1")).code());
         murmurImport()
                 .run(url, "--use-namespaces", "--replace", "--cut-over")
                 .assertEnds(1, "an earlier import has stopped");
-        assertEquals("50", Words.text(murmur.ask("GET", "active:count")));
+        assertEquals("50", Resp.text(murmur.call("GET", "active:count")));
     }
 
     /// The key's original expiry time has already passed when the importer applies it.
@@ -338,7 +338,7 @@ final class ImportCommandTest {
                 .at("Loaded", () -> send(redis, "FLUSHALL"))
                 .run(url, "--cut-over", "--replace")
                 .assertEnds(1, "has executed FLUSHALL");
-        assertEquals("1", Words.text(murmur.ask("GET", "unrelated")));
+        assertEquals("1", Resp.text(murmur.call("GET", "unrelated")));
     }
 
     @Test
@@ -471,7 +471,7 @@ final class ImportCommandTest {
                     .run(proxy.url(), "--cut-over")
                     .assertEnds(0);
         }
-        assertEquals("14", Words.text(murmur.ask("GET", "n")));
+        assertEquals("14", Resp.text(murmur.call("GET", "n")));
     }
 
     @ParameterizedTest
@@ -497,8 +497,8 @@ final class ImportCommandTest {
         murmurImport()
                 .at("to import", () -> {
                     send(redis, "CONFIG SET shutdown-timeout 3600\nINCR number");
-                    assertEquals(Reply.number(0), redis.ask("WAIT", "1", "600"));
-                    assertThrows(EOFException.class, () -> redis.ask("SHUTDOWN"));
+                    assertEquals(Reply.number(0), redis.call("WAIT", "1", "600"));
+                    assertThrows(EOFException.class, () -> redis.call("SHUTDOWN"));
                 })
                 .run(url, "--dry-run")
                 .assertEnds(0);
@@ -545,7 +545,7 @@ final class ImportCommandTest {
         String body = "f7" + "810400000000000000" + "020200" + "f200010166" + "20016b000176" + "ff0000000000000000";
         Files.write(file, HexFormat.of().parseHex(body), StandardOpenOption.APPEND);
         murmurImport().run(file).assertEnds(0, "are left out\n      BAAAAAAAA", "Loaded 1 key ");
-        assertEquals("v", Words.text(murmur.ask("HGET", "k", "f")));
+        assertEquals("v", Resp.text(murmur.call("HGET", "k", "f")));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.murmur.cli.migrate;
 
 import io.murmur.tool.redis.RespReader;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -46,7 +46,7 @@ final class RewritingProxy implements AutoCloseable {
         try (OutputStream out = server.getOutputStream()) {
             for (RespReader in = new RespReader(client.getInputStream()); !listener.isClosed(); ) {
                 List<String> words =
-                        Words.elements(in.reply()).stream().map(Words::text).toList();
+                        Resp.elements(in.readReply()).stream().map(Resp::text).toList();
                 out.write((rewrite.apply(String.join(" ", words)) + "\r\n").getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException _) {

@@ -62,7 +62,7 @@ final class PlanCommandTest {
         assertEquals("hello\n", output);
         assertEquals(List.of("join []", "lose [a, b]", "zone [a, x&action=abort]"), plans.orders);
         assertEquals(0, run("--json"));
-        assertEquals(plans.show(), StatusJson.readPlan(output.getBytes(StandardCharsets.UTF_8)));
+        assertEquals(plans.currentPlan(), StatusJson.readPlan(output.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

@@ -27,12 +27,12 @@ final class PlanTextTest {
     }
 
     private static String lineOf(int moves, int left, boolean paused, String... waitsFor) {
-        return PlanText.lineOf(
+        return PlanText.formatProgress(
                 new PlanDocument.Progress(List.of(), moves, left, 0, paused, 1, 8 << 20, 10.0, 2, List.of(waitsFor)));
     }
 
     private static void assertShows(String part, PlanDocument plan) {
-        assertTrue(PlanText.of(plan).contains(part), PlanText.of(plan));
+        assertTrue(PlanText.format(plan).contains(part), PlanText.format(plan));
     }
 
     @Test
@@ -49,7 +49,7 @@ final class PlanTextTest {
             Reachable copies of each key: 1 now, at least 1 at each step, 2 in the end.
             Note: mind the gap.
             murmur plan commit executes it; murmur plan abort discards it.
-            """, PlanText.of(FakePlans.plan(draft(null, 8, true), null)));
+            """, PlanText.format(FakePlans.plan(draft(null, 8, true), null)));
     }
 
     @Test
@@ -58,7 +58,7 @@ final class PlanTextTest {
                 "at the limit of 8.0 MiB/s; nothing has been measured yet",
                 FakePlans.plan(draft(null, 8, false), null));
         assertShows("No replica moves.", FakePlans.plan(draft(null, 0, false), null));
-        assertTrue(PlanText.of(FakePlans.plan(draft("b is away", 0, false), null))
+        assertTrue(PlanText.format(FakePlans.plan(draft("b is away", 0, false), null))
                 .endsWith("It cannot be committed at the moment: b is away.\n"));
     }
 

@@ -9,7 +9,7 @@ import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.cli.backup.BackupCommand;
 import io.murmur.resp.Reply;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -48,13 +48,13 @@ final class FenceBackupTest {
         try (TargetNode target = new TargetNode(folder.resolve("target"));
                 TargetSession client = target.cluster(target.plainPort()).session()) {
             for (String prefix : PREFIXES) {
-                client.require(0, "KV.FENCE", 99, "GET", prefix + "higher");
+                client.sendOrThrow(0, "KV.FENCE", 99, "GET", prefix + "higher");
             }
             restore(target, "--dry-run");
             assertEquals(0, removeFence(client, 0, "raised"));
             assertSays("Restored " + (2 * MANY + 6) + " fences; 3 more are higher", restore(target, "--replace"));
             for (String prefix : PREFIXES) {
-                assertSays("FENCED", Words.text(client.send(0, "KV.FENCE", 77, "SET", prefix + "raised", "stale")));
+                assertSays("FENCED", Resp.text(client.send(0, "KV.FENCE", 77, "SET", prefix + "raised", "stale")));
                 assertEquals(78, removeFence(client, 0, prefix + "raised"));
                 assertEquals(77, removeFence(client, 3, prefix + "absent"));
                 assertEquals(0, removeFence(client, 0, prefix + "removed"));
@@ -72,9 +72,9 @@ final class FenceBackupTest {
     void restoresTheFenceOfADeletedKey() throws Exception {
         try (TargetNode node = new TargetNode(folder.resolve("node"));
                 TargetSession client = node.cluster(node.plainPort()).session()) {
-            client.require(0, "SET", "other", "value");
-            client.require(0, "KV.FENCE", 77, "SET", "deleted", "value");
-            client.require(0, "KV.FENCE", 77, "DEL", "deleted");
+            client.sendOrThrow(0, "SET", "other", "value");
+            client.sendOrThrow(0, "KV.FENCE", 77, "SET", "deleted", "value");
+            client.sendOrThrow(0, "KV.FENCE", 77, "DEL", "deleted");
             backUp(node);
             assertEquals(77, removeFence(client, 0, "deleted"));
 
@@ -89,34 +89,34 @@ final class FenceBackupTest {
         assertSays("format 1", backUp(source));
         for (String prefix : PREFIXES) {
             for (String name : List.of("raised", "removed", "higher")) {
-                client.require(0, "KV.FENCE", 77, "SET", prefix + name, "value");
+                client.sendOrThrow(0, "KV.FENCE", 77, "SET", prefix + name, "value");
             }
-            client.require(3, "KV.FENCE", 77, "GET", prefix + "absent");
+            client.sendOrThrow(3, "KV.FENCE", 77, "GET", prefix + "absent");
         }
         client.sendAll(IntStream.range(0, 2 * MANY)
                 .mapToObj(i ->
-                        new TargetCommand(0, Words.request("KV.FENCE", 5, "GET", (i < MANY ? "" : "paxos:{one}") + i)))
+                        new TargetCommand(0, Resp.request("KV.FENCE", 5, "GET", (i < MANY ? "" : "paxos:{one}") + i)))
                 .toList());
         assertSays("format 2", backUp(source));
         for (String prefix : PREFIXES) {
-            client.require(0, "KV.FENCE", 78, "GET", prefix + "raised");
-            client.require(0, "KV.UNFENCE", prefix + "removed");
+            client.sendOrThrow(0, "KV.FENCE", 78, "GET", prefix + "raised");
+            client.sendOrThrow(0, "KV.UNFENCE", prefix + "removed");
         }
         for (Layout.Namespace space :
-                Layout.of(client.require(0, "KV.BACKUP", "LAYOUT")).namespaces()) {
+                Layout.parse(client.sendOrThrow(0, "KV.BACKUP", "LAYOUT")).namespaces()) {
             for (long group : space.groups()) {
-                client.require(0, "KV.BACKUP", "RAISE", group, AHEAD);
+                client.sendOrThrow(0, "KV.BACKUP", "RAISE", group, AHEAD);
             }
         }
-        client.require(0, "KV.LOCK", "paxos:lock", "me", 1000);
-        client.require(0, "DEL", "paxos:lock");
+        client.sendOrThrow(0, "KV.LOCK", "paxos:lock", "me", 1000);
+        client.sendOrThrow(0, "DEL", "paxos:lock");
         backUp(source);
         run(BackupCommand.create(Map.of(), false), "--prune", archive(), "--keep", "1");
         assertSays("intact: 9 keys", run(BackupCommand.create(Map.of(), false), "--verify", archive()));
     }
 
     private static long removeFence(TargetSession client, int database, String key) throws Exception {
-        return Words.number(client.require(database, "KV.UNFENCE", key), -1);
+        return Resp.number(client.sendOrThrow(database, "KV.UNFENCE", key), -1);
     }
 
     private String archive() {

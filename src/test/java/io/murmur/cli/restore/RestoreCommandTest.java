@@ -24,7 +24,7 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -102,7 +102,7 @@ final class RestoreCommandTest {
                 .sorted(Comparator.comparing(DumpedKey::key))
                 .collect(Collectors.groupingBy(key -> namespaceOf(key.key().toString())));
         try (Archive archive = new ArchiveOptions(Map.of()).opener().openOrCreate(directory.toString());
-                BackupWriter writer = archive.begin(clusterId)) {
+                BackupWriter writer = archive.beginBackup(clusterId)) {
             List<ClusterState.Namespace> namespaces = new ArrayList<>();
             for (Map.Entry<String, List<DumpedKey>> namespace : parts.entrySet()) {
                 namespaces.add(new ClusterState.Namespace(
@@ -137,7 +137,7 @@ final class RestoreCommandTest {
     }
 
     private String ask(Object... words) throws Exception {
-        return Words.text(session.require(0, words));
+        return Resp.text(session.sendOrThrow(0, words));
     }
 
     private static void assertSays(String expected, String output) {
@@ -155,7 +155,7 @@ final class RestoreCommandTest {
                 text("active:full", "old"),
                 text("paxos:full", "old"),
                 key(Key.of("full-expired"), 1, value),
-                key(Key.in(2, Value.of("full").bytes()), FAR, value));
+                key(Key.inDatabase(2, Value.of("full").bytes()), FAR, value));
         ask("SET", "full", "new");
         ask("ACL", "SETUSER", "changed", "on");
 
@@ -204,8 +204,8 @@ final class RestoreCommandTest {
     }
 
     private String users() throws Exception {
-        return Words.elements(session.require(0, "ACL", "LIST")).stream()
-                .map(Words::text)
+        return Resp.elements(session.sendOrThrow(0, "ACL", "LIST")).stream()
+                .map(Resp::text)
                 .collect(Collectors.joining("\n"));
     }
 
@@ -301,7 +301,7 @@ final class RestoreCommandTest {
         assertEquals("7000", ask("ZCARD", "paxos:small"));
         assertSays(
                 "TOOLARGE",
-                Words.text(session.send(
+                Resp.text(session.send(
                         0, "RESTORE", "paxos:large", 0, ranking("", 9_500).payload())));
     }
 
@@ -325,7 +325,7 @@ final class RestoreCommandTest {
         String last = backup.parts().getFirst().layers().getFirst().chunks().getLast();
         Files.delete(directory.resolve("chunks/" + last.substring(0, 2) + "/" + last));
         assertSays(last + " is missing", restore(ExitCode.REFUSED));
-        assertEquals(List.of(), Words.elements(session.require(0, "KEYS", "damaged*")));
+        assertEquals(List.of(), Resp.elements(session.sendOrThrow(0, "KEYS", "damaged*")));
     }
 
     @Test
@@ -363,8 +363,8 @@ final class RestoreCommandTest {
 
     @Test
     void changesTheUsersOfItsOwnClusterOnlyWhenAsked() throws Exception {
-        clusterId = Words.text(
-                Words.elements(session.require(0, "KV.BACKUP", "LAYOUT")).getFirst());
+        clusterId = Resp.text(
+                Resp.elements(session.sendOrThrow(0, "KV.BACKUP", "LAYOUT")).getFirst());
         ask("ACL", "SETUSER", "fired", "on", ">leaked");
         ask("ACL", "SETUSER", "rotated", "on", ">leaked");
         String before = users();
@@ -404,7 +404,7 @@ final class RestoreCommandTest {
     void saysHowToRerunWithTheSameBackup() throws Exception {
         backUp(text("rerun", "a"));
         try (Archive archive = new ArchiveOptions(Map.of()).opener().open(directory.toString())) {
-            assertSays("run it again with --backup " + archive.names().getLast(), restore(ExitCode.OK));
+            assertSays("run it again with --backup " + archive.backupNames().getLast(), restore(ExitCode.OK));
         }
     }
 
@@ -412,12 +412,12 @@ final class RestoreCommandTest {
     void doesNotRequireNamespaceWithNothingToRestore() throws Exception {
         var unused = new ClusterState.Namespace("unused", "raft", List.of("unused", "protocol=raft"));
         try (Archive archive = new ArchiveOptions(Map.of()).opener().openOrCreate(directory.toString());
-                BackupWriter writer = archive.begin(clusterId)) {
+                BackupWriter writer = archive.beginBackup(clusterId)) {
             writer.commit(new ClusterState(Instant.now(), List.of(unused), List.of(), List.of(), Map.of()));
         }
         assertSays("bin/murmur plan namespace unused protocol=raft", restore(ExitCode.OK));
 
-        backUp(text("unused:key", "a"), key(Key.in(1, Value.of("used").bytes()), FAR, new Content.Text(Value.EMPTY)));
+        backUp(text("unused:key", "a"), key(Key.inDatabase(1, Value.of("used").bytes()), FAR, new Content.Text(Value.EMPTY)));
         assertSays("Restored 1 key", restore(ExitCode.OK, "--database", "1"));
     }
 }

@@ -80,8 +80,8 @@ final class StatusCommandTest {
         List<Address> node = List.of(new Address("127.0.0.1", ports.get(1)));
         try (StatusQuery query =
                 new StatusQuery(NodeHttp.anonymous(null), Duration.ofMinutes(1), Duration.ofMinutes(1))) {
-            assertEquals(3, query.find(List.of(dev, node)).answered().size());
-            assertEquals(2, query.find(List.of(dev, List.of())).rows().size());
+            assertEquals(3, query.queryFirstRespondingGroup(List.of(dev, node)).statuses().size());
+            assertEquals(2, query.queryFirstRespondingGroup(List.of(dev, List.of())).rows().size());
         }
     }
 
@@ -165,7 +165,7 @@ final class StatusCommandTest {
             assertEquals(1, run(PATIENCE, "--address", address));
             assertTrue(
                     output.startsWith(
-                            "! " + address + " returned no status: it does not speak HTTP; " + Address.ADVICE),
+                            "! " + address + " returned no status: it does not speak HTTP; " + Address.NOT_FOUND_ADVICE),
                     output);
             server.join();
         }

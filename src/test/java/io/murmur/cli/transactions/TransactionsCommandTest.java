@@ -155,7 +155,7 @@ final class TransactionsCommandTest {
             server.join();
         }
         assertEquals(
-                "murmur: 127.0.0.1:" + port + " does not answer: it does not speak HTTP; " + Address.ADVICE,
+                "murmur: 127.0.0.1:" + port + " does not answer: it does not speak HTTP; " + Address.NOT_FOUND_ADVICE,
                 output.strip());
     }
 

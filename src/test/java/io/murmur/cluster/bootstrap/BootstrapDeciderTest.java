@@ -114,7 +114,7 @@ class BootstrapDeciderTest {
 
     private static BootstrapCommand blank(String asked, String name, long node, long round) {
         Introduction from = new Introduction(name, new NodeId(node), 7, 1);
-        return new BootstrapCommand.Answered(new BootstrapMessage.Answer(
+        return new BootstrapCommand.ReplyReceived(new BootstrapMessage.Answer(
                 asked, from, BootstrapHarness.terms("a", "b"), new BootstrapPhase.Blank(), round));
     }
 
@@ -210,7 +210,7 @@ class BootstrapDeciderTest {
 
     private static BootstrapCommand asked(String name, long node) {
         Introduction from = new Introduction(name, new NodeId(node), 7, 1);
-        return new BootstrapCommand.Asked(0, new BootstrapMessage.Request("a", from, 5, false, "b:1"));
+        return new BootstrapCommand.RequestReceived(0, new BootstrapMessage.Request("a", from, 5, false, "b:1"));
     }
 
     @Test

@@ -113,9 +113,9 @@ final class BootstrapHarness {
         switch (queued.message()) {
             case BootstrapMessage.Request question -> {
                 int asker = nodes.headMap(question.replyTo()).size();
-                tell(queued.to(), new BootstrapCommand.Asked(asker, question));
+                tell(queued.to(), new BootstrapCommand.RequestReceived(asker, question));
             }
-            case BootstrapMessage.Answer answer -> tell(queued.to(), new BootstrapCommand.Answered(answer));
+            case BootstrapMessage.Answer answer -> tell(queued.to(), new BootstrapCommand.ReplyReceived(answer));
         }
     }
 
@@ -141,7 +141,7 @@ final class BootstrapHarness {
         for (Output<BootstrapMessage.Answer> output : outputs) {
             switch (output) {
                 case Output.Send<BootstrapMessage.Answer>(var to, BootstrapMessage.Request question, _) ->
-                    messages.add(new QueuedMessage(name, node.terms.nameAt(to), question));
+                    messages.add(new QueuedMessage(name, node.terms.nameOfPlaceholder(to), question));
                 case Output.Answer<BootstrapMessage.Answer>(var place, var answer) ->
                     messages.add(
                             new QueuedMessage(name, List.copyOf(nodes.keySet()).get((int) place), answer));

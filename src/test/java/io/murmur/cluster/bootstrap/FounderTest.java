@@ -37,7 +37,7 @@ final class FounderTest {
     private static final ClusterTerms ALONE = new ClusterTerms(List.of("n1"), List.of(), 1, 4, "w=1");
     private static final Viewpoint VIEW = new Viewpoint(_ -> true, _ -> false, Map.of("n1", "one:1"), 0);
     private static final FormedCluster FIRST =
-            FormedCluster.first(new ClusterId(1, 1), ALONE, List.of(new FormedCluster.Member("n1", new NodeId(1))));
+            FormedCluster.firstEpoch(new ClusterId(1, 1), ALONE, List.of(new FormedCluster.Member("n1", new NodeId(1))));
     private static final FormedCluster GROWN =
             Orders.admit(FIRST, VIEW, new Orders.Applicant("n2", new NodeId(2), "two:1", true, false));
 
@@ -88,7 +88,7 @@ final class FounderTest {
             for (Message message : List.copyOf(published)) {
                 if (message instanceof CallBack(var address, var question)) {
                     assertEquals("two:1", address);
-                    tell(new BootstrapCommand.Answered(new BootstrapMessage.Answer(
+                    tell(new BootstrapCommand.ReplyReceived(new BootstrapMessage.Answer(
                             question.to(),
                             new Introduction("n2", new NodeId(2), 7, 8),
                             ALONE,
@@ -115,7 +115,7 @@ final class FounderTest {
     }
 
     private static FormedCluster withLostFounder(String heir) {
-        var map = FormedCluster.first(
+        var map = FormedCluster.firstEpoch(
                 GROWN.cluster(), ALONE, List.of(GROWN.members().getLast()));
         return new FormedCluster(
                 GROWN.cluster(),
@@ -156,9 +156,9 @@ final class FounderTest {
 
     @Test
     void founderDeclaredLostIsStillContactedAndGetsAdvice() {
-        assertNull(Founders.addressOfLost(GROWN));
+        assertNull(Founders.addressOfLostFounder(GROWN));
         for (String heir : List.of("n1", "")) {
-            assertEquals("one:1", Founders.addressOfLost(withLostFounder(heir)));
+            assertEquals("one:1", Founders.addressOfLostFounder(withLostFounder(heir)));
             Blank node = new Blank();
             node.isCalledBy(withLostFounder(heir));
             assertTrue(node.reasons().contains(heir.isEmpty() ? "was removed" : "has yet to admit"), node.reasons());
@@ -226,6 +226,6 @@ final class FounderTest {
         assertFalse(Founders.wouldFormAlone(ALONE, "n1", FIRST));
         assertFalse(Founders.wouldFormAlone(ALONE, "n2", GROWN));
         assertTrue(Founders.wouldFormAlone(ALONE, "n1", GROWN));
-        assertTrue(Founders.advice("n1", GROWN).endsWith("murmur.cluster.nodes = [\"n1=one:1\", \"n2=two:1\"]"));
+        assertTrue(Founders.configurationAdvice("n1", GROWN).endsWith("murmur.cluster.nodes = [\"n1=one:1\", \"n2=two:1\"]"));
     }
 }

@@ -20,40 +20,40 @@ class FeatureAgreementTest {
     void usesANewLevelOnlyWhenAllDataDirectoriesHaveIt() {
         FeatureAgreement upgraded = new FeatureAgreement(List.of(BEE, CAT), 9, false, 9);
         LevelAnnouncement old = new LevelAnnouncement(9, 9, false);
-        upgraded.supports(BEE, 1, new LevelSupported(10));
-        upgraded.told(BEE, 1, old);
-        upgraded.told(CAT, 1, old);
+        upgraded.onLevelSupported(BEE, 1, new LevelSupported(10));
+        upgraded.reported(BEE, 1, old);
+        upgraded.reported(CAT, 1, old);
         assertEquals(9, upgraded.supportedByAll(), "CAT runs the old release");
 
-        upgraded.told(BEE, 2, old);
-        upgraded.supports(CAT, 2, new LevelSupported(10));
-        upgraded.told(CAT, 2, old);
+        upgraded.reported(BEE, 2, old);
+        upgraded.onLevelSupported(CAT, 2, new LevelSupported(10));
+        upgraded.reported(CAT, 2, old);
         assertEquals(9, upgraded.supportedByAll(), "BEE was rolled back");
 
-        upgraded.told(BEE, 3, new LevelAnnouncement(10, 9, false));
+        upgraded.reported(BEE, 3, new LevelAnnouncement(10, 9, false));
         assertEquals(10, upgraded.supportedByAll());
-        assertEquals(old, upgraded.own());
-        upgraded.directoryRaised(10);
-        assertEquals(new LevelAnnouncement(10, 9, false), upgraded.own(), "CAT has not raised its directory");
-        upgraded.told(CAT, 2, new LevelAnnouncement(10, 9, false));
-        assertEquals(10, upgraded.common());
+        assertEquals(old, upgraded.announcement());
+        upgraded.onDirectoryRaised(10);
+        assertEquals(new LevelAnnouncement(10, 9, false), upgraded.announcement(), "CAT has not raised its directory");
+        upgraded.reported(CAT, 2, new LevelAnnouncement(10, 9, false));
+        assertEquals(10, upgraded.commonLevel());
     }
 
     @Test
     void aSingleNodeWaitsForItsOwnDataDirectory() {
         FeatureAgreement single = new FeatureAgreement(List.of(), 9, false, 9);
-        assertEquals(9, single.common());
-        single.directoryRaised(single.supportedByAll());
-        assertEquals(Feature.OWN_LEVEL, single.common());
+        assertEquals(9, single.commonLevel());
+        single.onDirectoryRaised(single.supportedByAll());
+        assertEquals(Feature.OWN_LEVEL, single.commonLevel());
     }
 
     @Test
     void enablesAFeatureWhenAllMembersSupportIt() {
-        agreement.told(BEE, 7, NEW);
+        agreement.reported(BEE, 7, NEW);
         assertFalse(agreement.has(Feature.LARGE_VALUES));
-        agreement.told(CAT, 8, NEW);
+        agreement.reported(CAT, 8, NEW);
         assertTrue(agreement.has(Feature.LARGE_VALUES));
-        assertEquals(new LevelAnnouncement(Feature.OWN_LEVEL, 1, false), agreement.own());
+        assertEquals(new LevelAnnouncement(Feature.OWN_LEVEL, 1, false), agreement.announcement());
     }
 
     @Test
@@ -63,17 +63,17 @@ class FeatureAgreementTest {
 
     @Test
     void aProcessWithoutALevelCountsAsTheFirstRelease() {
-        agreement.told(BEE, 7, NEW);
+        agreement.reported(BEE, 7, NEW);
         agreement.onHeartbeat(BEE, 9);
-        agreement.told(CAT, 8, NEW);
+        agreement.reported(CAT, 8, NEW);
         assertFalse(agreement.has(Feature.LARGE_VALUES), "BEE went back to the first release before all were new");
     }
 
     @Test
     void aHeartbeatWithoutALevelKeepsTheLevelOfTheProcess() {
-        agreement.told(BEE, 7, NEW);
+        agreement.reported(BEE, 7, NEW);
         agreement.onHeartbeat(BEE, 7);
-        agreement.told(CAT, 8, NEW);
+        agreement.reported(CAT, 8, NEW);
         assertTrue(agreement.has(Feature.LARGE_VALUES));
     }
 
@@ -86,53 +86,53 @@ class FeatureAgreementTest {
 
     @Test
     void learnsFromAPeerThatAFeatureIsEnabled() {
-        agreement.told(BEE, 7, new LevelAnnouncement(1, 1, false));
+        agreement.reported(BEE, 7, new LevelAnnouncement(1, 1, false));
         assertTrue(agreement.has(Feature.LARGE_VALUES), "CAT was a part of it, or BEE would not say so");
     }
 
     @Test
     void switchesDatabasesOnOnlyWhenAllMembersSupportThem() {
-        agreement.told(BEE, 7, new LevelAnnouncement(2, 0, false));
-        agreement.told(CAT, 8, NEW);
+        agreement.reported(BEE, 7, new LevelAnnouncement(2, 0, false));
+        agreement.reported(CAT, 8, NEW);
         assertFalse(agreement.switchDatabasesOn());
-        agreement.told(CAT, 9, new LevelAnnouncement(2, 0, false));
+        agreement.reported(CAT, 9, new LevelAnnouncement(2, 0, false));
         assertFalse(agreement.hasDatabases(), "nobody has switched them on");
         assertTrue(agreement.switchDatabasesOn());
-        assertEquals(new LevelAnnouncement(Feature.OWN_LEVEL, 2, true), agreement.own());
+        assertEquals(new LevelAnnouncement(Feature.OWN_LEVEL, 2, true), agreement.announcement());
     }
 
     @Test
     void learnsFromAPeerThatDatabasesAreSwitchedOn() {
-        agreement.told(BEE, 7, new LevelAnnouncement(2, 2, true));
+        agreement.reported(BEE, 7, new LevelAnnouncement(2, 2, true));
         assertTrue(agreement.hasDatabases());
         assertTrue(new FeatureAgreement(List.of(BEE, CAT), 2, true, Feature.OWN_LEVEL).hasDatabases());
     }
 
     @Test
     void ignoresNonMembers() {
-        agreement.told(new NodeId(9), 7, new LevelAnnouncement(1, 1, false));
+        agreement.reported(new NodeId(9), 7, new LevelAnnouncement(1, 1, false));
         assertFalse(agreement.has(Feature.LARGE_VALUES));
     }
 
     @Test
     void admitsOnlyNodesThatHaveTheFeaturesInUse() {
         NodeId applicant = new NodeId(9);
-        agreement.told(BEE, 7, new LevelAnnouncement(3, 3, false));
+        agreement.reported(BEE, 7, new LevelAnnouncement(3, 3, false));
         assertTrue(agreement.admits(applicant), "a released node does not report its level");
-        agreement.told(BEE, 8, new LevelAnnouncement(6, 6, false));
+        agreement.reported(BEE, 8, new LevelAnnouncement(6, 6, false));
         assertFalse(agreement.admits(applicant));
-        agreement.applied(applicant, new LevelAnnouncement(5, 0, false));
+        agreement.onJoinRequest(applicant, new LevelAnnouncement(5, 0, false));
         assertFalse(agreement.admits(applicant));
-        agreement.applied(applicant, LevelAnnouncement.OF_APPLICANT);
+        agreement.onJoinRequest(applicant, LevelAnnouncement.OF_APPLICANT);
         assertTrue(agreement.admits(applicant));
     }
 
     @Test
     void detectsDowngradedMember() {
-        agreement.told(CAT, 7, new LevelAnnouncement(3, 3, false));
+        agreement.reported(CAT, 7, new LevelAnnouncement(3, 3, false));
         assertFalse(agreement.isOutdated(CAT), "a rolling upgrade");
-        agreement.told(CAT, 8, new LevelAnnouncement(6, 6, false));
-        agreement.told(CAT, 9, new LevelAnnouncement(3, 6, false));
+        agreement.reported(CAT, 8, new LevelAnnouncement(6, 6, false));
+        agreement.reported(CAT, 9, new LevelAnnouncement(3, 6, false));
         assertTrue(agreement.isOutdated(CAT));
         agreement.onHeartbeat(CAT, 10);
         assertFalse(agreement.isOutdated(CAT), "another process");

@@ -97,7 +97,7 @@ class GossipMachineTest {
     }
 
     private static Report known(GossipMachine machine, NodeId origin) {
-        DatedReport known = machine.table().of(origin);
+        DatedReport known = machine.table().find(origin);
         assertNotNull(known, origin + " is unknown");
         return known.report();
     }
@@ -137,7 +137,7 @@ class GossipMachineTest {
         tell(machine, PEER, delta(report(PEER, 3), report(THIRD, 4)));
         Summary news = (Summary) tick(machine, Reports.waiting(0)).getFirst().message();
         assertEquals(machine.table().hash(), news.hash());
-        assertEquals(List.of(SELF, THIRD, PEER), origins(news.fresh()), "what was learnt last comes first");
+        assertEquals(List.of(SELF, THIRD, PEER), origins(news.recentReports()), "what was learnt last comes first");
         for (int round = 0; round < QUIET; round++) {
             tick(machine, Reports.waiting(0));
         }
@@ -152,8 +152,8 @@ class GossipMachineTest {
             tell(machine, PEER, delta(report(new NodeId(node), 1)));
         }
         Summary news = (Summary) tick(machine, Reports.waiting(0)).getFirst().message();
-        assertEquals(SELF, origins(news.fresh()).getFirst());
-        assertTrue(news.fresh().size() < 12);
+        assertEquals(SELF, origins(news.recentReports()).getFirst());
+        assertTrue(news.recentReports().size() < 12);
     }
 
     @Test
@@ -164,7 +164,7 @@ class GossipMachineTest {
         assertEquals(5, answer.correlation());
         assertEquals(32, answer.buckets().count());
         assertEquals(3, known(machine, PEER).version().number());
-        assertEquals(List.of(SELF), origins(answer.fresh()), "the other knows what it said");
+        assertEquals(List.of(SELF), origins(answer.recentReports()), "the other knows what it said");
     }
 
     @Test
@@ -258,7 +258,7 @@ class GossipMachineTest {
         GossipMachine machine = machine(5);
         tell(machine, PEER, delta(report(THIRD, 4), report(PEER, 4)));
         machine.on(new GossipInput.MembersChanged(members(2)), new Now(nanos, 0), out);
-        assertNull(machine.table().of(THIRD));
+        assertNull(machine.table().find(THIRD));
         tell(machine, PEER, delta(report(THIRD, 5)));
         assertEquals(1, machine.table().size());
         assertEquals(PEER, tick(machine, Reports.waiting(0)).getFirst().to());
@@ -281,7 +281,7 @@ class GossipMachineTest {
     void itsFirstReportSupersedesThoseOfEarlierProcesses() {
         GossipMachine machine = machine(5);
         tell(machine, PEER, delta(report(SELF, new Version(4, 1, 900))));
-        assertNull(machine.table().of(SELF));
+        assertNull(machine.table().find(SELF));
         tick(machine, Reports.waiting(0));
         assertEquals(new Version(5, BOOT, 1), known(machine, SELF).version());
     }
@@ -330,7 +330,7 @@ class GossipMachineTest {
         GossipMachine machine = machine(3, new GossipSettings(1, 4_096, 64, 0, Safeguards.ALL));
         tick(machine, Reports.waiting(2));
         tick(machine, Reports.waiting(0));
-        assertEquals(0, known(machine, SELF).condition().waiting());
+        assertEquals(0, known(machine, SELF).condition().operationsInFlight());
     }
 
     @Test

@@ -32,7 +32,7 @@ class GossipTableTest {
     private static GossipTable table(Random random) {
         GossipTable table = GossipTable.empty(ORIGINS);
         for (int i = random.nextInt(12); i > 0; i--) {
-            table = table.with(known(random));
+            table = table.withIfNewer(known(random));
         }
         return table;
     }
@@ -69,7 +69,7 @@ class GossipTableTest {
             Collections.shuffle(all, random);
             GossipTable table = GossipTable.empty(ORIGINS);
             for (DatedReport known : all) {
-                table = table.with(known);
+                table = table.withIfNewer(known);
             }
             TreeMap<NodeId, Version> found = new TreeMap<>();
             table.all()
@@ -123,8 +123,8 @@ class GossipTableTest {
         NodeId stays = table.all().getFirst().origin();
         NodeId leaves = table.all().getLast().origin();
         assertNotEquals(stays, leaves);
-        GossipTable kept = table.keeping(new Members(List.of(stays)));
-        assertNull(kept.of(leaves));
+        GossipTable kept = table.retainOnly(new Members(List.of(stays)));
+        assertNull(kept.find(leaves));
         assertEquals(List.of(table.all().getFirst()), kept.all());
     }
 
@@ -134,8 +134,8 @@ class GossipTableTest {
         NodeId origin = new NodeId(1);
         DatedReport younger = new DatedReport(Reports.of(origin, version), 9_000_000);
         DatedReport older = new DatedReport(Reports.of(origin, version), 4_000_000);
-        GossipTable table = GossipTable.empty(3).with(younger).with(older).with(younger);
-        assertEquals(older, table.of(origin));
+        GossipTable table = GossipTable.empty(3).withIfNewer(younger).withIfNewer(older).withIfNewer(younger);
+        assertEquals(older, table.find(origin));
         assertEquals(6, older.ageMillis(10_000_000));
         assertEquals(0, older.ageMillis(0), "a clock cannot make it younger than new");
     }
@@ -144,10 +144,10 @@ class GossipTableTest {
     void isImmutable() {
         Version first = Version.ofBoot(5).next();
         NodeId origin = new NodeId(1);
-        GossipTable before = GossipTable.empty(3).with(new DatedReport(Reports.of(origin, first), 0));
-        GossipTable after = before.with(new DatedReport(Reports.of(origin, first.next()), 0));
-        DatedReport kept = before.of(origin);
-        DatedReport newer = after.of(origin);
+        GossipTable before = GossipTable.empty(3).withIfNewer(new DatedReport(Reports.of(origin, first), 0));
+        GossipTable after = before.withIfNewer(new DatedReport(Reports.of(origin, first.next()), 0));
+        DatedReport kept = before.find(origin);
+        DatedReport newer = after.find(origin);
         assertNotNull(kept);
         assertNotNull(newer);
         assertEquals(first, kept.report().version());

@@ -25,13 +25,13 @@ class ClockGuardTest {
     private static boolean isAhead(long... aheadMillis) {
         Member a = Member.started("a", aheadMillis.length + 1);
         hearFor(a, 1_000, aheadMillis);
-        return a.view().clock().isOff() && a.view().clock().leadMillis() > 0;
+        return a.view().clock().isSkewed() && a.view().clock().leadMillis() > 0;
     }
 
     private static boolean isBehind(long... aheadMillis) {
         Member a = Member.started("a", aheadMillis.length + 1);
         hearFor(a, 1_000, aheadMillis);
-        return a.view().clock().isOff() && a.view().clock().leadMillis() < 0;
+        return a.view().clock().isSkewed() && a.view().clock().leadMillis() < 0;
     }
 
     @Test
@@ -97,7 +97,7 @@ class ClockGuardTest {
         for (int i = 0; i < 40; i++) {
             long delay = i % 4 == 0 ? 20 : 3_000;
             hearFor(a, 250, -delay, -delay);
-            assertFalse(a.view().clock().isOff(), "heartbeat " + i);
+            assertFalse(a.view().clock().isSkewed(), "heartbeat " + i);
         }
     }
 
@@ -107,11 +107,11 @@ class ClockGuardTest {
         hearFor(a, 1_000, 0, 0);
         a.jumpWallClock(60_000);
         a.pass(50);
-        assertTrue(a.view().clock().isOff());
+        assertTrue(a.view().clock().isSkewed());
         assertEquals(60_000, a.view().clock().leadMillis());
         a.jumpWallClock(-60_000);
         a.pass(50);
-        assertFalse(a.view().clock().isOff());
+        assertFalse(a.view().clock().isSkewed());
     }
 
     @Test
@@ -119,16 +119,16 @@ class ClockGuardTest {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, 0, 0);
         hearFor(a, 2_250, -60_000, -60_000);
-        assertTrue(a.view().clock().isOff());
+        assertTrue(a.view().clock().isSkewed());
     }
 
     @Test
     void detectsImmediatelyThatOtherClocksWereSetForward() {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, -60_000, -60_000);
-        assertTrue(a.view().clock().isOff());
+        assertTrue(a.view().clock().isSkewed());
         hearFor(a, 250, 0, 0);
-        assertFalse(a.view().clock().isOff());
+        assertFalse(a.view().clock().isSkewed());
     }
 
     @Test
@@ -136,7 +136,7 @@ class ClockGuardTest {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, -60_000, -60_000);
         a.pass(4_000);
-        assertFalse(a.view().clock().isOff());
+        assertFalse(a.view().clock().isSkewed());
         assertEquals(0, a.view().clock().leadMillis());
     }
 
@@ -150,7 +150,7 @@ class ClockGuardTest {
             a.hear(Member.heartbeat("c", 21), -60_000);
             a.pass(250);
         }
-        assertTrue(a.view().clock().isOff());
+        assertTrue(a.view().clock().isSkewed());
     }
 
     /// Heartbeats that a network partition held back are old. They do not show that other clocks are behind.
@@ -162,12 +162,12 @@ class ClockGuardTest {
         for (long age = 60_000; age > 0; age -= 250) {
             a.hear(Member.heartbeat("b", 20), -age);
             a.hear(Member.heartbeat("c", 20), -age);
-            assertFalse(a.view().clock().isOff(), "heartbeats of " + age + " ms ago");
+            assertFalse(a.view().clock().isSkewed(), "heartbeats of " + age + " ms ago");
         }
         a.pass(250);
-        assertFalse(a.view().clock().isOff());
+        assertFalse(a.view().clock().isSkewed());
         hearFor(a, 2_000, 0, 0);
-        assertFalse(a.view().clock().isOff());
+        assertFalse(a.view().clock().isSkewed());
     }
 
     /// Heartbeats that waited while this node was paused are old. They do not show that other clocks are
@@ -181,19 +181,19 @@ class ClockGuardTest {
             a.hear(Member.heartbeat("b", 20), -age);
             a.hear(Member.heartbeat("c", 20), -age);
             a.tell(new MembershipInput.Ticked(Member.DATA_DIRECTORY, false));
-            assertFalse(a.view().clock().isOff(), "heartbeats of " + age + " ms ago");
+            assertFalse(a.view().clock().isSkewed(), "heartbeats of " + age + " ms ago");
         }
         hearFor(a, 1_000, 0, 0);
-        assertFalse(a.view().clock().isOff());
+        assertFalse(a.view().clock().isSkewed());
     }
 
     @Test
     void detectsSmallDriftBeyondThreshold() {
         Member a = Member.started("a", 3);
         hearFor(a, 1_000, -480, -480);
-        assertFalse(a.view().clock().isOff());
+        assertFalse(a.view().clock().isSkewed());
         hearFor(a, 3_000, -520, -520);
-        assertTrue(a.view().clock().isOff());
+        assertTrue(a.view().clock().isSkewed());
         assertEquals(520, a.view().clock().leadMillis());
     }
 

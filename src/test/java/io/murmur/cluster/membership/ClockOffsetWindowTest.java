@@ -26,15 +26,15 @@ class ClockOffsetWindowTest {
 
     @Test
     void keepsTheSmallestLead() {
-        window.sample(WALL - 300, at(0));
-        window.sample(WALL + 100 - 20, at(100));
-        window.sample(WALL + 200 - 500, at(200));
+        window.addSample(WALL - 300, at(0));
+        window.addSample(WALL + 100 - 20, at(100));
+        window.addSample(WALL + 200 - 500, at(200));
         assertEquals(20, window.leadMillis(at(300)));
     }
 
     @Test
     void keepsASampleForOneToTwoSeconds() {
-        window.sample(WALL, at(0));
+        window.addSample(WALL, at(0));
         assertTrue(window.isKnown(at(1_000)));
         assertTrue(window.isKnown(at(1_999)));
         assertFalse(window.isKnown(at(3_000)));
@@ -43,32 +43,32 @@ class ClockOffsetWindowTest {
     /// After a network partition, the first messages may have been delayed for the whole duration of the partition.
     @Test
     void ignoresTheFirstSamplesAfterASilence() {
-        window.sample(WALL, at(0));
+        window.addSample(WALL, at(0));
         assertFalse(window.isKnown(at(999)));
-        window.sample(WALL, at(60_000));
-        window.sample(WALL + 250, at(60_001));
+        window.addSample(WALL, at(60_000));
+        window.addSample(WALL + 250, at(60_001));
         assertFalse(window.isKnown(at(60_500)));
-        window.sample(WALL + 60_700, at(60_700));
+        window.addSample(WALL + 60_700, at(60_700));
         assertTrue(window.isKnown(at(61_000)));
         assertEquals(0, window.leadMillis(at(61_000)));
     }
 
     @Test
     void forgetsSamplesDuringALongPause() {
-        window.sample(WALL, at(0));
+        window.addSample(WALL, at(0));
         assertFalse(window.isKnown(at(60_000)));
     }
 
     @Test
     void forgetsSamplesWhenCleared() {
-        window.sample(WALL, at(0));
+        window.addSample(WALL, at(0));
         window.clear();
         assertFalse(window.isKnown(at(1_500)));
     }
 
     @Test
     void showsAJumpOfTheOwnClockAtOnce() {
-        window.sample(WALL, at(0));
+        window.addSample(WALL, at(0));
         assertEquals(7_000, window.leadMillis(new Now(at(10).nanos(), WALL + 7_010)));
         assertEquals(-7_000, window.leadMillis(new Now(at(10).nanos(), WALL - 6_990)));
     }

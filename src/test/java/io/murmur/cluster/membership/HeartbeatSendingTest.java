@@ -42,7 +42,7 @@ class HeartbeatSendingTest {
                 1,
                 Member.serversOf("a"),
                 new OwnProgress(DataDirectoryStarts.NONE, 0, false),
-                new Contact(true, false, Contact.NOBODY, PeerProgress.NOTHING));
+                new Contact(true, false, Contact.NO_BOOT, PeerProgress.NOTHING));
         assertEquals(
                 List.of(new Member.Sent(Member.idOf("b"), first), new Member.Sent(Member.idOf("c"), first)), a.sent());
     }
@@ -56,7 +56,7 @@ class HeartbeatSendingTest {
         MemberView self = new MemberView(Member.idOf("a"), "a", a.self(), true, Member.serversOf("a"), false, false);
         assertEquals(
                 new MembershipView(
-                        1, List.of(self, b), new MembershipView.Clock(false, 0), TimeOfDay.own(a.now()), false),
+                        1, List.of(self, b), new MembershipView.Clock(false, 0), TimeOfDay.ofLocalClock(a.now()), false),
                 a.view());
         assertNull(a.view().member(new NodeId(9)));
     }
@@ -93,7 +93,7 @@ class HeartbeatSendingTest {
         Member a = Member.started("a", 3);
         a.hear(Member.heartbeat("b", 20));
         a.forget();
-        a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(true, false, Contact.NOBODY, PeerProgress.NOTHING)));
+        a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(true, false, Contact.NO_BOOT, PeerProgress.NOTHING)));
         assertEquals(List.of(Member.idOf("b")), receivers(a));
     }
 
@@ -101,7 +101,7 @@ class HeartbeatSendingTest {
     void requestsReplyOnlyUntilPeerIsKnown() {
         Member a = Member.started("a", 2);
         a.pass(250);
-        assertTrue(lastSentTo(a, "b").contact().answer());
+        assertTrue(lastSentTo(a, "b").contact().wantsReply());
         a.hear(Member.heartbeat("b", 20));
         assertEquals(
                 new Contact(false, false, 20, new PeerProgress(7, 20, 0)),
@@ -113,9 +113,9 @@ class HeartbeatSendingTest {
         Member a = Member.started("a", 2);
         a.hear(Member.heartbeat("b", 20));
         a.pass(1_500);
-        assertEquals(20, lastSentTo(a, "b").contact().hears());
+        assertEquals(20, lastSentTo(a, "b").contact().heardBoot());
         a.pass(300);
-        assertEquals(Contact.NOBODY, lastSentTo(a, "b").contact().hears());
+        assertEquals(Contact.NO_BOOT, lastSentTo(a, "b").contact().heardBoot());
     }
 
     @Test

@@ -98,7 +98,7 @@ class IdentityTest {
 
         assertEquals(again, a.viewOf("b").peer());
         assertTrue(a.sees("b"));
-        assertEquals(21, a.sent().getFirst().heartbeat().contact().hears());
+        assertEquals(21, a.sent().getFirst().heartbeat().contact().heardBoot());
         assertEquals(List.of(), refusals(a));
     }
 

@@ -52,7 +52,7 @@ final class Member {
         List<FormedCluster.Member> table = names.stream()
                 .map(each -> new FormedCluster.Member(each, idOf(each)))
                 .toList();
-        formed = FormedCluster.first(CLUSTER, new ClusterTerms(names, List.of(), 1, 4, ""), table);
+        formed = FormedCluster.firstEpoch(CLUSTER, new ClusterTerms(names, List.of(), 1, 4, ""), table);
         self = new Introduction(name, idOf(name), 7, BOOT);
         machine = new MembershipMachine(
                 self, formed, serversOf(name), PeerProgressTable.NONE, MembershipLimits.DEFAULT, safeguards);

@@ -45,7 +45,7 @@ class OldCopyRestoredTest {
     private static DataDirectoryStarts starts(long... bootsAndChains) {
         DataDirectoryStarts starts = DataDirectoryStarts.NONE;
         for (int i = 0; i < bootsAndChains.length; i += 2) {
-            starts = starts.with(new DataDirectoryStarts.Start(bootsAndChains[i], bootsAndChains[i + 1]));
+            starts = starts.append(new DataDirectoryStarts.Start(bootsAndChains[i], bootsAndChains[i + 1]));
         }
         return starts;
     }
@@ -54,7 +54,7 @@ class OldCopyRestoredTest {
         member.pass(250);
         return member.sent().stream()
                 .filter(sent -> sent.to().equals(Member.idOf("b")))
-                .map(sent -> sent.heartbeat().contact().remembers())
+                .map(sent -> sent.heartbeat().contact().rememberedProgress())
                 .toList()
                 .getLast();
     }
@@ -115,8 +115,8 @@ class OldCopyRestoredTest {
         assertEquals(List.of(), a.notices(PeerProgressTable.class));
         a.pass(200);
         PeerProgressTable kept = a.notices(PeerProgressTable.class).getFirst();
-        assertEquals(new PeerProgress(INCARNATION, 20, 500), kept.of(Member.idOf("b")));
-        assertEquals(PeerProgress.NOTHING, kept.of(Member.idOf("c")));
+        assertEquals(new PeerProgress(INCARNATION, 20, 500), kept.progressOf(Member.idOf("b")));
+        assertEquals(PeerProgress.NOTHING, kept.progressOf(Member.idOf("c")));
         assertEquals(kept, PeerProgressTable.decode(kept.encode()));
         a.pass(10_000);
         assertEquals(List.of(), a.notices(PeerProgressTable.class), "nothing new");
@@ -138,6 +138,6 @@ class OldCopyRestoredTest {
     void neverServesReadsFromDataDirectoryThatLostData() {
         Member a = new Member("a", 1);
         a.tell(new MembershipInput.Started(new OwnProgress(DataDirectoryStarts.NONE, 0, false)));
-        assertFalse(a.viewOf("a").answers());
+        assertFalse(a.viewOf("a").isServing());
     }
 }

@@ -64,7 +64,7 @@ class RefusedMemberAdviceTest {
     private static Heartbeat onDisk(long incarnation, long boot, long synced, DataDirectoryStarts.Start... starts) {
         DataDirectoryStarts all = DataDirectoryStarts.NONE;
         for (DataDirectoryStarts.Start start : starts) {
-            all = all.with(start);
+            all = all.append(start);
         }
         Introduction peer = new Introduction("b", Member.idOf("b"), incarnation, boot);
         return new Heartbeat(Member.CLUSTER, peer, 1, Member.serversOf("b"), new OwnProgress(all, synced, true), HEARS);

@@ -16,7 +16,7 @@ class StartConfirmationTest {
     private static final long UNREACHABLE_MILLIS = MembershipLimits.DEFAULT.unreachableMillis();
 
     private static boolean answers(Member member) {
-        return member.viewOf("a").answers();
+        return member.viewOf("a").isServing();
     }
 
     @Test
@@ -31,7 +31,7 @@ class StartConfirmationTest {
         a.hear(Member.heartbeat("c", 30));
         assertTrue(answers(a));
         assertTrue(a.sent().stream()
-                .allMatch(sent -> sent.heartbeat().dataDirectory().answers()));
+                .allMatch(sent -> sent.heartbeat().dataDirectory().isServing()));
     }
 
     @Test
@@ -107,10 +107,10 @@ class StartConfirmationTest {
     @Test
     void confirmationRuleMatchesTruthTable() {
         StartConfirmation rule = new StartConfirmation(Safeguards.ALL);
-        assertTrue(rule.isGiven(true, true, false, false));
-        assertFalse(rule.isGiven(false, true, false, true));
-        assertTrue(rule.isGiven(false, true, true, false));
-        assertFalse(rule.isGiven(false, false, true, false));
-        assertTrue(rule.isGiven(false, false, true, true));
+        assertTrue(rule.isConfirmed(true, true, false, false));
+        assertFalse(rule.isConfirmed(false, true, false, true));
+        assertTrue(rule.isConfirmed(false, true, true, false));
+        assertFalse(rule.isConfirmed(false, false, true, false));
+        assertTrue(rule.isConfirmed(false, false, true, true));
     }
 }

@@ -118,7 +118,7 @@ class TransportRuleTest {
     /// The heartbeat may have been sent to this node's previous process and delayed until now.
     @Test
     void mayNotFormClusterBasedOnHeartbeatToAnotherProcess() {
-        for (long hears : new long[] {Contact.NOBODY, Member.BOOT - 1}) {
+        for (long hears : new long[] {Contact.NO_BOOT, Member.BOOT - 1}) {
             Member a = Member.started("a", 2);
             a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(true, false, hears, PeerProgress.NOTHING)));
             assertEquals(List.of(), noticesOf(a));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class NamespacesTest {
 
     private static Key in(int database, String name) {
-        return Key.in(database, name.getBytes(StandardCharsets.UTF_8));
+        return Key.inDatabase(database, name.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test

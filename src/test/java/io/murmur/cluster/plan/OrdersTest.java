@@ -46,7 +46,7 @@ final class OrdersTest {
     void admitsANodeThatWaitsUntilAPlanGivesItItsShare() {
         cluster.admit("n5");
         assertEquals(State.WAITING, cluster.member("n5").state());
-        assertFalse(Steps.isDue(cluster.formed()));
+        assertFalse(Steps.hasWork(cluster.formed()));
 
         cluster.carryOut(change(Kind.JOIN, "n5"));
         assertEquals(State.ACTIVE, cluster.member("n5").state());
@@ -206,7 +206,7 @@ final class OrdersTest {
                 other.down.add("n1");
             }
             other.carryOut(change(kind, "n1"));
-            assertFalse(Steps.isDue(other.formed()), kind.word());
+            assertFalse(Steps.hasWork(other.formed()), kind.lowercaseName());
             assertEquals(other.formed().nodes(), other.map().nodes());
         }
     }
@@ -281,7 +281,7 @@ final class OrdersTest {
                 "[zone n1 east, weight n1 70]",
                 cluster.formed().planning().draft().toString());
         assertEquals(Member.DEFAULT_WEIGHT, cluster.member("n1").weight());
-        assertFalse(Steps.isDue(cluster.formed()));
+        assertFalse(Steps.hasWork(cluster.formed()));
         assertRefused(
                 "at most 256 changes",
                 IntStream.range(0, 255)
@@ -346,7 +346,7 @@ final class OrdersTest {
     void replacesAStewardWhoseSeatIsVacant() {
         NodeId vacant = cluster.member("n1").node();
         cluster.order((last, view) ->
-                Orders.renew(last, new Viewpoint(view.isReachable(), vacant::equals, view.addresses(), 0)));
+                Orders.renewStewards(last, new Viewpoint(view.isReachable(), vacant::equals, view.addresses(), 0)));
         assertEquals(
                 cluster.formed().nodes().subList(1, 4),
                 cluster.formed().stewards().nodes());

@@ -36,7 +36,7 @@ public final class PlannedCluster {
     final Set<String> down = new TreeSet<>();
 
     /// The result of a search for existing keys of a new namespace.
-    Steps.Prefix prefix = Steps.Prefix.FREE;
+    Steps.KeySearchResult prefix = Steps.KeySearchResult.FREE;
 
     private final Map<String, String> addresses = new TreeMap<>();
     private final List<FormedCluster> epochs = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class PlannedCluster {
             addresses.put("n" + i, addressOf("n" + i));
         }
         var terms = new ClusterTerms(List.copyOf(addresses.keySet()), List.of(), replicas, partitions, SETTINGS);
-        epochs.add(FormedCluster.first(new ClusterId(0, 0x77), terms, members));
+        epochs.add(FormedCluster.firstEpoch(new ClusterId(0, 0x77), terms, members));
     }
 
     /// Returns the epochs of a short history that uses every part of the epoch format.
@@ -168,13 +168,13 @@ public final class PlannedCluster {
         NodeId node = member(name).node();
         return step(
                 name,
-                new Steps.Facts(
+                new Steps.NodeProgress(
                         new Moves.Done(all, all),
                         formed().epoch(),
-                        Steps.searches(formed(), node) ? prefix : Steps.Prefix.UNKNOWN));
+                        Steps.mustSearchForKeys(formed(), node) ? prefix : Steps.KeySearchResult.UNKNOWN));
     }
 
-    boolean step(String name, Steps.Facts facts) {
+    boolean step(String name, Steps.NodeProgress facts) {
         FormedCluster next = Steps.next(formed(), viewpoint(), member(name).node(), facts);
         if (next != null) {
             decide(next);
@@ -216,8 +216,8 @@ public final class PlannedCluster {
         Supplier<String> both = () -> before + " became " + after;
         Set<NodeId> nodes = new TreeSet<>(after.nodes());
         boolean isSameList = nodes.equals(new TreeSet<>(before.nodes()));
-        assertTrue(isSameList || (before.isIn(Move.Stage.JOINT) && nodes.equals(new TreeSet<>(before.after()))), both);
-        assertTrue(!after.isIn(Move.Stage.JOINT) || before.catchingUp() != null, both);
+        assertTrue(isSameList || (before.isInStage(Move.Stage.JOINT) && nodes.equals(new TreeSet<>(before.nodesAfterMove()))), both);
+        assertTrue(!after.isInStage(Move.Stage.JOINT) || before.nodeToCatchUp() != null, both);
         assertTrue(
                 after.epoch() == epoch
                         || (after.epoch() == before.epoch()

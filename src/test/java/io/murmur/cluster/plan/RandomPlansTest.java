@@ -104,7 +104,7 @@ final class RandomPlansTest {
                 cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, false));
             }
             cluster.settle();
-            assertFalse(Steps.isDue(cluster.formed()), () -> "nobody goes on with " + cluster.formed());
+            assertFalse(Steps.hasWork(cluster.formed()), () -> "nobody goes on with " + cluster.formed());
             cluster.map()
                     .replicaSets()
                     .forEach(set -> assertEquals(

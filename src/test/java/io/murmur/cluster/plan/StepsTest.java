@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class StepsTest {
 
     private static final Moves.Done NOTHING = new Moves.Done(Map.of(), Map.of());
-    private static final Steps.Facts IDLE = new Steps.Facts(NOTHING, 0, Steps.Prefix.UNKNOWN);
+    private static final Steps.NodeProgress IDLE = new Steps.NodeProgress(NOTHING, 0, Steps.KeySearchResult.UNKNOWN);
 
     private final PlannedCluster cluster = new PlannedCluster(4, 3, 64);
 
@@ -44,19 +44,19 @@ final class StepsTest {
     void waitsUntilNodeHasCaughtUpInAllIncomingPartitions() {
         cluster.admit(cluster.applicant("n5", true));
         NodeId joining = cluster.member("n5").node();
-        assertFalse(Steps.awaitsMore(cluster.formed(), joining, NOTHING), "nothing moves yet");
+        assertFalse(Steps.shouldDelayProposal(cluster.formed(), joining, NOTHING), "nothing moves yet");
 
         cluster.step("n5", IDLE);
         Map<Integer, Long> caughtUp = new TreeMap<>();
         Moves.Done done = new Moves.Done(caughtUp, Map.of());
         for (int partition = 0; partition < 64; partition++) {
-            if (joining.equals(cluster.map().replicaSets().get(partition).catchingUp())) {
-                assertTrue(Steps.awaitsMore(cluster.formed(), joining, done));
+            if (joining.equals(cluster.map().replicaSets().get(partition).nodeToCatchUp())) {
+                assertTrue(Steps.shouldDelayProposal(cluster.formed(), joining, done));
                 caughtUp.put(partition, cluster.map().epochOf(partition));
             }
         }
-        assertFalse(Steps.awaitsMore(cluster.formed(), joining, done));
-        assertTrue(Steps.awaitsMore(cluster.formed(), cluster.member("n1").node(), NOTHING), "more will leave it");
+        assertFalse(Steps.shouldDelayProposal(cluster.formed(), joining, done));
+        assertTrue(Steps.shouldDelayProposal(cluster.formed(), cluster.member("n1").node(), NOTHING), "more will leave it");
     }
 
     @Test
@@ -66,7 +66,7 @@ final class StepsTest {
         cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, true));
         cluster.settle();
         assertEquals(Moves.CONCURRENT_MAX, cluster.held("n5"));
-        assertEquals(plan().moves() - Moves.CONCURRENT_MAX, Moves.left(cluster.map(), plan().target()));
+        assertEquals(plan().moves() - Moves.CONCURRENT_MAX, Moves.remainingMoves(cluster.map(), plan().target()));
 
         cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, false));
         cluster.settle();
@@ -78,17 +78,17 @@ final class StepsTest {
         cluster.commit(new Change(Kind.LEAVE, "n1", ""));
         NodeId leaving = cluster.member("n1").node();
         assertFalse(
-                cluster.step("n1", new Steps.Facts(NOTHING, cluster.formed().epoch(), Steps.Prefix.UNKNOWN)),
+                cluster.step("n1", new Steps.NodeProgress(NOTHING, cluster.formed().epoch(), Steps.KeySearchResult.UNKNOWN)),
                 "it has replicas");
         while (cluster.map().involves(leaving)) {
             Stream.of("n2", "n3", "n4", "n1").forEach(cluster::step);
         }
         long epoch = cluster.formed().epoch();
         assertFalse(cluster.step("n2"), "nobody else takes it out");
-        assertFalse(cluster.step("n1", new Steps.Facts(NOTHING, epoch - 1, Steps.Prefix.UNKNOWN)));
-        assertTrue(cluster.step("n1", new Steps.Facts(NOTHING, epoch, Steps.Prefix.UNKNOWN)));
+        assertFalse(cluster.step("n1", new Steps.NodeProgress(NOTHING, epoch - 1, Steps.KeySearchResult.UNKNOWN)));
+        assertTrue(cluster.step("n1", new Steps.NodeProgress(NOTHING, epoch, Steps.KeySearchResult.UNKNOWN)));
         assertNull(cluster.formed().member("n1"));
-        assertFalse(Steps.isDue(cluster.formed()));
+        assertFalse(Steps.hasWork(cluster.formed()));
     }
 
     @Test
@@ -98,15 +98,15 @@ final class StepsTest {
         cluster.settle();
         assertEquals(List.of(cluster.member("n4").node()), plan().awaited());
         assertEquals("r", cluster.formed().reservedNamespace());
-        assertFalse(Steps.searches(cluster.formed(), cluster.member("n1").node()));
+        assertFalse(Steps.mustSearchForKeys(cluster.formed(), cluster.member("n1").node()));
 
         cluster.down.clear();
         assertFalse(cluster.step("n4", IDLE));
-        cluster.prefix = Steps.Prefix.UNKNOWN;
+        cluster.prefix = Steps.KeySearchResult.UNKNOWN;
         cluster.settle();
         assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings(), "the search has not ended");
 
-        cluster.prefix = Steps.Prefix.FREE;
+        cluster.prefix = Steps.KeySearchResult.FREE;
         cluster.settle();
         assertEquals(
                 List.of("default", "r"),
@@ -124,13 +124,13 @@ final class StepsTest {
         IntStream.range(0, cluster.map().partitions().count())
                 .forEach(partition -> all.put(partition, cluster.map().epochOf(partition)));
         var done = new Moves.Done(all, all);
-        assertFalse(cluster.step("n1", new Steps.Facts(done, before, Steps.Prefix.UNKNOWN)));
-        assertTrue(cluster.step("n1", new Steps.Facts(done, cluster.formed().epoch(), Steps.Prefix.UNKNOWN)));
+        assertFalse(cluster.step("n1", new Steps.NodeProgress(done, before, Steps.KeySearchResult.UNKNOWN)));
+        assertTrue(cluster.step("n1", new Steps.NodeProgress(done, cluster.formed().epoch(), Steps.KeySearchResult.UNKNOWN)));
     }
 
     @Test
     void addsNoNamespaceThatWouldHideKeys() {
-        cluster.prefix = Steps.Prefix.USED;
+        cluster.prefix = Steps.KeySearchResult.USED;
         cluster.carryOut(cluster.namespace("r"));
         assertEquals(PlannedCluster.SETTINGS, cluster.formed().rules().settings());
         assertEquals(
@@ -143,22 +143,22 @@ final class StepsTest {
         cluster.admit(cluster.applicant("n5", true));
         IntStream.range(0, 3).forEach(_ -> cluster.step("n5"));
         cluster.order(Orders::abort);
-        assertTrue(Steps.isDue(cluster.formed()));
+        assertTrue(Steps.hasWork(cluster.formed()));
         cluster.settle();
-        assertFalse(Steps.isDue(cluster.formed()));
+        assertFalse(Steps.hasWork(cluster.formed()));
         assertEquals(Moves.CONCURRENT_MAX, cluster.held("n5"));
         assertEquals(State.ACTIVE, cluster.member("n5").state());
     }
 
     @Test
     void changesAProtocolOnlyAfterAllMembersKnowOfItAndNoKeyWasFound() {
-        cluster.prefix = Steps.Prefix.USED;
+        cluster.prefix = Steps.KeySearchResult.USED;
         cluster.carryOut(cluster.defaultWithLeader());
         assertEquals(
                 "The last plan has failed: the namespace default has keys, so it was not changed.",
                 cluster.formed().planning().outcome());
 
-        cluster.prefix = Steps.Prefix.FREE;
+        cluster.prefix = Steps.KeySearchResult.FREE;
         cluster.down.add("n3");
         cluster.carryOut(cluster.defaultWithLeader());
         assertEquals("default", cluster.formed().reservedNamespace());

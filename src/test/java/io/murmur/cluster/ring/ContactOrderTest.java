@@ -24,7 +24,7 @@ class ContactOrderTest {
         for (int i = 0; i < nodes; i++) {
             members.add(new NodeId(random.nextLong()));
         }
-        return Planner.first(members, Q, replicas);
+        return Planner.firstMap(members, Q, replicas);
     }
 
     /// Returns the node that clients are told to contact for each partition, while the nodes in `unreachable` are

@@ -29,6 +29,6 @@ final class LostReplicasTest {
         }
 
         assertEquals(left, map.replicasOf(0));
-        assertEquals(0, Moves.left(map, target));
+        assertEquals(0, Moves.remainingMoves(map, target));
     }
 }

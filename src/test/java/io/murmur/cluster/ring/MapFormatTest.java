@@ -74,7 +74,7 @@ final class MapFormatTest {
             }
             assertEquals(map, PartitionMap.decode(map.encode()), "seed " + seed);
             for (ReplicaSet set : map.replicaSets()) {
-                assertTrue(set.catchingUp() == null || set.after().contains(set.catchingUp()), "seed " + seed);
+                assertTrue(set.nodeToCatchUp() == null || set.nodesAfterMove().contains(set.nodeToCatchUp()), "seed " + seed);
             }
         }
     }

@@ -111,20 +111,20 @@ final class MovesTest {
 
     @Test
     void abortRevertsMovesWhoseOldListStillCounts() {
-        assertEquals(List.of(SETTLED), Moves.aborted(mapOf(SETTLED, 1)));
-        assertEquals(List.of(new ReplicaSet(3, OLD)), Moves.aborted(mapOf(COPYING, 1)));
-        assertEquals(List.of(new ReplicaSet(4, JOINT.nodes())), Moves.aborted(mapOf(JOINT, 1)));
-        assertEquals(List.of(LEAVING), Moves.aborted(mapOf(LEAVING, 1)));
+        assertEquals(List.of(SETTLED), Moves.withoutCancellableMoves(mapOf(SETTLED, 1)));
+        assertEquals(List.of(new ReplicaSet(3, OLD)), Moves.withoutCancellableMoves(mapOf(COPYING, 1)));
+        assertEquals(List.of(new ReplicaSet(4, JOINT.nodes())), Moves.withoutCancellableMoves(mapOf(JOINT, 1)));
+        assertEquals(List.of(LEAVING), Moves.withoutCancellableMoves(mapOf(LEAVING, 1)));
     }
 
     @Test
     void countsAMoveUntilItsLastStageHasEnded() {
         PartitionMap target = mapOf(new ReplicaSet(1, NEW), 2);
         for (ReplicaSet set : List.of(SETTLED, COPYING, JOINT, LEAVING)) {
-            assertEquals(2, Moves.left(mapOf(set, 2), target));
+            assertEquals(2, Moves.remainingMoves(mapOf(set, 2), target));
         }
-        assertEquals(0, Moves.left(target, target));
-        assertEquals(4, Moves.left(mapOf(COPYING, 2), mapOf(SETTLED, 2)), "there and back");
-        assertEquals(4, Moves.left(mapOf(new ReplicaSet(1, List.of(A)), 2), target));
+        assertEquals(0, Moves.remainingMoves(target, target));
+        assertEquals(4, Moves.remainingMoves(mapOf(COPYING, 2), mapOf(SETTLED, 2)), "there and back");
+        assertEquals(4, Moves.remainingMoves(mapOf(new ReplicaSet(1, List.of(A)), 2), target));
     }
 }

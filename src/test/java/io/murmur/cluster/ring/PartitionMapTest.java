@@ -46,7 +46,7 @@ class PartitionMapTest {
     @Test
     void noNodeIsAReplicaOfAnUnknownPartition() {
         NodeId node = new NodeId(1);
-        PartitionMap partitionMap = Planner.first(List.of(node), new Partitions(4), 1);
+        PartitionMap partitionMap = Planner.firstMap(List.of(node), new Partitions(4), 1);
         assertTrue(partitionMap.isReplica(node, 3));
         assertFalse(partitionMap.isReplica(node, 4));
         assertFalse(partitionMap.isReplica(node, -1));
@@ -55,7 +55,7 @@ class PartitionMapTest {
     @Test
     void keepsItsBinaryFormat() {
         PartitionMap partitionMap =
-                Planner.first(List.of(new NodeId(1), new NodeId(2), new NodeId(3)), new Partitions(4), 2);
+                Planner.firstMap(List.of(new NodeId(1), new NodeId(2), new NodeId(3)), new Partitions(4), 2);
         String golden = HexFormat.of().formatHex(partitionMap.encode());
         assertEquals(GOLDEN, golden);
         assertEquals(partitionMap, PartitionMap.decode(HexFormat.of().parseHex(GOLDEN)));
@@ -64,7 +64,7 @@ class PartitionMapTest {
     @Test
     void refusesEveryDamagedByte() {
         byte[] encoded =
-                Planner.first(PlannerTest.members(3, 1), new Partitions(16), 3).encode();
+                Planner.firstMap(PlannerTest.members(3, 1), new Partitions(16), 3).encode();
         assertArrayEquals(encoded, PartitionMap.decode(encoded).encode());
         for (int at = 0; at < encoded.length; at++) {
             byte[] damaged = encoded.clone();
@@ -78,7 +78,7 @@ class PartitionMapTest {
     @Test
     void refusesInvalidMapsWithAValidChecksum() {
         byte[] encoded =
-                Planner.first(PlannerTest.members(3, 1), new Partitions(16), 3).encode();
+                Planner.firstMap(PlannerTest.members(3, 1), new Partitions(16), 3).encode();
         Random random = new Random(5);
         for (int i = 0; i < 5_000; i++) {
             byte[] other = encoded.clone();

@@ -31,7 +31,7 @@ class PlacementTest {
     }
 
     private static PartitionMap first(List<Member> members, int partitions, int replicas) {
-        return Planner.first(members.stream().map(Member::node).toList(), new Partitions(partitions), replicas);
+        return Planner.firstMap(members.stream().map(Member::node).toList(), new Partitions(partitions), replicas);
     }
 
     private static Member drawn(NodeId node, Random random) {
@@ -53,16 +53,16 @@ class PlacementTest {
                     case 2 -> replicas = 1 + random.nextInt(Math.min(5, members.size()));
                     default -> members.add(drawn(new NodeId(random.nextLong()), random));
                 }
-                PartitionMap next = Placement.after(map, members, replicas);
+                PartitionMap next = Placement.nextMap(map, members, replicas);
                 PlacementGoals goals = new PlacementGoals(members, 256, replicas);
                 assertTrue(goals.areMetBy(next), "seed " + seed + ", step " + step);
                 assertTrue(goals.isLeast(map, next), "another map copies less: seed " + seed + ", step " + step);
                 assertFirstInItsShare(next);
                 Collections.shuffle(members, random);
-                assertEquals(next, Placement.after(map, members, replicas), "the order of members");
+                assertEquals(next, Placement.nextMap(map, members, replicas), "the order of members");
                 assertEquals(
                         next.replicaSets(),
-                        Placement.after(next, members, replicas).replicaSets(),
+                        Placement.nextMap(next, members, replicas).replicaSets(),
                         "no change");
                 map = next;
             }
@@ -86,12 +86,12 @@ class PlacementTest {
         List<Member> members = equal(3, 0);
         PartitionMap map = first(members, 256, 3);
         for (int count = 4; count <= 24; count++) {
-            PartitionMap next = Placement.after(map, equal(count, 0), 3);
+            PartitionMap next = Placement.nextMap(map, equal(count, 0), 3);
             assertEquals(768 / count, copies(map, next), count + " nodes");
             map = next;
         }
         for (int count = 23; count >= 3; count--) {
-            PartitionMap next = Placement.after(map, equal(count, 0), 3);
+            PartitionMap next = Placement.nextMap(map, equal(count, 0), 3);
             int held = map.partitionsOf(new NodeId(count + 1)).size();
             assertTrue(copies(map, next) <= 1.05 * held, count + " nodes: " + copies(map, next) + " for " + held);
             map = next;
@@ -115,7 +115,7 @@ class PlacementTest {
                     .toList();
             int least = all.stream().mapToInt(map -> copies(old, map)).min().orElseThrow();
             all.forEach(map -> assertEquals(copies(old, map) == least, goals.isLeast(old, map)));
-            assertEquals(least, copies(old, Placement.after(old, members, 2)), "seed " + seed);
+            assertEquals(least, copies(old, Placement.nextMap(old, members, 2)), "seed " + seed);
         }
     }
 
@@ -134,7 +134,7 @@ class PlacementTest {
     void givesJoiningNodeConsecutivePartitions() {
         PartitionMap map = first(equal(3, 0), 256, 3);
         for (int count = 4; count <= 12; count++) {
-            map = Placement.after(map, equal(count, 0), 3);
+            map = Placement.nextMap(map, equal(count, 0), 3);
             List<Integer> held = map.partitionsOf(new NodeId(count));
             long runs = held.stream()
                     .filter(partition -> !held.contains(partition - 1))
@@ -146,14 +146,14 @@ class PlacementTest {
     @Test
     void plansForHundredNodesAndManyPartitions() {
         List<Member> members = equal(100, 5);
-        PartitionMap map = Placement.after(first(equal(50, 0), 4_096, 3), members, 3);
+        PartitionMap map = Placement.nextMap(first(equal(50, 0), 4_096, 3), members, 3);
         assertTrue(new PlacementGoals(members, 4_096, 3).areMetBy(map));
     }
 
     @Test
     void refusesMoreReplicasThanNodes() {
         PartitionMap map = first(equal(3, 0), 4, 3);
-        assertThrows(IllegalArgumentException.class, () -> Placement.after(map, equal(2, 0), 3));
+        assertThrows(IllegalArgumentException.class, () -> Placement.nextMap(map, equal(2, 0), 3));
     }
 
     private static int copies(PartitionMap before, PartitionMap after) {

@@ -21,7 +21,7 @@ class PlannerTest {
     void givesNodesEqualSharesOfReplicasAndFirstReplicas() {
         for (int nodes = 1; nodes <= 24; nodes++) {
             for (int replicas = 1; replicas <= Math.min(nodes, 5); replicas++) {
-                assertBalanced(Planner.first(members(nodes, 7), Q, replicas), nodes);
+                assertBalanced(Planner.firstMap(members(nodes, 7), Q, replicas), nodes);
             }
         }
     }
@@ -29,17 +29,17 @@ class PlannerTest {
     @Test
     void doesNotDependOnTheOrderOfTheMembers() {
         List<NodeId> members = members(9, 1);
-        byte[] expected = Planner.first(members, Q, 3).encode();
+        byte[] expected = Planner.firstMap(members, Q, 3).encode();
         for (int seed = 0; seed < 20; seed++) {
             List<NodeId> shuffled = new ArrayList<>(members);
             Collections.shuffle(shuffled, new Random(seed));
-            assertArrayEquals(expected, Planner.first(shuffled, Q, 3).encode());
+            assertArrayEquals(expected, Planner.firstMap(shuffled, Q, 3).encode());
         }
     }
 
     @Test
     void refusesMoreReplicasThanNodes() {
-        var refused = assertThrows(IllegalArgumentException.class, () -> Planner.first(members(2, 1), Q, 3));
+        var refused = assertThrows(IllegalArgumentException.class, () -> Planner.firstMap(members(2, 1), Q, 3));
         assertTrue(String.valueOf(refused.getMessage()).contains("needs 3 replicas, but there are 2 nodes"));
     }
 

@@ -18,7 +18,7 @@ public final class PlannerTime {
     /// Exits with code 1 if a plan takes a second or more.
     public static void main(String[] arguments) {
         List<NodeId> first = IntStream.rangeClosed(1, 50).mapToObj(NodeId::new).toList();
-        PartitionMap map = Planner.first(first, new Partitions(PARTITIONS), REPLICAS);
+        PartitionMap map = Planner.firstMap(first, new Partitions(PARTITIONS), REPLICAS);
         boolean isSlow = false;
         System.out.printf(Locale.ROOT, "%,d partitions, 50 nodes at first%n%n", PARTITIONS);
         System.out.println("| the next plan has | seconds |\n|---|--:|");
@@ -27,7 +27,7 @@ public final class PlannerTime {
                     .mapToObj(i -> new Placement.Member(new NodeId(i), size[1] == 0 ? "" : "zone " + i % size[1], 1))
                     .toList();
             long began = System.nanoTime();
-            map = Placement.after(map, members, REPLICAS);
+            map = Placement.nextMap(map, members, REPLICAS);
             double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
             System.out.printf(Locale.ROOT, "| %d nodes in %d zones | %.2f |%n", size[0], size[1], seconds);
             isSlow |= seconds >= 1;

@@ -51,7 +51,7 @@ final class ReplicasTest {
     void letsACopyingNodeFollowWithoutCountingIt() {
         Replicas replicas = in(Move.Stage.COPYING, List.of(A, B, C), D, C);
         assertEquals(7, replicas.epoch());
-        assertTrue(replicas.has(D));
+        assertTrue(replicas.includes(D));
         assertEquals(List.of(A, B, C, D), replicas.all());
         assertEquals("AB AC BC", smallestMajorities(replicas));
     }
@@ -67,7 +67,7 @@ final class ReplicasTest {
     @Test
     void excludesLeavingNodeInLastStage() {
         Replicas replicas = in(Move.Stage.LEAVING, List.of(A, B, D), null, C);
-        assertFalse(replicas.has(C));
+        assertFalse(replicas.includes(C));
         assertEquals("AB AD BD", smallestMajorities(replicas));
     }
 }

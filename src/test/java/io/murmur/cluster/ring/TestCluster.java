@@ -33,6 +33,6 @@ public final class TestCluster {
             boolean reachable = isReachable.test(node);
             members.put(node, new ClusterState.Member(INCARNATION, reachable ? 1 : ClusterState.SILENT, reachable));
         }
-        return ClusterState.of(self, map).with(members);
+        return ClusterState.of(self, map).withMembers(members);
     }
 }

@@ -71,7 +71,7 @@ final class AskedReplicas {
             ReplicaStatus standing = new ReplicaStatus(applied, condition, leader);
             return switch (asked) {
                 case AskDigests(var question, var after) -> {
-                    List<KeyedRow> page = rows.after(new WantedRows(after, PAGE_ROWS));
+                    List<KeyedRow> page = rows.readPage(new WantedRows(after, PAGE_ROWS));
                     yield condition == Condition.WHOLE
                             ? RowSummaries.digests(
                                     question,
@@ -82,7 +82,7 @@ final class AskedReplicas {
                 }
                 case AskHeld held ->
                     condition == Condition.WHOLE
-                            ? RowSummaries.held(held, standing, rows, RowSummaries.plain(rows))
+                            ? RowSummaries.held(held, standing, rows, RowSummaries.plainContents(rows))
                             : new Held(held.requestId(), standing, List.of());
                 default -> null;
             };
@@ -140,7 +140,7 @@ final class AskedReplicas {
             meanwhile.run();
             ToAuditor answer = next.to().isSilent ? null : next.to().answer(next.message());
             if (answer != null) {
-                inquiry.answered(next.to().node, (ToAuditor) throughBytes(answer), now, out);
+                inquiry.onReply(next.to().node, (ToAuditor) throughBytes(answer), now, out);
             }
         }
         return inquiry.report();

@@ -180,11 +180,11 @@ final class ReplicaComparisonTest {
                 new GroupId(7), true, Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
         assertFalse(shown.isContradictory());
         assertEquals(first.node, shown.leader());
-        assertEquals(3, shown.heldBy(last.node).index());
+        assertEquals(3, shown.rowOf(last.node).index());
         last.rows.remove(Key.of("key3"));
         shown = replicas.run(new KeyInquiry(
                 new GroupId(7), true, Key.of("key3"), replicas.nodes, new TreeSet<>(), replicas.numbers));
         assertTrue(shown.isContradictory());
-        assertFalse(shown.heldBy(last.node).exists());
+        assertFalse(shown.rowOf(last.node).exists());
     }
 }

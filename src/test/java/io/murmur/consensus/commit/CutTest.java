@@ -87,7 +87,7 @@ final class CutTest {
             List<FrozenGroup> groups = frozen.values().stream()
                     .map(reply -> FrozenGroup.of(((Reply.Bulk) reply).bytes()))
                     .toList();
-            List<Value> commits = FrozenGroup.commitsOf(groups);
+            List<Value> commits = FrozenGroup.commitArgumentsOf(groups);
             int keys = 0;
             for (int group : GROUPS) {
                 assertEquals(marks.get(group), Reply.number(groups.get(group).mark()));

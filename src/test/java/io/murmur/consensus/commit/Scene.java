@@ -189,13 +189,13 @@ final class Scene {
         var name = new GroupMessage.AttemptId(new Caller(BACKUP, 1), ++backupCommands, 1);
         groups.get(group)
                 .submit(new GroupMessage.Submit(
-                        name, backupCommands, 0, false, Client.in(0), null, new GroupOperation.Cut(command)));
+                        name, backupCommands, 0, false, Client.forDatabase(0), null, new GroupOperation.Cut(command)));
         return !backupReplies.isEmpty();
     }
 
     /// Returns the count of an event, summed over all nodes.
     long count(CommitMeter.Event event) {
-        return nodes.stream().mapToLong(node -> node.counts.of(event)).sum();
+        return nodes.stream().mapToLong(node -> node.counts.countOf(event)).sum();
     }
 
     boolean isWritten() {
@@ -301,7 +301,7 @@ final class Scene {
             for (Open one : List.copyOf(open.values())) {
                 if (one.untilMillis() <= millis) {
                     open.values().remove(one);
-                    coordinator.gaveUp(one.id(), true);
+                    coordinator.onNoReply(one.id(), true);
                 }
             }
             coordinator.tick();
@@ -314,7 +314,7 @@ final class Scene {
                     && answered.attemptId().caller().equals(caller)
                     && open.containsKey(answered.attemptId().number())) {
                 long id = open.remove(answered.attemptId().number()).id();
-                coordinator.answered(id, answered.reply(), new Served(caller.node(), 0));
+                coordinator.onReply(id, answered.reply(), new Served(caller.node(), 0));
             }
         }
 
@@ -349,12 +349,12 @@ final class Scene {
             (isDiskStalled ? stalled : queue).add(new Delivery(place, place, () -> {
                 log.add(out.toByteArray());
                 decisions.appended();
-                queue.add(new Delivery(place, place, decisions::synced));
+                queue.add(new Delivery(place, place, decisions::onSynced));
             }));
         }
 
         @Override
-        public CommandEnvironment surroundingsOf(GroupId group) {
+        public CommandEnvironment environmentOf(GroupId group) {
             return SHARING;
         }
 
@@ -395,7 +395,7 @@ final class Scene {
 
         Group(int place) {
             this.place = place;
-            this.replica = create(Checkpoint.nothing(true));
+            this.replica = create(Checkpoint.empty(true));
             lead();
         }
 
@@ -403,7 +403,7 @@ final class Scene {
             NodeId self = new NodeId(place);
             var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
             var raft = new RaftReplica(
-                    self, Replicas.first(List.of(self)), state.log(safeguards), settings, new SplittableRandom(1));
+                    self, Replicas.first(List.of(self)), state.toLogState(safeguards), settings, new SplittableRandom(1));
             var limits = new GroupSettings(1 << 20, SHARING, safeguards);
             return new GroupReplica(
                     raft, ENGINE, new MemoryRows(rows, _ -> false), state, limits, new SplittableRandom(1));
@@ -439,7 +439,7 @@ final class Scene {
 
         void endBatch() {
             replica.endBatch(this);
-            replica.synced(replica.written(), this);
+            replica.onSynced(replica.writtenRecordCount(), this);
         }
 
         @Override

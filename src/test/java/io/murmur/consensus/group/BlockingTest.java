@@ -52,12 +52,12 @@ import org.junit.jupiter.api.Test;
 final class BlockingTest implements GroupStep, CallerStep {
     private static final NodeId SELF = new NodeId(1);
 
-    private final Checkpoint state = Checkpoint.nothing(true);
+    private final Checkpoint state = Checkpoint.empty(true);
     private final GroupReplica replica = new GroupReplica(
             new RaftReplica(
                     SELF,
                     Replicas.first(List.of(SELF)),
-                    state.log(Safeguards.ALL),
+                    state.toLogState(Safeguards.ALL),
                     new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, Safeguards.ALL),
                     new SplittableRandom(1)),
             new Engine(1 << 20),
@@ -90,7 +90,7 @@ final class BlockingTest implements GroupStep, CallerStep {
         lastId++;
         var call = new GroupRequest(
                 lastId, lastId, 0, GroupOperation.of(false, List.of(), List.of(Request.of(command.split(" ", -1)))));
-        caller.submit(command.matches("(B|KV.AWAIT).*") ? call.blocking() : call, 5_000, this);
+        caller.submit(command.matches("(B|KV.AWAIT).*") ? call.asBlocking() : call, 5_000, this);
         pass(1);
         return lastId;
     }
@@ -107,7 +107,7 @@ final class BlockingTest implements GroupStep, CallerStep {
                 }
                 replica.endBatch(this);
                 if (!isDiskSlow) {
-                    replica.synced(replica.written(), this);
+                    replica.onSynced(replica.writtenRecordCount(), this);
                 }
             } while (!messages.isEmpty());
         }

@@ -264,7 +264,7 @@ class GroupReplicaTest {
         a.submitBeforeEpoch(2, List.of(a, b, c), "SET", "k", "v");
         assertEquals(
                 Set.of(Key.of("k")),
-                Change.of(a.raft.entry(next).payload()).items().keySet());
+                Change.decode(a.raft.entry(next).payload()).items().keySet());
 
         three(Safeguards.without(Safeguard.END_BATCH_BEFORE_EPOCH));
         a.lead(b, c);

@@ -35,7 +35,7 @@ final class LeaderQueuesTest {
     private static void submit(TestGroup leader, long number, long after, String... command) {
         var name = new GroupMessage.AttemptId(new Caller(CALLER, 1), number, 1);
         leader.submit(new GroupMessage.Submit(
-                name, 1, after, false, Client.in(0), null, new GroupOperation.Command(Request.of(command))));
+                name, 1, after, false, Client.forDatabase(0), null, new GroupOperation.Command(Request.of(command))));
     }
 
     private void settle() {

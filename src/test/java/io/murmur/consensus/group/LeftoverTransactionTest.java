@@ -85,7 +85,7 @@ final class LeftoverTransactionTest {
 
     private void submit(GroupOperation operation) {
         var name = new GroupMessage.AttemptId(new Caller(COORDINATOR, 1), ++number, 1);
-        a.submit(new GroupMessage.Submit(name, 1, 0, false, Client.in(0), null, operation));
+        a.submit(new GroupMessage.Submit(name, 1, 0, false, Client.forDatabase(0), null, operation));
     }
 
     private void passOneSecond(TestGroup leader) {

@@ -53,7 +53,7 @@ final class LockWaitTest {
 
     private void submit(long node, long number, TransactionStep step) {
         var name = new GroupMessage.AttemptId(new Caller(new NodeId(node), 1), number, 1);
-        leader.submit(new GroupMessage.Submit(name, 1, 0, false, Client.in(0), null, step));
+        leader.submit(new GroupMessage.Submit(name, 1, 0, false, Client.forDatabase(0), null, step));
         settle();
     }
 

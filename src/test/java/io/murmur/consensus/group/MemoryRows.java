@@ -62,23 +62,23 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     }
 
     @Override
-    public List<KeyedRow> after(WantedRows page) {
+    public List<KeyedRow> readPage(WantedRows page) {
         Key key = page.key();
         return (key == null ? rows : rows.tailMap(key, false))
                 .entrySet().stream()
-                        .filter(one -> one.getKey().isIn(page.databases()))
+                        .filter(one -> one.getKey().isInAnyOf(page.databases()))
                         .limit(page.limit())
                         .map(one -> new KeyedRow(one.getKey(), one.getValue()))
                         .toList();
     }
 
     @Override
-    public List<KeyedRow> afterInMemory(WantedRows page) {
+    public List<KeyedRow> readPageInMemory(WantedRows page) {
         Key key = page.key();
         if (key != null && isOnDisk.test(key)) {
             throw new RowOnDisk(page);
         }
-        return after(page);
+        return readPage(page);
     }
 
     @Override
@@ -87,9 +87,9 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     }
 
     /// Returns a copy that is not affected by later changes of `rows`.
-    public static FrozenRows.Stored copyOf(NavigableMap<Key, Row> rows) {
+    public static FrozenRows.StoredSnapshot copyOf(NavigableMap<Key, Row> rows) {
         MemoryRows copy = new MemoryRows(new TreeMap<>(rows));
-        return new FrozenRows.Stored() {
+        return new FrozenRows.StoredSnapshot() {
             @Override
             public @Nullable Row find(Key key) {
                 return copy.find(key);
@@ -97,7 +97,7 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
 
             @Override
             public List<KeyedRow> after(WantedRows page) {
-                return copy.after(page);
+                return copy.readPage(page);
             }
 
             @Override

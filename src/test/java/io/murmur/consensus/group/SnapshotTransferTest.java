@@ -52,13 +52,13 @@ class SnapshotTransferTest {
     private void write(int key) {
         Key name = Key.of("k" + key);
         leaders.put(name, new Row(Item.text(new byte[] {(byte) index}), ++index));
-        supply.note(name);
+        supply.onKeyChanged(name);
     }
 
     private void delete(int key) {
         Key name = Key.of("k" + key);
         leaders.remove(name);
-        supply.note(name);
+        supply.onKeyChanged(name);
     }
 
     /// Requests a page, which is delivered only if `arrives` is true.
@@ -111,7 +111,7 @@ class SnapshotTransferTest {
         while (fetch.end() == null) {
             ask(0, true);
         }
-        fetch.stored();
+        fetch.onStored();
         write(1);
         delete(2);
         rowsSent = 0;
@@ -132,7 +132,7 @@ class SnapshotTransferTest {
         while (fetch.end() == null) {
             ask(0, true);
         }
-        fetch.stored();
+        fetch.onStored();
         assertTrue(fetch.isConsistent());
         fetch.tick(step.node, true, 1, step);
         assertEquals(!hasRule, fetch.isConsistent());

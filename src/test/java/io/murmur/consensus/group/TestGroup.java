@@ -98,9 +98,9 @@ public final class TestGroup implements GroupStep {
 
     private TestGroup(NodeId node, Replicas replicas, boolean isMember, Safeguards safeguards) {
         this.node = node;
-        Checkpoint state = Checkpoint.nothing(isMember);
+        Checkpoint state = Checkpoint.empty(isMember);
         var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
-        this.raft = new RaftReplica(node, replicas, state.log(safeguards), settings, new SplittableRandom(node.bits()));
+        this.raft = new RaftReplica(node, replicas, state.toLogState(safeguards), settings, new SplittableRandom(node.bits()));
         this.replica = new GroupReplica(
                 raft,
                 new Engine(1 << 20),
@@ -184,7 +184,7 @@ public final class TestGroup implements GroupStep {
                         floor,
                         0,
                         mayHaveRun,
-                        Client.in(0),
+                        Client.forDatabase(0),
                         null,
                         GroupOperation.of(isTransaction, watched, commands)),
                 this);
@@ -230,7 +230,7 @@ public final class TestGroup implements GroupStep {
 
     void sync() {
         unsynced = 0;
-        replica.synced(replica.written(), this);
+        replica.onSynced(replica.writtenRecordCount(), this);
     }
 
     /// Submits an operation, and lets these replicas exchange all messages.
@@ -238,7 +238,7 @@ public final class TestGroup implements GroupStep {
     /// @return the reply; null if there is none yet
     public @Nullable Reply ask(GroupOperation operation, List<TestGroup> all) {
         AttemptId name = new AttemptId(new Caller(new NodeId(ASKER), 1), ++asked, 1);
-        submit(new Submit(name, 1, 0, false, Client.in(0), null, operation));
+        submit(new Submit(name, 1, 0, false, Client.forDatabase(0), null, operation));
         settle(all.toArray(TestGroup[]::new));
         return answer(ASKER, asked);
     }
@@ -314,7 +314,7 @@ public final class TestGroup implements GroupStep {
     static TestGroup joining(NodeId node, List<TestGroup> whole) {
         var next = new Replicas(2, whole.stream().map(one -> one.node).toList(), node, null, false);
         TestGroup joining = new TestGroup(node, next, false, Safeguards.ALL);
-        whole.forEach(one -> one.replica.follow(next, one));
+        whole.forEach(one -> one.replica.updateReplicas(next, one));
         return joining;
     }
 
@@ -330,10 +330,10 @@ public final class TestGroup implements GroupStep {
     void submitBeforeEpoch(long epoch, List<TestGroup> all, String... command) {
         AttemptId name = new AttemptId(new Caller(node, 1), 1, 1);
         replica.submit(
-                new Submit(name, 1, 0, false, Client.in(0), null, new GroupOperation.Command(Request.of(command))),
+                new Submit(name, 1, 0, false, Client.forDatabase(0), null, new GroupOperation.Command(Request.of(command))),
                 this);
         var next = new Replicas(epoch, all.stream().map(one -> one.node).toList(), null, null, false);
-        all.forEach(one -> one.replica.follow(next, one));
+        all.forEach(one -> one.replica.updateReplicas(next, one));
         replica.endBatch(this);
     }
 
@@ -355,7 +355,7 @@ public final class TestGroup implements GroupStep {
     }
 
     boolean hasTransaction() {
-        return LockTable.hasOpen(rows);
+        return LockTable.hasOpenTransaction(rows);
     }
 
     /// Makes a replica with a blank disk request rows from this replica.
@@ -392,7 +392,7 @@ public final class TestGroup implements GroupStep {
     void loaded() {
         loading.forEach(onDisk::remove);
         loading.clear();
-        replica.loaded(this);
+        replica.onRowsLoaded(this);
         replica.endBatch(this);
     }
 
@@ -402,12 +402,12 @@ public final class TestGroup implements GroupStep {
     }
 
     @Override
-    public void noteBatchGrowth(long bytes) {
+    public void addBatchBytes(long bytes) {
         roomBytes -= bytes;
     }
 
     @Override
-    public boolean hasRoom() {
+    public boolean hasBatchCapacity() {
         return roomBytes > 0;
     }
 }

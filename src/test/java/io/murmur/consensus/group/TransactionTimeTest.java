@@ -89,6 +89,6 @@ final class TransactionTimeTest {
         leader.ask(partOf(between), all);
         assertEquals(
                 conflicts ? TransactionStep.CONFLICT : Reply.array(Reply.number(1)),
-                leader.ask(new TransactionStep.PrepareAt(ID, locked.at(deadline), partOf(command)), all));
+                leader.ask(new TransactionStep.PrepareAt(ID, locked.withWallMillis(deadline), partOf(command)), all));
     }
 }

@@ -55,14 +55,14 @@ final class PaxosFormatTest {
             new PaxosMessage.Page(
                     1, true, 3, FORGOTTEN, List.of(new PaxosMessage.Listed(KEY, PROPOSAL.withoutState()))),
             new PaxosMessage.Summary(
-                    2, true, false, LongStream.range(0, Ledger.RANGES).boxed().toList()));
+                    2, true, false, LongStream.range(0, Ledger.RANGE_COUNT).boxed().toList()));
 
     private static Proposal proposal() {
         Register register = new Register(KEY, Proposal.NONE);
-        register.put(KEY, Item.text(Value.of("v").bytes()).until(9));
-        register.put(HiddenKeys.LAST_TOKEN, Pages.counterAt(10));
-        register.remember(new PlayedGroup(Safeguards.ALL).command("SET", "k", "v"), Replies.OK);
-        return register.propose(BALLOT, 11, 12);
+        register.put(KEY, Item.text(Value.of("v").bytes()).withExpiry(9));
+        register.put(HiddenKeys.LAST_TOKEN, Pages.encodeCounter(10));
+        register.storeReply(new PlayedGroup(Safeguards.ALL).command("SET", "k", "v"), Replies.OK);
+        return register.toProposal(BALLOT, 11, 12);
     }
 
     private static byte[] bytesOf(Consumer<BytesWriter> writer) {

@@ -58,7 +58,7 @@ final class PlayedGroup {
     final Set<Key> reserved = new TreeSet<>();
     final CommandEnvironment surroundings = new CommandEnvironment() {
         @Override
-        public boolean holds(Key key) {
+        public boolean ownsKey(Key key) {
             return !reserved.contains(key);
         }
 
@@ -82,7 +82,7 @@ final class PlayedGroup {
 
     PlayedGroup(Safeguards safeguards) {
         this.safeguards = safeguards;
-        List.of(A, B, C, D).forEach(id -> nodes.put(id, new PlayedNode(this, id, replicas.has(id))));
+        List.of(A, B, C, D).forEach(id -> nodes.put(id, new PlayedNode(this, id, replicas.includes(id))));
         replicas.voters().forEach(this::restart);
     }
 
@@ -183,7 +183,7 @@ final class PlayedGroup {
     GroupMessage.Submit command(String... words) {
         var name = new GroupMessage.AttemptId(new Caller(new NodeId(++clients), 1), 1, 1);
         GroupOperation operation = GroupOperation.of(false, List.of(), List.of(Request.of(words)));
-        return new GroupMessage.Submit(name, 1, 0, false, Client.in(0), null, operation);
+        return new GroupMessage.Submit(name, 1, 0, false, Client.forDatabase(0), null, operation);
     }
 
     GroupMessage.Submit submit(NodeId proposer, GroupMessage.Submit command) {
@@ -241,7 +241,7 @@ final class PlayedGroup {
 
     void follow(Replicas next, List<NodeId> informed) {
         replicas = next;
-        informed.forEach(id -> node(id).replica().follow(next));
+        informed.forEach(id -> node(id).replica().updateReplicas(next));
     }
 
     private void awaitCaughtUp(NodeId id) {

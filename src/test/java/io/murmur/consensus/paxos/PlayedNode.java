@@ -99,7 +99,7 @@ final class PlayedNode implements PaxosStep {
         replica().endBatch();
         if (!isSyncStuck) {
             synced = log.size();
-            replica().synced(ledger.entries());
+            replica().synced(ledger.entryCount());
         }
     }
 
@@ -140,7 +140,7 @@ final class PlayedNode implements PaxosStep {
     }
 
     @Override
-    public boolean hasRoom() {
+    public boolean hasBatchCapacity() {
         return true;
     }
 
@@ -160,7 +160,7 @@ final class PlayedNode implements PaxosStep {
     }
 
     @Override
-    public void copied(long bytes) {}
+    public void recordCopiedBytes(long bytes) {}
 
     @Override
     public void count(Event event) {

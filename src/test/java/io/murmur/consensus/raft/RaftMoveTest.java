@@ -41,7 +41,7 @@ class RaftMoveTest {
 
     private static void follow(Replicas next, TestReplica... some) {
         for (TestReplica one : some) {
-            one.raft.follow(next, one);
+            one.raft.updateReplicas(next, one);
         }
     }
 

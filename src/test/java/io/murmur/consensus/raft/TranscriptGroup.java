@@ -148,7 +148,7 @@ final class TranscriptGroup {
 
         private RaftReplica recover() {
             LogState state = LogState.afterCheckpoint(
-                    new RaftRecord.Ballot(0, null), 0, 0, Membership.first(startedAsVoter), Safeguards.ALL);
+                    new RaftRecord.Ballot(0, null), 0, 0, Membership.initial(startedAsVoter), Safeguards.ALL);
             synced.forEach(state::apply);
             return new RaftReplica(id, replicas, state, SETTINGS, new SplittableRandom(id.bits()));
         }
@@ -178,13 +178,13 @@ final class TranscriptGroup {
         void sync() {
             synced.addAll(unsynced);
             unsynced.clear();
-            step(_ -> raft.synced(raft.written(), this));
+            step(_ -> raft.synced(raft.writtenRecordCount(), this));
         }
 
         void follow(Replicas next) {
             replicas = next;
             step(_ -> {
-                raft.follow(next, this);
+                raft.updateReplicas(next, this);
                 raft.flush(this);
             });
         }

@@ -84,11 +84,11 @@ class RegisterModelTest {
         for (RegisterMessage.Request request : state.sent) {
             int node = (int) request.ballot().node().bits();
             for (int place = 0; place < ACCEPTORS; place++) {
-                Acceptor.Step step = state.acceptors.get(place).on(request, safeguards);
-                State stored = state.with(place, step.stored());
+                Acceptor.Transition step = state.acceptors.get(place).handle(request, safeguards);
+                State stored = state.with(place, step.newState());
                 Proposer told =
-                        state.proposers.get(node).on(place, step.answer(), Quorums.majorityOf(ACCEPTORS), safeguards);
-                if (!step.stored().equals(state.acceptors.get(place))) {
+                        state.proposers.get(node).afterReply(place, step.answer(), Quorums.majorityOf(ACCEPTORS), safeguards);
+                if (!step.newState().equals(state.acceptors.get(place))) {
                     next.add(stored);
                 }
                 if (!told.equals(state.proposers.get(node))) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class EpochAgreementTest {
 
     private static final int NODES = 4;
-    private static final FormedCluster FIRST = FormedCluster.first(
+    private static final FormedCluster FIRST = FormedCluster.firstEpoch(
             new ClusterId(1, 2),
             SimEpochs.termsOf(NODES, 3, 4),
             IntStream.range(0, NODES)
@@ -64,7 +64,7 @@ class EpochAgreementTest {
         void propose(Integer... among) {
             connected = Set.of(among);
             var viewpoint = new Viewpoint(_ -> true, recovery::isVacant, Map.of(), 0);
-            agreement.propose(Orders.renew(agreement.formed(), viewpoint), this);
+            agreement.propose(Orders.renewStewards(agreement.formed(), viewpoint), this);
             while (!underWay.isEmpty()) {
                 underWay.remove().run();
             }
@@ -84,7 +84,7 @@ class EpochAgreementTest {
 
         private void hear(NodeId from, EpochMessage message) {
             switch (message) {
-                case EpochMessage.Ask ask -> agreement.answer(from, ask, this);
+                case EpochMessage.Ask ask -> agreement.onRequest(from, ask, this);
                 case EpochMessage.Said said -> agreement.onReply(from, said, this);
                 case EpochMessage.Decided(var formed) -> agreement.learn(formed, this);
                 case EpochMessage.Known _,

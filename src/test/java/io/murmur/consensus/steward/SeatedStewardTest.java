@@ -48,19 +48,19 @@ final class SeatedStewardTest {
 
     /// Returns how often the node replies to a request in the next epoch, in which all three nodes are stewards.
     private static int answers(List<NodeId> stewardsBefore, long seatedIncarnation) {
-        FormedCluster recovered = FormedCluster.first(
+        FormedCluster recovered = FormedCluster.firstEpoch(
                         CLUSTER,
                         new ClusterTerms(List.of("a", "b", "c"), List.of(), 3, 4, ""),
                         List.of(
                                 new FormedCluster.Member("a", LEFT),
                                 new FormedCluster.Member("b", SEATED),
                                 new FormedCluster.Member("c", THIRD)))
-                .with(new FormedCluster.Stewards(stewardsBefore, 1, 1));
-        FormedCluster next = Orders.renew(recovered, new Viewpoint(_ -> true, _ -> false, Map.of(), 0))
-                .with(new FormedCluster.Stewards(List.of(LEFT, SEATED, THIRD), 3, 1));
+                .withStewards(new FormedCluster.Stewards(stewardsBefore, 1, 1));
+        FormedCluster next = Orders.renewStewards(recovered, new Viewpoint(_ -> true, _ -> false, Map.of(), 0))
+                .withStewards(new FormedCluster.Stewards(List.of(LEFT, SEATED, THIRD), 3, 1));
         var step = new Step(
                 new Recovery(CLUSTER, 1, 1, new TreeMap<>(Map.of(LEFT, 10L)), new TreeMap<>())
-                        .with(SEATED, seatedIncarnation),
+                        .withReplacement(SEATED, seatedIncarnation),
                 new ArrayList<>());
         var agreement = new EpochAgreement(
                 new Introduction("b", SEATED, INCARNATION, 1),
@@ -70,7 +70,7 @@ final class SeatedStewardTest {
                 Safeguards.ALL);
         agreement.learn(next, step);
         var prepare = new RegisterMessage.Prepare(new Ballot(1, LEFT, 1));
-        agreement.answer(LEFT, new EpochMessage.Ask(next.epoch() + 1, false, prepare), step);
+        agreement.onRequest(LEFT, new EpochMessage.Ask(next.epoch() + 1, false, prepare), step);
         return step.sent().size();
     }
 

@@ -7,7 +7,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.tool.redis.RedisConnection;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ final class RdbFileWriterTest {
 
     static DumpedKey key(int database, String name, long expiresAt, Content content) {
         return new DumpedKey(
-                Key.in(database, name.getBytes(StandardCharsets.UTF_8)),
+                Key.inDatabase(database, name.getBytes(StandardCharsets.UTF_8)),
                 expiresAt,
                 Value.ofOwned(DumpWriter.write(content)));
     }
@@ -82,11 +82,11 @@ final class RdbFileWriterTest {
                         key(0, "list", DumpedKey.NEVER, new Content.Items(List.of(Value.of("a")))))));
         try (RealRedis redis = new RealRedis(folder);
                 RedisConnection client = new RedisConnection(redis.port())) {
-            assertEquals("70000", Words.text(client.ask("STRLEN", "text")));
-            assertEquals("4000000000000", Words.text(client.ask("PEXPIRETIME", "text")));
-            assertEquals("a", Words.text(client.ask("LINDEX", "list", "0")));
-            client.ask("SELECT", "3");
-            assertEquals("1", Words.text(client.ask("XLEN", "stream")));
+            assertEquals("70000", Resp.text(client.call("STRLEN", "text")));
+            assertEquals("4000000000000", Resp.text(client.call("PEXPIRETIME", "text")));
+            assertEquals("a", Resp.text(client.call("LINDEX", "list", "0")));
+            client.call("SELECT", "3");
+            assertEquals("1", Resp.text(client.call("XLEN", "stream")));
         }
     }
 }

@@ -67,7 +67,7 @@ final class LockCommandsTest implements CommandEnvironment {
             new LockCommands(table, safeguards).addTo(commands, own);
         });
         Workspace keys = new Workspace(new SortedKeys(rows), millis, this, () -> 0, 1 << 20);
-        Reply reply = engine.run(Request.of(words), keys, Client.in(0));
+        Reply reply = engine.run(Request.of(words), keys, Client.forDatabase(0));
         keys.changes().forEach((key, item) -> rows.compute(key, (_, _) -> item));
         keys.notices().forEach(notice -> events.add(((Notice.KeyEvent) notice).event()));
         return switch (reply) {

@@ -36,8 +36,8 @@ final class DevDirectoryTest {
 
     @Test
     void writesConfigurationsOfOneCluster() throws Exception {
-        folder.write(nodes(3), null, Map.of(), false);
-        assertEquals(3, folder.size());
+        folder.writeConfigs(nodes(3), null, Map.of(), false);
+        assertEquals(3, folder.nodeCount());
         NodeSettings second = NodeSettings.load(nodes(3).get(1).config(), Map.of());
         assertEquals("murmur-2=127.0.0.1:7202", second.place().address().toString());
         assertEquals(7002, second.redis().port());
@@ -51,11 +51,11 @@ final class DevDirectoryTest {
 
     @Test
     void usesAtMostThreeReplicas() throws Exception {
-        folder.write(nodes(1), null, Map.of(), false);
+        folder.writeConfigs(nodes(1), null, Map.of(), false);
         assertEquals(1, replicas());
-        folder.write(nodes(5), null, Map.of(), false);
+        folder.writeConfigs(nodes(5), null, Map.of(), false);
         assertEquals(3, replicas());
-        assertEquals(5, folder.size());
+        assertEquals(5, folder.nodeCount());
     }
 
     private int replicas() throws Exception {
@@ -68,7 +68,7 @@ final class DevDirectoryTest {
     @Test
     void appliesSharedSettingsToAllNodes() throws Exception {
         Path shared = Files.writeString(temporary.resolve("shared.conf"), "murmur.storage.lanes = 2");
-        folder.write(nodes(2), shared, Map.of(), false);
+        folder.writeConfigs(nodes(2), shared, Map.of(), false);
         assertEquals(2, NodeSettings.load(nodes(2).getLast().config(), Map.of()).lanes());
     }
 
@@ -108,7 +108,7 @@ final class DevDirectoryTest {
     /// Writes the configuration with these settings, and returns the protocols of keys that begin with `carts:`,
     /// `raft:` and `active:`.
     private String protocols(String shared, Map<String, String> environment) throws Exception {
-        folder.write(nodes(3), Files.writeString(temporary.resolve("shared.conf"), shared), environment, false);
+        folder.writeConfigs(nodes(3), Files.writeString(temporary.resolve("shared.conf"), shared), environment, false);
         NodeSettings settings = NodeSettings.load(nodes(1).getFirst().config(), environment);
         return Stream.of("carts:1", "raft:1", "active:1")
                 .map(key -> settings.namespaces().of(Key.of(key)).protocol())
@@ -141,29 +141,29 @@ final class DevDirectoryTest {
 
     @Test
     void parsesHealthReports() {
-        ObservedNode sight = HealthProbe.read("{\"ready\":false,\"state\":\"forming\",\"detail\":\"waits for c\"}");
+        ObservedNode sight = HealthProbe.parse("{\"ready\":false,\"state\":\"forming\",\"detail\":\"waits for c\"}");
         assertNotNull(sight);
         assertEquals(
                 "murmur-1  redis 7001   http 7101   pid 42       forming    waits for c",
-                sight.lineOf(nodes(1).getFirst(), "42"));
-        assertNull(HealthProbe.read("<html>"));
-        assertNull(HealthProbe.read("{}"));
+                sight.formatLine(nodes(1).getFirst(), "42"));
+        assertNull(HealthProbe.parse("<html>"));
+        assertNull(HealthProbe.parse("{}"));
     }
 
     private List<DevNode> nodes(int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> folder.node(number, DevNode.Ports.above(7000, number)))
+                .mapToObj(number -> folder.node(number, DevNode.Ports.fromBase(7000, number)))
                 .toList();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void keepsPlaygroundNamespacesFromFirstStart(boolean wasWanted) throws Exception {
-        folder.write(nodes(3), null, Map.of(), wasWanted);
+        folder.writeConfigs(nodes(3), null, Map.of(), wasWanted);
         NodeSettings formed = NodeSettings.load(nodes(3).getFirst().config(), Map.of());
         assertEquals(wasWanted, formed.cluster().terms().settings().contains("play-three-phase"));
         assertEquals(wasWanted ? 16 : 256, formed.cluster().terms().partitions());
-        folder.write(nodes(3), null, Map.of(), folder.hasPlayground());
+        folder.writeConfigs(nodes(3), null, Map.of(), folder.hasPlayground());
         assertEquals(
                 formed.cluster(),
                 NodeSettings.load(nodes(3).getFirst().config(), Map.of()).cluster());

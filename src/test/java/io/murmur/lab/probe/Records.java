@@ -8,7 +8,7 @@ public final class Records {
     private final Item item;
 
     public Records(Protocol protocol) {
-        this.item = new Item(protocol, protocol.isCommit() ? List.of("a", "b") : List.of("a"));
+        this.item = new Item(protocol, protocol.isCommitProtocol() ? List.of("a", "b") : List.of("a"));
     }
 
     public Recorded write(int node, String value, long sent, long end, Recorded.Outcome outcome) {

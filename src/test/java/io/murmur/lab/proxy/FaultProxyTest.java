@@ -65,7 +65,7 @@ final class FaultProxyTest {
 
     FaultProxyTest() throws IOException {
         proxy.listen(CALLEE);
-        proxy.observe(seen::add);
+        proxy.setObserver(seen::add);
     }
 
     @AfterEach
@@ -109,7 +109,7 @@ final class FaultProxyTest {
     @Test
     void cutAffectsOnlySenderWithMatchingNodeId() throws IOException {
         assertPasses(connect(), frameOf(0, linkPort(0)));
-        proxy.set(0, CALLEE, LinkQuality.PERFECT.cut(true));
+        proxy.setQuality(0, CALLEE, LinkQuality.PERFECT.cut(true));
         Connection cut = connect();
         cut.caller().getOutputStream().write(frameOf(0, 1));
         cut.caller().close();
@@ -122,7 +122,7 @@ final class FaultProxyTest {
 
     @Test
     void keepsOrderUnderJitterAndDeliversEverythingBeforeClosing() throws IOException {
-        proxy.set(0, CALLEE, new LinkQuality(2, 2, 0.01, false));
+        proxy.setQuality(0, CALLEE, new LinkQuality(2, 2, 0.01, false));
         Connection connection = connect();
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         sent.writeBytes(frameOf(0, linkPort(0)));

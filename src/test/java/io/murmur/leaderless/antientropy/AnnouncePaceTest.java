@@ -33,7 +33,7 @@ final class AnnouncePaceTest {
     private List<Long> turnsUntil(long seconds) {
         List<Long> turns = new ArrayList<>();
         for (; millis <= seconds * 1_000; millis += TICK_MILLIS) {
-            if (pace.takeTurn(changes, List.of(A, B), now())) {
+            if (pace.pollDue(changes, List.of(A, B), now())) {
                 turns.add(millis / 1_000);
             }
         }
@@ -42,21 +42,21 @@ final class AnnouncePaceTest {
 
     @Test
     void announcesEachIntervalUntilAllPeersAgree() {
-        pace.agrees(A);
+        pace.recordAgreement(A);
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), turnsUntil(5));
     }
 
     @Test
     void backsOffWhenAllPeersAgree() {
-        pace.agrees(A);
-        pace.agrees(B);
+        pace.recordAgreement(A);
+        pace.recordAgreement(B);
         assertEquals(List.of(0L, 2L, 6L, 14L, 22L, 30L), turnsUntil(30));
     }
 
     @Test
     void resetsIntervalWhenReplicaChanges() {
-        pace.agrees(A);
-        pace.agrees(B);
+        pace.recordAgreement(A);
+        pace.recordAgreement(B);
         turnsUntil(15);
         changes++;
         assertEquals(List.of(16L, 17L, 18L), turnsUntil(19));
@@ -64,11 +64,11 @@ final class AnnouncePaceTest {
 
     @Test
     void resetsIntervalWhenPeerDiffers() {
-        pace.agrees(A);
-        pace.agrees(B);
+        pace.recordAgreement(A);
+        pace.recordAgreement(B);
         turnsUntil(15);
-        pace.differs(now());
-        pace.agrees(A);
+        pace.recordDifference(now());
+        pace.recordAgreement(A);
         assertEquals(List.of(16L, 17L, 18L), turnsUntil(19));
     }
 }

@@ -100,7 +100,7 @@ public final class ModelNode implements Holdings {
         this.lane = new LaneState(self, all, ReplicaLimits.DEFAULT);
         this.responder = new Responder(settings.safeguards());
         List<NodeId> nodes = Stream.of(id, peer).distinct().toList();
-        this.cluster = TestCluster.of(id, Planner.first(nodes, partitions, nodes.size()), _ -> true);
+        this.cluster = TestCluster.of(id, Planner.firstMap(nodes, partitions, nodes.size()), _ -> true);
         this.machine = new ExchangeMachine(cluster, settings, new DialogueTable(id.bits()));
     }
 
@@ -108,7 +108,7 @@ public final class ModelNode implements Holdings {
     void misses(NodeId third) {
         List<NodeId> nodes = Stream.concat(cluster.partitionMap().nodes().stream(), Stream.of(third))
                 .toList();
-        cluster = TestCluster.of(id, Planner.first(nodes, partitions, nodes.size()), node -> !node.equals(third));
+        cluster = TestCluster.of(id, Planner.firstMap(nodes, partitions, nodes.size()), node -> !node.equals(third));
     }
 
     /// Returns a node with the same data directory and the next incarnation.
@@ -304,10 +304,10 @@ public final class ModelNode implements Holdings {
         return same;
     }
 
-    private List<SurveyAnswer.LivingDot> living(int partition, ActorId actor, long from, long to, int max) {
+    private List<SurveyAnswer.LiveDot> living(int partition, ActorId actor, long from, long to, int max) {
         return dotsOf(partition).subMap(new Dot(actor, from), true, new Dot(actor, to), true).entrySet().stream()
                 .limit(max)
-                .map(entry -> new SurveyAnswer.LivingDot(entry.getKey(), entry.getValue()))
+                .map(entry -> new SurveyAnswer.LiveDot(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
@@ -317,22 +317,22 @@ public final class ModelNode implements Holdings {
     }
 
     @Override
-    public HeldSegment segment(int partition, int segment) {
+    public StoredSegment segment(int partition, int segment) {
         long first = MerkleTree.firstHashOf(segment);
         NavigableMap<Place, Map.Entry<Key, StoredObject>> from = rows.tailMap(new Place(partition, first), true);
-        List<HeldKey> held = new ArrayList<>();
+        List<IndexedKey> held = new ArrayList<>();
         for (var row : from.entrySet()) {
             if (row.getKey().partition() != partition
                     || MerkleTree.segmentOf(row.getKey().hash()) != segment) {
                 break;
             }
             StoredObject object = row.getValue().getValue();
-            held.add(new HeldKey(
+            held.add(new IndexedKey(
                     row.getValue().getKey(),
                     ObjectDigest.contentOf(object),
                     IndexRow.of(object).expiresAt()));
         }
-        return new HeldSegment(held, segment + 1, true);
+        return new StoredSegment(held, segment + 1, true);
     }
 
     @Override

@@ -20,7 +20,7 @@ class RebuildTest {
     private static final NodeId SELF = new NodeId(1);
     private static final NodeId B = new NodeId(2);
     private static final NodeId C = new NodeId(3);
-    private static final PartitionMap THREE = Planner.first(List.of(SELF, B, C), new Partitions(2), 3);
+    private static final PartitionMap THREE = Planner.firstMap(List.of(SELF, B, C), new Partitions(2), 3);
 
     private static final ClusterState CLUSTER = ClusterState.of(SELF, THREE);
 
@@ -36,12 +36,12 @@ class RebuildTest {
     @Test
     void twoOthersOfThreeMustAgreeWhenWritesNeedTwo() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
-        bootstrap.note(agreed(B, 0, 1));
-        bootstrap.note(agreed(B, 0, 1));
+        bootstrap.recordProgress(agreed(B, 0, 1));
+        bootstrap.recordProgress(agreed(B, 0, 1));
         assertFalse(bootstrap.isDone(CLUSTER));
-        bootstrap.note(agreed(C, 0));
+        bootstrap.recordProgress(agreed(C, 0));
         assertFalse(bootstrap.isDone(CLUSTER));
-        bootstrap.note(agreed(C, 1, 7));
+        bootstrap.recordProgress(agreed(C, 1, 7));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
@@ -49,10 +49,10 @@ class RebuildTest {
     @Test
     void catchingUpAndCleanupIsEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
-        bootstrap.note(weeded(B, false, 0, 1));
-        bootstrap.note(new ExchangeNotice.Ended(C, 2));
-        bootstrap.note(weeded(C, true, 0));
-        bootstrap.note(agreed(C, 1));
+        bootstrap.recordProgress(weeded(B, false, 0, 1));
+        bootstrap.recordProgress(new ExchangeNotice.Ended(C, 2));
+        bootstrap.recordProgress(weeded(C, true, 0));
+        bootstrap.recordProgress(agreed(C, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
@@ -62,8 +62,8 @@ class RebuildTest {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.ALL);
         Rebuild careless = Rebuild.of(() -> 2, Safeguards.without(Safeguard.DROP_PURGED_AFTER_LOSS));
         for (Rebuild each : List.of(bootstrap, careless)) {
-            each.note(new ExchangeNotice.CaughtUp(B, List.of(0, 1)));
-            each.note(new ExchangeNotice.CaughtUp(C, List.of(0, 1)));
+            each.recordProgress(new ExchangeNotice.CaughtUp(B, List.of(0, 1)));
+            each.recordProgress(new ExchangeNotice.CaughtUp(C, List.of(0, 1)));
         }
         assertFalse(bootstrap.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
@@ -75,40 +75,40 @@ class RebuildTest {
     void quorumChangeRequiresAnotherCleanup() {
         Rebuild careful = Rebuild.of(() -> 3, Safeguards.ALL);
         Rebuild careless = Rebuild.of(() -> 3, Safeguards.without(Safeguard.DROP_PURGED_WITH_QUORUM));
-        List.of(careful, careless).forEach(each -> each.note(weeded(B, false, 0, 1)));
+        List.of(careful, careless).forEach(each -> each.recordProgress(weeded(B, false, 0, 1)));
         assertFalse(careful.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
 
-        careful.note(weeded(B, true, 0, 1));
+        careful.recordProgress(weeded(B, true, 0, 1));
         assertTrue(careful.isDone(CLUSTER));
     }
 
     @Test
     void oneOtherIsEnoughWhenWritesNeedAll() {
         Rebuild bootstrap = Rebuild.of(() -> 3, Safeguards.ALL);
-        bootstrap.note(agreed(C, 0, 1));
+        bootstrap.recordProgress(agreed(C, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
     @Test
     void requiresAtMostAllOtherReplicas() {
         Rebuild bootstrap = Rebuild.of(() -> 1, Safeguards.ALL);
-        bootstrap.note(agreed(C, 0, 1));
+        bootstrap.recordProgress(agreed(C, 0, 1));
         assertFalse(bootstrap.isDone(CLUSTER));
-        bootstrap.note(agreed(B, 0, 1));
+        bootstrap.recordProgress(agreed(B, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
     @Test
     void singleNodeIsRebuiltImmediately() {
-        PartitionMap alone = Planner.first(List.of(SELF), new Partitions(2), 1);
+        PartitionMap alone = Planner.firstMap(List.of(SELF), new Partitions(2), 1);
         assertTrue(Rebuild.of(() -> 1, Safeguards.ALL).isDone(ClusterState.of(SELF, alone)));
     }
 
     @Test
     void withoutSafeguardOnePeerIsEnough() {
         Rebuild bootstrap = Rebuild.of(() -> 2, Safeguards.without(Safeguard.BOOTSTRAP_FROM_ENOUGH));
-        bootstrap.note(agreed(B, 0, 1));
+        bootstrap.recordProgress(agreed(B, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
@@ -116,20 +116,20 @@ class RebuildTest {
     /// nodes agree.
     @Test
     void survivorWaitsForAllOtherSurvivors() {
-        Rebuild bootstrap = Rebuild.among(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
-        Rebuild careless = Rebuild.among(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
+        Rebuild bootstrap = Rebuild.fromSurvivors(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
+        Rebuild careless = Rebuild.fromSurvivors(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
         for (Rebuild each : List.of(bootstrap, careless)) {
-            each.note(weeded(B, true, 0, 1));
-            each.note(weeded(C, true, 0, 1));
+            each.recordProgress(weeded(B, true, 0, 1));
+            each.recordProgress(weeded(C, true, 0, 1));
         }
         assertFalse(bootstrap.isDone(CLUSTER));
         assertTrue(careless.isDone(CLUSTER));
-        bootstrap.note(agreed(B, 0, 1));
+        bootstrap.recordProgress(agreed(B, 0, 1));
         assertTrue(bootstrap.isDone(CLUSTER));
     }
 
     @Test
     void soleSurvivorDoesNotWait() {
-        assertTrue(Rebuild.among(Set.of(SELF), _ -> true, Safeguards.ALL).isDone(CLUSTER));
+        assertTrue(Rebuild.fromSurvivors(Set.of(SELF), _ -> true, Safeguards.ALL).isDone(CLUSTER));
     }
 }

@@ -31,15 +31,15 @@ class RecoveryExchangeTest {
             new ExchangeSettings(1_000, 100, 500, 4, 4_096, 1 << 20, 60_000, 64, 256, Safeguards.ALL);
 
     private final Partitions partitions = new Partitions(1);
-    private final PartitionMap partitionMap = Planner.first(List.of(A, B, C), partitions, 3);
+    private final PartitionMap partitionMap = Planner.firstMap(List.of(A, B, C), partitions, 3);
     private ModelNode a = new ModelNode(A, B, partitions, PACE);
     private ModelNode b = new ModelNode(B, A, partitions, PACE);
 
     private void recover() {
         a = a.reborn(B, PACE);
         b = b.reborn(A, PACE);
-        Rebuild ofA = Rebuild.among(Set.of(A, B), _ -> false, Safeguards.ALL);
-        Rebuild ofB = Rebuild.among(Set.of(A, B), _ -> false, Safeguards.ALL);
+        Rebuild ofA = Rebuild.fromSurvivors(Set.of(A, B), _ -> false, Safeguards.ALL);
+        Rebuild ofB = Rebuild.fromSurvivors(Set.of(A, B), _ -> false, Safeguards.ALL);
         ClusterState ownA = ClusterState.of(A, partitionMap);
         ClusterState ownB = ClusterState.of(B, partitionMap);
         a.needs(ofA.sourcesNeeded(ownA));
@@ -47,8 +47,8 @@ class RecoveryExchangeTest {
         boolean done = new TwoNodeExchange(a, b)
                 .runUntil(
                         () -> {
-                            a.notices().forEach(ofA::note);
-                            b.notices().forEach(ofB::note);
+                            a.notices().forEach(ofA::recordProgress);
+                            b.notices().forEach(ofB::recordProgress);
                             return ofA.isDone(ownA) && ofB.isDone(ownB);
                         },
                         MINUTE);

@@ -46,13 +46,13 @@ class ReincarnationTest {
         }
         b.voidOwn(0, LEFT + 1, KEYS);
         ModelNode reborn = b.reborn(A, paced(safeguards));
-        var cluster = ClusterState.of(B, Planner.first(List.of(A, B), partitions, 2));
+        var cluster = ClusterState.of(B, Planner.firstMap(List.of(A, B), partitions, 2));
         Rebuild bootstrap = Rebuild.of(() -> 2, safeguards);
         reborn.needs(bootstrap.sourcesNeeded(cluster));
         boolean whole = new TwoNodeExchange(a, reborn)
                 .runUntil(
                         () -> {
-                            reborn.notices().forEach(bootstrap::note);
+                            reborn.notices().forEach(bootstrap::recordProgress);
                             return bootstrap.isDone(cluster);
                         },
                         MINUTE);
@@ -75,13 +75,13 @@ class ReincarnationTest {
         ModelNode a = new ModelNode(A, B, partitions, paced(safeguards));
         ModelNode b = new ModelNode(B, A, partitions, paced(safeguards)).reborn(A, paced(safeguards));
         a.write(new ActorId(A, 1), 1, Key.of("another key"), Value.of("v"));
-        var cluster = ClusterState.of(B, Planner.first(List.of(A, B, new NodeId(0xC)), partitions, 3));
+        var cluster = ClusterState.of(B, Planner.firstMap(List.of(A, B, new NodeId(0xC)), partitions, 3));
         Rebuild bootstrap = Rebuild.of(() -> 2, safeguards);
         b.needs(bootstrap.sourcesNeeded(cluster));
         return new TwoNodeExchange(a, b)
                 .runUntil(
                         () -> {
-                            b.notices().forEach(bootstrap::note);
+                            b.notices().forEach(bootstrap::recordProgress);
                             return bootstrap.isDone(cluster);
                         },
                         MINUTE);

@@ -37,7 +37,7 @@ class ScrubTest {
 
     private final Partitions partitions = new Partitions(8);
     private final ModelNode node = new ModelNode(SELF, new NodeId(0xB), partitions, ExchangeSettings.DEFAULT);
-    private final ClusterState cluster = ClusterState.of(SELF, Planner.first(List.of(SELF), partitions, 1));
+    private final ClusterState cluster = ClusterState.of(SELF, Planner.firstMap(List.of(SELF), partitions, 1));
     private final TreeMap<Integer, Long> counters = new TreeMap<>();
     private final List<ScrubNotice> notices = new ArrayList<>();
     private ScrubMachine scrub = machine(ScrubSettings.DEFAULT);

@@ -46,7 +46,7 @@ class AuditTest {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final Partitions partitions = new Partitions(16);
-    private final PartitionMap partitionMap = Planner.first(List.of(A, B, C), partitions, 3);
+    private final PartitionMap partitionMap = Planner.firstMap(List.of(A, B, C), partitions, 3);
     private final Map<NodeId, ModelNode> nodes = new TreeMap<>();
     private final Set<NodeId> away = new TreeSet<>();
     private final Set<NodeId> lacking = new TreeSet<>();
@@ -88,14 +88,14 @@ class AuditTest {
         for (long millis = 1; !audit.isDone(); millis++) {
             assertTrue(millis < MILLIS_MAX, "it does not end");
             if (millis == breakOffMillis) {
-                audit.breakOff();
+                audit.abort();
                 return audit.report();
             }
             Now now = new Now(millis * NANOS_PER_MILLI, millis);
             meanwhile.run();
             for (int waiting = said.size(); waiting > 0; waiting--) {
                 Said next = said.remove();
-                audit.answered(next.from(), next.reply(), now, out);
+                audit.onReply(next.from(), next.reply(), now, out);
             }
             if (millis % 50 == 0) {
                 audit.tick(now, out);

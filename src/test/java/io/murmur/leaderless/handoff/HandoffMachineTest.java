@@ -162,7 +162,7 @@ class HandoffMachineTest {
         switch (request) {
             case ReplicaRequest.Merge merge -> {
                 List<Sibling> seen = PurgeRule.seenBefore(replica.row(merge.key()), merge.object(), replica.clock);
-                if (PurgeRule.wouldComeBack(seen, merge.object(), millis)) {
+                if (PurgeRule.wouldResurrectValue(seen, merge.object(), millis)) {
                     return new ReplicaReply.Refused(correlation, Refusal.SEEN_BEFORE);
                 }
                 replica.hold(merge.key(), MERGE.merge(replica.row(merge.key()), merge.object()));
@@ -176,7 +176,7 @@ class HandoffMachineTest {
                 left.removeIf(sibling -> weed.dots().contains(sibling.dot()));
                 StoredObject rest = left.isEmpty()
                         ? StoredObject.ABSENT
-                        : replica.row(weed.key()).only(left);
+                        : replica.row(weed.key()).withSiblings(left);
                 replica.rows.put(weed.key(), rest);
             }
             case ReplicaRequest.Release release -> {
@@ -237,7 +237,7 @@ class HandoffMachineTest {
         at(A).clock.addRange(SELF, 1, 4);
         silent.addAll(List.of(B, C));
         pass(0);
-        pass(SETTINGS.answerMillis());
+        pass(SETTINGS.requestTimeoutMillis());
         silent.clear();
 
         pass(SETTINGS.checkIntervalMillis());
@@ -338,7 +338,7 @@ class HandoffMachineTest {
         at(D).hold(KEY, object(dot(SELF, 1)));
         silent.add(C);
         pass(0);
-        pass(SETTINGS.answerMillis());
+        pass(SETTINGS.requestTimeoutMillis());
         assertTrue(at(D).rows.isEmpty());
         silent.clear();
         assertEquals(0, at(C).clock.appliedOf(SELF).contiguousTo());
@@ -352,7 +352,7 @@ class HandoffMachineTest {
         at(D).hold(KEY, object(dot(SELF, 1)));
         silent.addAll(List.of(B, C));
         pass(0);
-        pass(SETTINGS.answerMillis());
+        pass(SETTINGS.requestTimeoutMillis());
         assertEquals(object(dot(SELF, 1)), at(D).row(KEY));
         assertEquals(List.of(new HandoffNotice.Deferred(0, "too few replicas accept the data")), notices);
     }

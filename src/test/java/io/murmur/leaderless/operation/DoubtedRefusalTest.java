@@ -86,7 +86,7 @@ class DoubtedRefusalTest {
         for (Refusal reason : List.of(Refusal.NO_SUCH_KEY, Refusal.WRONG_TYPE, Refusal.NOT_A_NUMBER)) {
             assertEquals(List.of(A, B, C), receivers(refuse(reason, new Level(2, 2), Safeguards.ALL)));
             assertEquals(List.of(), holds(A, StoredObject.ABSENT));
-            assertEquals(List.of(failed(Failure.ofCreate(reason))), holds(C, StoredObject.ABSENT));
+            assertEquals(List.of(failed(Failure.fromCreateRefusal(reason))), holds(C, StoredObject.ABSENT));
             assertTrue(stand.isDone());
         }
     }

@@ -108,7 +108,7 @@ final class OperationHarness {
 
     List<Output<Outcome>> reply(NodeId from, ReplicaReply reply) {
         if (!machine().isDone()) {
-            machine().on(from, reply, now(), out);
+            machine().onReply(from, reply, now(), out);
         }
         return out.drain();
     }

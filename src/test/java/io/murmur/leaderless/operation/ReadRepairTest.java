@@ -38,7 +38,7 @@ class ReadRepairTest {
     private static final StoredObject NEW =
             StoredObject.of(OLD.context().with(dot(B, 5)), List.of(OperationHarness.sibling(dot(B, 5), "new")));
     private static final Output<Outcome> THIRD_IS_ASKED =
-            asked(C, new ReplicaRequest.Read(routing(0), KEY, OperationHarness.LIMITS.unaskedBytesMax()), 1000);
+            asked(C, new ReplicaRequest.Read(routing(0), KEY, OperationHarness.LIMITS.inlineObjectBytesMax()), 1000);
 
     private static OperationHarness reading(ReadRepair repair, List<NodeId> fallbacks) {
         OperationHarness stand = new OperationHarness(fallbacks);

@@ -229,7 +229,7 @@ class WriteMachineTest {
             OperationHarness fresh = new OperationHarness();
             WriteMachine machine = machine(null, false);
             fresh.begin(machine);
-            Failure failure = Failure.ofCreate(reason);
+            Failure failure = Failure.fromCreateRefusal(reason);
             boolean isForwarded = failure.isSpecificToNode();
             if (failure.dependsOnKeyContents()) {
                 continue; // DoubtedRefusalTest has these.

@@ -33,7 +33,7 @@ final class OutageLogTest {
     private static final NodeId OTHER = new NodeId(3);
     private static final Key KEY = Key.of("k");
 
-    private final OutageLog log = newLog(OutageHistory.NONE);
+    private final OutageLog log = newLog(OutageHistory.EMPTY);
 
     private static OutageLog newLog(OutageHistory before) {
         return new OutageLog(Map.of(PEER, Set.of(1, 2), OTHER, Set.of(3)), before, 500);
@@ -42,8 +42,8 @@ final class OutageLogTest {
     /// Ends the outages of the start: both peers are reachable and agree on all partitions.
     private void settle() {
         for (NodeId peer : List.of(PEER, OTHER)) {
-            log.found(peer, 600, 0);
-            log.agreed(peer, List.of(1, 2, 3), 700);
+            log.recordReachable(peer, 600, 0);
+            log.recordAgreement(peer, List.of(1, 2, 3), 700);
         }
     }
 
@@ -77,12 +77,12 @@ final class OutageLogTest {
 
     @Test
     void aStartBeginsAnOutageWithAllPeers() {
-        assertEquals(Set.of(PEER, OTHER), log.apart());
-        log.found(PEER, 900, 4);
-        log.fetched(PEER, 10, 1_000);
-        assertFalse(log.agreed(PEER, List.of(1), 1_000));
-        assertTrue(log.agreed(PEER, List.of(2), 1_100));
-        assertEquals(Set.of(OTHER), log.apart());
+        assertEquals(Set.of(PEER, OTHER), log.unhealedPeers());
+        log.recordReachable(PEER, 900, 4);
+        log.recordFetched(PEER, 10, 1_000);
+        assertFalse(log.recordAgreement(PEER, List.of(1), 1_000));
+        assertTrue(log.recordAgreement(PEER, List.of(2), 1_100));
+        assertEquals(Set.of(OTHER), log.unhealedPeers());
         Outage ended = log.history(9).newestFirst().getLast();
         assertEquals(new Outage(PEER, true, 500, 900, 4, 10, 1_000, 1_100, 0, List.of()), ended);
     }
@@ -90,11 +90,11 @@ final class OutageLogTest {
     @Test
     void countsWritesDuringAnOutage() {
         settle();
-        log.lost(PEER, 1_000, 20);
+        log.recordUnreachable(PEER, 1_000, 20);
         assertEquals(15, log.history(35).newestFirst().getFirst().writes());
-        log.lost(PEER, 1_500, 30);
-        log.found(PEER, 2_000, 50);
-        log.found(PEER, 2_500, 60);
+        log.recordUnreachable(PEER, 1_500, 30);
+        log.recordReachable(PEER, 2_000, 50);
+        log.recordReachable(PEER, 2_500, 60);
         Outage seen = newest();
         assertEquals(List.of(1_000L, 2_000L, 30L), List.of(seen.fromMillis(), seen.untilMillis(), seen.writes()));
         assertFalse(seen.isHealed());
@@ -104,44 +104,44 @@ final class OutageLogTest {
     @Test
     void healsWhenAllPartitionsAgreeAfterThePeerIsBack() {
         settle();
-        log.lost(PEER, 1_000, 0);
-        log.agreed(PEER, List.of(1, 2), 1_100);
-        log.found(PEER, 2_000, 0);
-        log.agreed(PEER, List.of(2), 2_100);
+        log.recordUnreachable(PEER, 1_000, 0);
+        log.recordAgreement(PEER, List.of(1, 2), 1_100);
+        log.recordReachable(PEER, 2_000, 0);
+        log.recordAgreement(PEER, List.of(2), 2_100);
         assertFalse(newest().isHealed());
-        log.agreed(PEER, List.of(1), 2_200);
+        log.recordAgreement(PEER, List.of(1), 2_200);
         assertEquals(2_200, newest().agreedMillis());
-        assertEquals(Set.of(), log.apart());
+        assertEquals(Set.of(), log.unhealedPeers());
     }
 
     @Test
     void healsAtOnceWithoutSharedPartitions() {
-        OutageLog withoutShared = new OutageLog(Map.of(PEER, Set.of()), OutageHistory.NONE, 0);
-        withoutShared.found(PEER, 50, 0);
+        OutageLog withoutShared = new OutageLog(Map.of(PEER, Set.of()), OutageHistory.EMPTY, 0);
+        withoutShared.recordReachable(PEER, 50, 0);
         assertEquals(50, withoutShared.history(0).newestFirst().getFirst().agreedMillis());
     }
 
     @Test
     void losingAPeerBeforeHealingExtendsTheOutage() {
         settle();
-        log.lost(PEER, 1_000, 0);
-        log.found(PEER, 2_000, 3);
-        log.agreed(PEER, List.of(1), 2_100);
-        log.lost(PEER, 3_000, 4);
-        log.found(PEER, 4_000, 5);
-        log.agreed(PEER, List.of(2), 4_100);
+        log.recordUnreachable(PEER, 1_000, 0);
+        log.recordReachable(PEER, 2_000, 3);
+        log.recordAgreement(PEER, List.of(1), 2_100);
+        log.recordUnreachable(PEER, 3_000, 4);
+        log.recordReachable(PEER, 4_000, 5);
+        log.recordAgreement(PEER, List.of(2), 4_100);
         Outage outage = newest();
         assertEquals(List.of(1_000L, 4_000L, 5L), List.of(outage.fromMillis(), outage.untilMillis(), outage.writes()));
         assertFalse(outage.isHealed());
-        log.agreed(PEER, List.of(1), 4_200);
+        log.recordAgreement(PEER, List.of(1), 4_200);
         assertEquals(4_200, newest().agreedMillis());
         assertEquals(3, log.history(5).newestFirst().size());
     }
 
     @Test
     void anOutageAfterAStartIsASeparateOne() {
-        log.found(PEER, 600, 0);
-        log.lost(PEER, 1_000, 2);
+        log.recordReachable(PEER, 600, 0);
+        log.recordUnreachable(PEER, 1_000, 2);
         assertEquals(1_000, newest().fromMillis());
         Outage start = log.history(2).newestFirst().getLast();
         assertEquals(List.of(500L, 600L), List.of(start.fromMillis(), start.untilMillis()));
@@ -153,9 +153,9 @@ final class OutageLogTest {
         settle();
         Sibling own = sibling(SELF, 1, "a");
         Sibling others = sibling(PEER, 1, "b");
-        log.lost(PEER, 1_000, 0);
-        log.stored(change(object(own), object(own, others)));
-        log.stored(change(object(own), object(own, others)));
+        log.recordUnreachable(PEER, 1_000, 0);
+        log.checkForConflicts(change(object(own), object(own, others)));
+        log.checkForConflicts(change(object(own), object(own, others)));
         assertEquals(List.of(new ConflictingKey(1, KEY)), newest().conflicts());
         assertEquals(1, newest().conflictCount());
     }
@@ -163,34 +163,34 @@ final class OutageLogTest {
     @Test
     void onlyADeleteBesideAValueIsAConflict() {
         settle();
-        log.lost(PEER, 1_000, 0);
+        log.recordUnreachable(PEER, 1_000, 0);
         Sibling own = sibling(SELF, 1, null);
-        log.stored(change(object(own), object(own, sibling(PEER, 1, null))));
+        log.checkForConflicts(change(object(own), object(own, sibling(PEER, 1, null))));
         assertEquals(0, newest().conflictCount());
-        log.stored(change(object(own), object(own, sibling(PEER, 2, "b"))));
+        log.checkForConflicts(change(object(own), object(own, sibling(PEER, 2, "b"))));
         assertEquals(1, newest().conflictCount());
     }
 
     @Test
     void supersededAndLocalWritesAreNoConflicts() {
         settle();
-        log.lost(PEER, 1_000, 0);
+        log.recordUnreachable(PEER, 1_000, 0);
         Sibling own = sibling(SELF, 1, "a");
-        log.stored(change(object(own), object(sibling(PEER, 1, "b"))));
-        log.stored(change(StoredObject.ABSENT, object(sibling(PEER, 1, "b"))));
-        log.stored(change(object(own), object(own, sibling(OTHER, 1, "c"))));
-        log.stored(change(object(own), object(own, sibling(SELF, 2, "d"))));
+        log.checkForConflicts(change(object(own), object(sibling(PEER, 1, "b"))));
+        log.checkForConflicts(change(StoredObject.ABSENT, object(sibling(PEER, 1, "b"))));
+        log.checkForConflicts(change(object(own), object(own, sibling(OTHER, 1, "c"))));
+        log.checkForConflicts(change(object(own), object(own, sibling(SELF, 2, "d"))));
         assertEquals(0, newest().conflictCount());
     }
 
     @Test
     void listsALimitedNumberOfKeysButCountsAll() {
         settle();
-        log.lost(PEER, 1_000, 0);
+        log.recordUnreachable(PEER, 1_000, 0);
         Sibling own = sibling(SELF, 1, "a");
         StoredObject both = object(own, sibling(PEER, 1, "b"));
         for (int i = 0; i < OutageLog.CONFLICTS_MAX + 5; i++) {
-            log.stored(new RowChange(1, Key.of("k" + i), object(own), both));
+            log.checkForConflicts(new RowChange(1, Key.of("k" + i), object(own), both));
         }
         assertEquals(OutageLog.CONFLICTS_MAX, newest().conflicts().size());
         assertEquals(OutageLog.CONFLICTS_MAX + 5, newest().conflictCount());
@@ -199,21 +199,21 @@ final class OutageLogTest {
     @Test
     void keepsALimitedNumberOfEndedOutages() {
         settle();
-        for (int i = 0; i < OutageLog.KEPT_MAX + 5; i++) {
-            log.lost(PEER, 1_000 + i, 0);
-            log.found(PEER, 1_000 + i, 0);
-            log.agreed(PEER, List.of(1, 2), 1_000 + i);
+        for (int i = 0; i < OutageLog.HISTORY_SIZE_MAX + 5; i++) {
+            log.recordUnreachable(PEER, 1_000 + i, 0);
+            log.recordReachable(PEER, 1_000 + i, 0);
+            log.recordAgreement(PEER, List.of(1, 2), 1_000 + i);
         }
-        assertEquals(OutageLog.KEPT_MAX, log.history(0).newestFirst().size());
-        assertEquals(1_000 + OutageLog.KEPT_MAX + 4, newest().fromMillis());
+        assertEquals(OutageLog.HISTORY_SIZE_MAX, log.history(0).newestFirst().size());
+        assertEquals(1_000 + OutageLog.HISTORY_SIZE_MAX + 4, newest().fromMillis());
     }
 
     @Test
     void restoresTheHistoryAfterARestart() {
         settle();
-        log.lost(PEER, 1_000, 0);
+        log.recordUnreachable(PEER, 1_000, 0);
         Sibling own = sibling(SELF, 1, "a");
-        log.stored(change(object(own), object(own, sibling(PEER, 1, "b"))));
+        log.checkForConflicts(change(object(own), object(own, sibling(PEER, 1, "b"))));
         OutageHistory kept = log.history(12);
         assertEquals(kept, OutageHistory.decode(kept.encode()));
         List<Outage> next = newLog(kept).history(0).newestFirst();
@@ -248,10 +248,10 @@ final class OutageLogTest {
     @Test
     void forgetsANodeThatIsNoMemberAnyMore() {
         settle();
-        log.lost(OTHER, 1_000, 0);
+        log.recordUnreachable(OTHER, 1_000, 0);
         OutageHistory before = log.history(0);
         Map<NodeId, Set<Integer>> left = Map.of(PEER, Set.of(1, 2, 3));
-        log.follow(left, Set.of(), 2_000);
+        log.updateMembers(left, Set.of(), 2_000);
         for (OutageLog one : List.of(log, new OutageLog(left, before, 3_000))) {
             assertEquals(
                     List.of(PEER),

@@ -63,10 +63,10 @@ class PurgeMachineTest {
                 usual.waveMillis(),
                 usual.waveKeysMax(),
                 usual.roundsMax(),
-                usual.answerMillis(),
-                usual.asksMax(),
-                usual.scanAgainMillis(),
-                usual.everyMillis(),
+                usual.requestTimeoutMillis(),
+                usual.attemptsMax(),
+                usual.rescanDelayMillis(),
+                usual.scanIntervalMillis(),
                 safeguards);
         return new PurgeMachine(cluster(), namespaces(false), settings, new DialogueTable(7).openPermanent());
     }
@@ -203,9 +203,9 @@ class PurgeMachineTest {
         dies(0, "k");
         pass(WAVE);
         votes(A, true, 5);
-        pass(PurgeSettings.DEFAULT.answerMillis());
+        pass(PurgeSettings.DEFAULT.requestTimeoutMillis());
         assertEquals(5, sent(ReplicaRequest.PurgeVote.class).size());
-        pass(3 * PurgeSettings.DEFAULT.answerMillis());
+        pass(3 * PurgeSettings.DEFAULT.requestTimeoutMillis());
         assertEquals(List.of(new PurgeNotice.Deferred(0)), notices());
         assertEquals(List.of(), sent(ReplicaRequest.Purge.class));
     }
@@ -249,10 +249,10 @@ class PurgeMachineTest {
         dies(0, "m");
         pass(WAVE);
         away.clear();
-        pass(PurgeSettings.DEFAULT.scanAgainMillis());
+        pass(PurgeSettings.DEFAULT.rescanDelayMillis());
         assertEquals(3, sent(ReplicaRequest.PurgeVote.class).size(), "one key, three replicas");
         votes(C, false, 5);
-        pass(PurgeSettings.DEFAULT.scanAgainMillis());
+        pass(PurgeSettings.DEFAULT.rescanDelayMillis());
         assertEquals(6, sent(ReplicaRequest.PurgeVote.class).size(), "another one");
         assertEquals(List.of(), sent(SyncRequest.ListDead.class), "there is enough to try");
         allPurge();
@@ -333,7 +333,7 @@ class PurgeMachineTest {
     void rescansLaterAfterSkippingKey() {
         walks();
         votes(C, false, 5);
-        pass(PurgeSettings.DEFAULT.scanAgainMillis() + 100);
+        pass(PurgeSettings.DEFAULT.rescanDelayMillis() + 100);
         assertEquals(3, sent(SyncRequest.ListDead.class).size());
     }
 
@@ -351,7 +351,7 @@ class PurgeMachineTest {
 
     @Test
     void rescansWhenOtherKeysExpire() {
-        long end = 10 * PurgeSettings.DEFAULT.scanAgainMillis();
+        long end = 10 * PurgeSettings.DEFAULT.rescanDelayMillis();
         walks(end);
         allPurge();
         pass(end - millis - 100);
@@ -365,7 +365,7 @@ class PurgeMachineTest {
     void scansWhenNotifiedOfExpiry() {
         walks();
         allPurge();
-        long end = millis + 10 * PurgeSettings.DEFAULT.scanAgainMillis();
+        long end = millis + 10 * PurgeSettings.DEFAULT.rescanDelayMillis();
         step(new PurgeInput.Ends(new ReplicaNotice.KeyWillExpire(0, end)));
         pass(end - millis + 100);
         assertEquals(3, sent(SyncRequest.ListDead.class).size());
@@ -377,7 +377,7 @@ class PurgeMachineTest {
         walks();
         allPurge();
         step(new PurgeInput.Ends(new ReplicaNotice.KeyWillExpire(0, millis - 1_000)));
-        pass(PurgeSettings.DEFAULT.scanAgainMillis() + 100);
+        pass(PurgeSettings.DEFAULT.rescanDelayMillis() + 100);
         assertEquals(3, sent(SyncRequest.ListDead.class).size());
     }
 
@@ -393,7 +393,7 @@ class PurgeMachineTest {
         away.add(C);
         step(new PurgeInput.Listed(new SyncReply.DeadListed(first.correlation(), 300, many, Expiry.NEVER)));
         away.clear();
-        pass(PurgeSettings.DEFAULT.scanAgainMillis() + WAVE);
+        pass(PurgeSettings.DEFAULT.rescanDelayMillis() + WAVE);
         assertEquals(300, sent(SyncRequest.ListDead.class).getLast().segment());
     }
 

@@ -50,7 +50,7 @@ class LaneCountTest {
     }
 
     private static Long shownAt(TestLane at, long wallMillis) {
-        Long shown = CounterView.shown(at.row("k"), ConflictRule.SIBLINGS, wallMillis);
+        Long shown = CounterView.visibleNumber(at.row("k"), ConflictRule.SIBLINGS, wallMillis);
         return shown == null ? Long.MIN_VALUE : shown;
     }
 

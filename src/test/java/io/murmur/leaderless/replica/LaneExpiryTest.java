@@ -91,7 +91,7 @@ class LaneExpiryTest {
                 List.of(new ReplicaNotice.KeyWillExpire(0, SOON)),
                 TestLane.notices(decision.afterDurable()),
                 "somebody purges it");
-        assertEquals(1, lane.replica().livingKeys().total());
+        assertEquals(1, lane.replica().liveKeyCounts().total());
     }
 
     @Test
@@ -205,9 +205,9 @@ class LaneExpiryTest {
         assertTrue(voted(vote));
         lane.handle(new ReplicaRequest.Purge(lane.routing(), Key.of("k"), vote.digest()));
         assertEquals(StoredObject.ABSENT, lane.row("k"));
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
         lane.restart(true);
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
         assertNotNull(lane.write("k", "again", null));
     }
 

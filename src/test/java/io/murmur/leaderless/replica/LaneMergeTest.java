@@ -63,7 +63,7 @@ class LaneMergeTest {
         assertEquals(VersionVector.EMPTY, beyondOf(decision));
         assertEquals(List.of(), decision.sendNow());
         assertTrue(lane.replica().clock().covers(dotOfPeer(1)));
-        assertEquals(1, lane.replica().livingKeys().total());
+        assertEquals(1, lane.replica().liveKeyCounts().total());
     }
 
     @Test
@@ -153,7 +153,7 @@ class LaneMergeTest {
         lane.handle(lane.merge("k", peer.row("k"), dotOfPeer(1)));
         peer.handle(peer.delete("k", null));
         lane.handle(lane.merge("k", peer.row("k"), dotOfPeer(2), dotOfPeer(1)));
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
         assertEquals(peer.row("k"), lane.row("k"));
     }
 
@@ -410,7 +410,7 @@ class LaneMergeTest {
         assertEquals(later, substitute.row("sloppy:k"));
         substitute.handle(release(substitute, "sloppy:k"));
         assertEquals(StoredObject.ABSENT, substitute.row("sloppy:k"));
-        assertEquals(0, substitute.replica().livingKeys().total());
+        assertEquals(0, substitute.replica().liveKeyCounts().total());
         assertEquals(0, substitute.replica().tree().root());
     }
 

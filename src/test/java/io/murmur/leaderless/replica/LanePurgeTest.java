@@ -260,6 +260,6 @@ class LanePurgeTest {
         lane.become(lane.decideWhile(Set.of(Refusal.BOOTSTRAPPING), rest));
         assertEquals(StoredObject.ABSENT, lane.row("k"));
         assertEquals(0, lane.replica().tree().root());
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
     }
 }

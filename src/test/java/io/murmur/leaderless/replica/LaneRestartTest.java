@@ -142,7 +142,7 @@ class LaneRestartTest {
             byte[] before = random.state().toBytes();
             random.restart(true);
             assertArrayEquals(before, random.state().toBytes(), "seed " + seed);
-            assertEquals(livingRows(random), random.replica().livingKeys().total(), "seed " + seed);
+            assertEquals(livingRows(random), random.replica().liveKeyCounts().total(), "seed " + seed);
         }
     }
 
@@ -208,7 +208,7 @@ class LaneRestartTest {
         Dot old = new Dot(lane.self(), 1);
         lane.restartOn(lane.disk(), 2, true);
         assertFalse(lane.replica().clock().covers(old));
-        assertEquals(1, lane.replica().livingKeys().total());
+        assertEquals(1, lane.replica().liveKeyCounts().total());
         assertEquals(0, lane.replica().lastCounter());
         Dot created = lane.write("k", "w", null).siblings().getFirst().dot();
         assertEquals(new Dot(lane.self(), 1), created);

@@ -73,7 +73,7 @@ class LaneRestoreTest {
         assertInstanceOf(ReplicaReply.Stored.class, reply(decision));
         assertEquals(ofPeer, lane.row("k"));
         assertTreeFits(ofPeer);
-        assertEquals(1, lane.replica().livingKeys().total());
+        assertEquals(1, lane.replica().liveKeyCounts().total());
         assertTrue(lane.replica().clock().covers(new Dot(peer.self(), 1)), "what was fetched is applied");
         assertEquals(List.of(own.siblings().getFirst().dot()), row(decision).removedDots());
     }
@@ -119,7 +119,7 @@ class LaneRestoreTest {
                 TestLane.notices(decision.afterDurable()));
         assertEquals(StoredObject.ABSENT, lane.row("k"));
         assertTreeFits(StoredObject.ABSENT);
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
         assertEquals(List.of(lost), row(decision).removedDots());
         assertTrue(lane.replica().clock().covers(lost), "its name is never given again");
     }
@@ -132,7 +132,7 @@ class LaneRestoreTest {
         assertInstanceOf(ReplicaReply.Stored.class, reply(decision));
         assertEquals(StoredObject.ABSENT, row(decision).after());
         assertTreeFits(StoredObject.ABSENT);
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
     }
 
     private ReplicaReply lookUpAfterLoss(TestLane on) {
@@ -200,6 +200,6 @@ class LaneRestoreTest {
         lane.replica().tree().change(KEY.hash(), ObjectDigest.contentOf(own), 0);
         lane.handleDamaged(NO_INDEX_ROW, own, fetched(own), fetched(own));
         assertTreeFits(own);
-        assertEquals(1, lane.replica().livingKeys().total());
+        assertEquals(1, lane.replica().liveKeyCounts().total());
     }
 }

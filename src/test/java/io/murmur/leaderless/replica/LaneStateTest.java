@@ -85,10 +85,10 @@ class LaneStateTest {
     @Test
     void readsASnapshotWithoutAMerkleTree() {
         LaneState read = empty();
-        assertTrue(Objects.requireNonNull(read.replica(3)).isTreeWhole());
+        assertTrue(Objects.requireNonNull(read.replica(3)).isTreeComplete());
         read.restore(HexFormat.of().parseHex(golden("01")), LIMITS);
         ReplicaState replica = Objects.requireNonNull(read.replica(3));
-        assertFalse(replica.isTreeWhole());
+        assertFalse(replica.isTreeComplete());
         assertEquals(
                 golden("02") + "00" + "0000000000000000" + "00", HexFormat.of().formatHex(read.toBytes()));
         MerkleTree rebuilt = new MerkleTree();
@@ -109,7 +109,7 @@ class LaneStateTest {
         }
         LaneState read = empty();
         read.restore(state.toBytes(), LIMITS);
-        KeyCounts counts = Objects.requireNonNull(read.replica(3)).livingKeys();
+        KeyCounts counts = Objects.requireNonNull(read.replica(3)).liveKeyCounts();
         assertEquals(List.of(1L, 1L, 2L), List.of(counts.in(0), counts.in(1), counts.in(15)));
         assertEquals(4, counts.total());
     }
@@ -118,8 +118,8 @@ class LaneStateTest {
     void anEventWithoutTheOldDigestInvalidatesTheTree() {
         LaneState state = changedState();
         state.evolve(new ReplicaEvent.ObjectChanged(
-                3, 1, List.of(), 0, List.of(), new CountChange(0, 0), DigestChange.to(7)));
-        assertFalse(Objects.requireNonNull(state.replica(3)).isTreeWhole());
+                3, 1, List.of(), 0, List.of(), new CountChange(0, 0), DigestChange.withUnknownBefore(7)));
+        assertFalse(Objects.requireNonNull(state.replica(3)).isTreeComplete());
     }
 
     @Test
@@ -176,7 +176,7 @@ class LaneStateTest {
         LaneState state = new LaneState(SELF, List.of(3), new ReplicaLimits(10, 4, 100, 500, 6));
         for (int i = 1; i <= 4; i++) {
             state.evolve(new ReplicaEvent.ObjectChanged(
-                    3, 1, List.of(), 0, List.of(new OperationId(9, i)), new CountChange(0, 0), DigestChange.to(0)));
+                    3, 1, List.of(), 0, List.of(new OperationId(9, i)), new CountChange(0, 0), DigestChange.withUnknownBefore(0)));
         }
         ReplicaLimits smaller = new ReplicaLimits(10, 2, 100, 500, 6);
         LaneState read = new LaneState(SELF, List.of(3), smaller);

@@ -139,7 +139,7 @@ class LaneWriteTest {
                 .map(event -> ((ReplicaEvent.ObjectChanged) event).count().delta())
                 .toList();
         assertEquals(List.of(1, 0, -1), deltas);
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
         assertEquals(
                 List.of(dot(3)),
                 lane.row("k").siblings().stream().map(Sibling::dot).toList());
@@ -163,7 +163,7 @@ class LaneWriteTest {
         assertEquals(List.of(dot(2), dot(1)), created(decision).applied());
         assertFalse(lane.row("k").isAlive());
         assertTrue(lane.row("k").holds(dot(2)));
-        assertEquals(0, lane.replica().livingKeys().total());
+        assertEquals(0, lane.replica().liveKeyCounts().total());
     }
 
     @Test
@@ -281,9 +281,9 @@ class LaneWriteTest {
     void keepsLookupsWhenTheStateIsRestored() {
         OperationWindow lookedUp = new OperationWindow(4);
         LaneState state = new LaneState(lane.self(), List.of(0), TestLane.LIMITS, lookedUp);
-        state.lookedUp().add(lane.operation());
+        state.lookedUpOperations().add(lane.operation());
         state.restore(state.toBytes(), TestLane.LIMITS);
-        assertSame(lookedUp, state.lookedUp());
+        assertSame(lookedUp, state.lookedUpOperations());
     }
 
     private Refusal refusalOf(Decision<Recorded, ReplicaReply> decision) {

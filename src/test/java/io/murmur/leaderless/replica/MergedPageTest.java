@@ -137,9 +137,9 @@ class MergedPageTest {
     private static RowsListed pageOf(StoredObject object) {
         RowPage page = new RowPage(new ReplicaRequest.ListRows(new Routing(1, 0, 0), 0, 10, NOW, 0));
         if (object.isKnown()) {
-            page.take(KEYS.getFirst(), IndexRow.of(object));
+            page.add(KEYS.getFirst(), IndexRow.of(object));
         }
-        return page.listed();
+        return page.toReply();
     }
 
     private static Dot dot(long node) {

@@ -47,22 +47,22 @@ class RowPageTest {
     void judgesExpiryByTheTimeInTheRequest() {
         List<Key> keys = keys(4, 1);
         RowPage page = page(10);
-        assertTrue(page.take(keys.get(0), row(Expiry.NEVER, 1)));
-        assertTrue(page.take(keys.get(1), row(NOW + 1, 2)));
-        assertTrue(page.take(keys.get(2), row(NOW, 3)));
-        assertTrue(page.take(keys.get(3), row(IndexRow.DELETED_AT, 4)));
+        assertTrue(page.add(keys.get(0), row(Expiry.NEVER, 1)));
+        assertTrue(page.add(keys.get(1), row(NOW + 1, 2)));
+        assertTrue(page.add(keys.get(2), row(NOW, 3)));
+        assertTrue(page.add(keys.get(3), row(IndexRow.DELETED_AT, 4)));
         List<ListedRow> rows = List.of(
                 new ListedRow(keys.get(0), 1, Visibility.LIVING),
                 new ListedRow(keys.get(1), 2, Visibility.LIVING),
                 new ListedRow(keys.get(2), 3, Visibility.ENDED),
                 new ListedRow(keys.get(3), 4, Visibility.NOTHING));
-        assertEquals(new ReplicaReply.RowsListed(7, rows, 0, true), page.listed());
+        assertEquals(new ReplicaReply.RowsListed(7, rows, 0, true), page.toReply());
     }
 
     @Test
     void passesOverOtherDatabases() {
         List<Key> keys = IntStream.range(0, 20_000)
-                .mapToObj(number -> Key.in(number % 4 == 0 ? 3 : 0, ("k" + number).getBytes(StandardCharsets.UTF_8)))
+                .mapToObj(number -> Key.inDatabase(number % 4 == 0 ? 3 : 0, ("k" + number).getBytes(StandardCharsets.UTF_8)))
                 .sorted()
                 .toList();
         List<Key> listed = new ArrayList<>();
@@ -70,12 +70,12 @@ class RowPageTest {
         for (int at = 0; at < keys.size(); pages++) {
             RowPage page = new RowPage(new ReplicaRequest.ListRows(ROUTING, 0, Integer.MAX_VALUE, NOW, 3));
             int from = at;
-            while (at < keys.size() && page.take(keys.get(at), row(Expiry.NEVER, 1))) {
+            while (at < keys.size() && page.add(keys.get(at), row(Expiry.NEVER, 1))) {
                 at++;
             }
             assertTrue(at > from, "a page moves on");
-            assertEquals(at == keys.size(), page.listed().last());
-            page.listed().rows().forEach(row -> listed.add(row.key()));
+            assertEquals(at == keys.size(), page.toReply().last());
+            page.toReply().rows().forEach(row -> listed.add(row.key()));
         }
         assertEquals(keys.stream().filter(key -> key.database() == 3).toList(), listed);
         assertEquals(2, pages, "a page ends after 10,000 keys of others");
@@ -85,13 +85,13 @@ class RowPageTest {
     void endsAfterTheRequestedNumberOfLiveKeys() {
         List<Key> keys = keys(4, 1);
         RowPage page = page(2);
-        assertTrue(page.take(keys.get(0), row(IndexRow.DELETED_AT, 1)));
-        assertTrue(page.take(keys.get(1), row(Expiry.NEVER, 1)));
-        assertTrue(page.take(keys.get(2), row(Expiry.NEVER, 1)));
-        assertFalse(page.take(keys.get(3), row(Expiry.NEVER, 1)));
-        assertEquals(3, page.listed().rows().size());
-        assertEquals(keys.get(3).hash(), page.listed().nextHash());
-        assertFalse(page.listed().last());
+        assertTrue(page.add(keys.get(0), row(IndexRow.DELETED_AT, 1)));
+        assertTrue(page.add(keys.get(1), row(Expiry.NEVER, 1)));
+        assertTrue(page.add(keys.get(2), row(Expiry.NEVER, 1)));
+        assertFalse(page.add(keys.get(3), row(Expiry.NEVER, 1)));
+        assertEquals(3, page.toReply().rows().size());
+        assertEquals(keys.get(3).hash(), page.toReply().nextHash());
+        assertFalse(page.toReply().last());
     }
 
     @Test
@@ -99,7 +99,7 @@ class RowPageTest {
         List<Key> keys = keys(40, 3);
         RowPage page = page(2);
         int taken = 0;
-        while (page.take(keys.get(taken), row(IndexRow.DELETED_AT, 1))) {
+        while (page.add(keys.get(taken), row(IndexRow.DELETED_AT, 1))) {
             taken++;
         }
         assertEquals(32, taken);
@@ -110,11 +110,11 @@ class RowPageTest {
         List<Key> keys = keys(20, RowPage.KEY_BYTES_MAX / 4);
         RowPage page = page(1000);
         int taken = 0;
-        while (page.take(keys.get(taken), row(Expiry.NEVER, 1))) {
+        while (page.add(keys.get(taken), row(Expiry.NEVER, 1))) {
             taken++;
         }
         assertEquals(4, taken);
-        assertEquals(keys.get(4).hash(), page.listed().nextHash());
+        assertEquals(keys.get(4).hash(), page.toReply().nextHash());
     }
 
     /// Two keys with equal hashes cannot be constructed, so the same key is added twice.
@@ -122,9 +122,9 @@ class RowPageTest {
     void neverEndsBetweenKeysWithEqualHashes() {
         List<Key> keys = keys(2, 1);
         RowPage page = page(1);
-        assertTrue(page.take(keys.get(0), row(Expiry.NEVER, 1)));
-        assertTrue(page.take(keys.get(0), row(Expiry.NEVER, 1)));
-        assertFalse(page.take(keys.get(1), row(Expiry.NEVER, 1)));
-        assertEquals(2, page.listed().rows().size());
+        assertTrue(page.add(keys.get(0), row(Expiry.NEVER, 1)));
+        assertTrue(page.add(keys.get(0), row(Expiry.NEVER, 1)));
+        assertFalse(page.add(keys.get(1), row(Expiry.NEVER, 1)));
+        assertEquals(2, page.toReply().rows().size());
     }
 }

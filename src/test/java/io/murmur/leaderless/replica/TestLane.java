@@ -80,7 +80,7 @@ final class TestLane {
                             TestNamespace.passive("passive", 1),
                             TestNamespace.active("sloppy", 2, 2, true),
                             Namespace.raft("led", 2, true)))
-            .changing("reserved");
+            .whileChanging("reserved");
 
     /// The content of the data directory.
     ///

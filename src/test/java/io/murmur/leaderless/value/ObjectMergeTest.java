@@ -96,9 +96,9 @@ class ObjectMergeTest {
         ElementTotals superseded = object.superseded().ofElements();
         long sum = 0;
         for (Sibling sibling : object.siblings()) {
-            RunningTotal amount = sibling.amountInElement();
+            RunningTotal amount = sibling.elementTotal();
             if (amount != null && element.equals(sibling.element())) {
-                sum += amount.total() - superseded.of(element, sibling.dot().actor(), amount.since());
+                sum += amount.total() - superseded.supersededTotal(element, sibling.dot().actor(), amount.since());
             }
         }
         return sum;

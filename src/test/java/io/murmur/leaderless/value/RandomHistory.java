@@ -150,7 +150,7 @@ public final class RandomHistory {
                 ? new Amount(added, dot.counter(), random.nextInt(9))
                 : new Amount(before.total() + added, before.since(), before.sinceMillis());
         Sibling written = new Sibling(dot, random.nextInt(4), operation, null, expiry, amount);
-        create(replica, new Reached(merge.add(current.object(), written, Long.MIN_VALUE), known));
+        create(replica, new Reached(merge.applyIncrement(current.object(), written, Long.MIN_VALUE), known));
     }
 
     /// A write of one or two elements at `replica`, or their removal. It supersedes the deletes, the removals
@@ -181,7 +181,7 @@ public final class RandomHistory {
         TreeSet<Dot> gone = superseded;
         create(
                 replica,
-                new Reached(merge.change(current.object(), sibling -> gone.contains(sibling.dot()), written), known));
+                new Reached(merge.applyElementChange(current.object(), sibling -> gone.contains(sibling.dot()), written), known));
     }
 
     /// An increment of an element at `replica`. It supersedes the previous one of the same actor, and nothing
@@ -201,17 +201,17 @@ public final class RandomHistory {
         elements.put(dot, name);
         TreeSet<Dot> known = new TreeSet<>(current.known());
         known.add(dot);
-        RunningTotal before = ElementSum.countOf(current.object(), element, actor, Long.MIN_VALUE);
+        RunningTotal before = ElementSum.currentTotalOf(current.object(), element, actor, Long.MIN_VALUE);
         Amount amount = before == null
                 ? new Amount(added, dot.counter(), 0)
                 : new Amount(before.total() + added, before.since(), 0);
         OperationId operation = new OperationId(1 + random.nextInt(3), random.nextInt(8));
         Sibling written =
                 new Sibling(dot, random.nextInt(4), operation, null, null, new CountedElement(element, amount));
-        StoredObject after = merge.change(
+        StoredObject after = merge.applyElementChange(
                 current.object(),
                 sibling -> sibling.isWrittenBy(actor)
-                        && sibling.amountInElement() != null
+                        && sibling.elementTotal() != null
                         && element.equals(sibling.element()),
                 List.of(written));
         create(replica, new Reached(after, known));
@@ -237,7 +237,7 @@ public final class RandomHistory {
         create(
                 replica,
                 new Reached(
-                        merge.change(
+                        merge.applyElementChange(
                                 current.object(),
                                 sibling -> replacesKnown && sibling.part() instanceof HyperLogLogAddition,
                                 List.of(written)),
@@ -247,7 +247,7 @@ public final class RandomHistory {
     private static @Nullable RunningTotal amountOf(StoredObject object, ActorId actor) {
         return object.siblings().stream()
                 .filter(sibling -> sibling.dot().actor().equals(actor))
-                .map(Sibling::amount)
+                .map(Sibling::keyTotal)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

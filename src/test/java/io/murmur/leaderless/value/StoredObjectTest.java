@@ -120,7 +120,7 @@ class StoredObjectTest {
                 assertTrue(object.visible(ConflictRule.LAST_WRITER, 0).size() <= 1, at);
                 assertTrue(
                         visible.containsAll(object.visible(ConflictRule.LAST_WRITER, 0))
-                                || visible.getFirst().amount() == null,
+                                || visible.getFirst().keyTotal() == null,
                         at);
             }
         }
@@ -137,10 +137,10 @@ class StoredObjectTest {
             }
             List<Sibling> shuffled = new ArrayList<>(siblings);
             Collections.shuffle(shuffled, random);
-            siblings.sort(Sibling::compareAsWriters);
-            shuffled.sort(Sibling::compareAsWriters);
+            siblings.sort(Sibling::compareByWriteOrder);
+            shuffled.sort(Sibling::compareByWriteOrder);
             for (int i = 0; i < siblings.size(); i++) {
-                assertEquals(0, Sibling.compareAsWriters(siblings.get(i), shuffled.get(i)), "seed " + seed);
+                assertEquals(0, Sibling.compareByWriteOrder(siblings.get(i), shuffled.get(i)), "seed " + seed);
             }
         }
     }

@@ -45,7 +45,7 @@ class IntervalSetTest {
                 assertEquals(base + model.nextClearBit(at) - 1, set.to(runs), seed);
                 runs++;
             }
-            assertEquals(runs, set.intervals(), seed + ": " + set);
+            assertEquals(runs, set.intervalCount(), seed + ": " + set);
             assertEquals(model.isEmpty(), set.isEmpty(), seed);
             assertEquals(model.isEmpty() ? 0 : base + model.length() - 1, set.max(), seed);
             assertEquals(base == 0 && model.get(1) ? model.nextClearBit(1) - 1 : 0, set.contiguousTo(), seed);
@@ -108,7 +108,7 @@ class IntervalSetTest {
         for (int counter = 1; counter <= 1000; counter++) {
             set = set.with(counter, counter);
         }
-        assertEquals(1, set.intervals());
+        assertEquals(1, set.intervalCount());
         assertTrue(set.isContiguous());
         assertEquals(1000, set.contiguousTo());
     }

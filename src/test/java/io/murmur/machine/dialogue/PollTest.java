@@ -44,14 +44,14 @@ class PollTest {
                     var patience = new RetryPolicy(
                             Long.parseLong(words[3]), Long.parseLong(words[4]), Integer.parseInt(words[5]));
                     poll = new Poll(nodes(words[1]), Integer.parseInt(words[2]), patience);
-                    poll.ask(new Question(), now(), out);
+                    poll.send(new Question(), now(), out);
                 }
                 case "agree" -> nodes(words[1]).forEach(poll::agree);
                 case "decline" -> nodes(words[1]).forEach(poll::decline);
                 case "pass" -> {
                     millis += Long.parseLong(words[1]);
                     if (poll.tick(now())) {
-                        poll.ask(new Question(), now(), out);
+                        poll.send(new Question(), now(), out);
                     }
                 }
                 default -> throw new IllegalArgumentException(command);
@@ -101,7 +101,7 @@ class PollTest {
             Poll poll = new Poll(nodes, needed, patience);
             RecordedOutputs<Void> out = new RecordedOutputs<>();
             TreeSet<NodeId> agreed = new TreeSet<>();
-            poll.ask(new Question(), new Now(0, 0), out);
+            poll.send(new Question(), new Now(0, 0), out);
             for (long millis = 0; millis <= 100L * patience.attemptsMax(); millis++) {
                 Now now = new Now(millis * 1_000_000, 0);
                 NodeId from = new NodeId(random.nextInt(nodes.size() + 2));
@@ -114,7 +114,7 @@ class PollTest {
                 assertEquals(agreed.size() >= needed, poll.status() == Poll.Status.ENOUGH, "seed " + seed);
                 out.drain();
                 if (poll.tick(now)) {
-                    poll.ask(new Question(), now, out);
+                    poll.send(new Question(), now, out);
                 }
                 for (Output<Void> output : out.drain()) {
                     assertTrue(output instanceof Output.Send<Void>(var to, _, _) && !agreed.contains(to));
@@ -123,7 +123,7 @@ class PollTest {
             for (long later = 1; later <= 1 + patience.attemptsMax(); later++) {
                 Now now = new Now(later << 40, 0);
                 if (poll.tick(now)) {
-                    poll.ask(new Question(), now, out);
+                    poll.send(new Question(), now, out);
                 }
             }
             assertFalse(poll.status() == Poll.Status.OPEN, "seed " + seed);

@@ -33,10 +33,10 @@ final class OperationTraceTest {
     void breaksDownWriteFromArrivalToReply() {
         OperationTrace write = new OperationTrace(A, 100, false);
         write.step(turn(150, 170));
-        write.ask(A, 1, false);
+        write.recordRequest(A, 1, false);
         write.step(turn(300, 320), A, 1, new ServiceTime(290, 30, 90));
-        write.ask(B, 1, false);
-        write.ask(C, 1, false);
+        write.recordRequest(B, 1, false);
+        write.recordRequest(C, 1, false);
         write.step(turn(500, 510), B, 1, new ServiceTime(480, 20, 60));
         write.conclude();
         write.answeredAt(507);
@@ -66,7 +66,7 @@ final class OperationTraceTest {
     void showsWorkOfReplicaWhoseSecondReplyCompletesWrite() {
         OperationTrace write = new OperationTrace(A, 0, false);
         write.step(turn(0, 0));
-        write.ask(A, 1, false);
+        write.recordRequest(A, 1, false);
         write.step(turn(100, 100), A, 1, new ServiceTime(100, 10, 90));
         write.step(turn(105, 105), A, 1, new ServiceTime(102, 10, 90));
         write.conclude();
@@ -79,8 +79,8 @@ final class OperationTraceTest {
     void followsLastRequiredReply() {
         OperationTrace read = new OperationTrace(A, 0, false);
         read.step(turn(0, 0));
-        read.ask(A, 1, false);
-        read.ask(B, 1, false);
+        read.recordRequest(A, 1, false);
+        read.recordRequest(B, 1, false);
         read.step(turn(10, 10), A, 1, new ServiceTime(10, 0, 10));
         read.step(turn(90, 90), B, 1, new ServiceTime(90, 5, 5));
         read.conclude();
@@ -95,9 +95,9 @@ final class OperationTraceTest {
     void countsWaitForUnresponsiveReplicaAsSilence() {
         OperationTrace read = new OperationTrace(A, 0, false);
         read.step(turn(0, 10));
-        read.ask(B, 1, false);
+        read.recordRequest(B, 1, false);
         read.step(turn(50, 55));
-        read.ask(C, 1, false);
+        read.recordRequest(C, 1, false);
         read.step(turn(80, 80), C, 1, new ServiceTime(80, 0, 5));
         read.conclude();
         assertEquals(
@@ -114,9 +114,9 @@ final class OperationTraceTest {
     void countsLostAndResentMessagesAsNetworkTime() {
         OperationTrace write = new OperationTrace(A, 0, false);
         write.step(turn(0, 10));
-        write.ask(B, 1, false);
+        write.recordRequest(B, 1, false);
         write.step(turn(250, 251));
-        write.ask(B, 1, false);
+        write.recordRequest(B, 1, false);
         write.step(turn(300, 300), B, 1, new ServiceTime(300, 0, 20));
         write.conclude();
         assertEquals(
@@ -128,9 +128,9 @@ final class OperationTraceTest {
     void measuresASecondRequestToTheSameNodeSeparately() {
         OperationTrace read = new OperationTrace(A, 0, false);
         read.step(turn(0, 0));
-        read.ask(B, 1, false);
+        read.recordRequest(B, 1, false);
         read.step(turn(10, 12), B, 1, new ServiceTime(10, 0, 0));
-        read.ask(B, 1, false);
+        read.recordRequest(B, 1, false);
         read.step(turn(40, 40), B, 1, new ServiceTime(40, 0, 8));
         read.conclude();
         assertEquals(
@@ -146,7 +146,7 @@ final class OperationTraceTest {
     void showsOnlyTotalsOfTheNodeItForwardedTo() {
         OperationTrace forwarded = new OperationTrace(A, 0, false);
         forwarded.step(turn(0, 0));
-        forwarded.ask(B, 1, true);
+        forwarded.recordRequest(B, 1, true);
         forwarded.step(turn(100, 100), B, 1, new ServiceTime(100, 30, 20));
         forwarded.conclude();
         assertEquals(
@@ -157,7 +157,7 @@ final class OperationTraceTest {
     void includesTheBreakdownReportedByTheNodeItForwardedTo() {
         OperationTrace forwarded = new OperationTrace(A, 0, true);
         forwarded.step(turn(0, 0));
-        forwarded.ask(B, 1, true);
+        forwarded.recordRequest(B, 1, true);
         List<Span> forwardedSpans =
                 List.of(at(Stage.COORDINATOR_QUEUE, B, 5), at(Stage.LINK, C, 40), at(Stage.REPLICA, C, 15));
         // B worked for 3 ns more before it sent its reply.
@@ -177,7 +177,7 @@ final class OperationTraceTest {
     void limitsReportedTimesToTheRoundTrip() {
         OperationTrace read = new OperationTrace(A, 0, false);
         read.step(turn(0, 10));
-        read.ask(B, 1, false);
+        read.recordRequest(B, 1, false);
         read.step(turn(100, 100), B, 1, new ServiceTime(100, 1_000, 70));
         read.conclude();
         assertEquals(List.of(at(Stage.REPLICA_QUEUE, B, 30), at(Stage.REPLICA, B, 70)), read.path());
@@ -189,7 +189,7 @@ final class OperationTraceTest {
         OperationTrace write = new OperationTrace(A, 0, false);
         Turn turn = new Turn(10);
         write.step(turn);
-        write.ask(A, 1, false);
+        write.recordRequest(A, 1, false);
         write.step(turn, A, 1, new ServiceTime(60, 5, 30));
         write.conclude();
         write.answeredAt(70);
@@ -237,7 +237,7 @@ final class OperationTraceTest {
             }
             for (int sends = random.nextInt(3); sends > 0; sends--) {
                 phase += random.nextInt(2);
-                trace.ask(nodes.get(random.nextInt(3)), phase, random.nextInt(4) == 0);
+                trace.recordRequest(nodes.get(random.nextInt(3)), phase, random.nextInt(4) == 0);
             }
             if (random.nextInt(4) > 0) {
                 turn.markSent(now + random.nextInt(20));

@@ -185,7 +185,7 @@ final class Transcript {
         String number = " " + message.transfer().number();
         return switch (message) {
             case ChunkMessage.Offered offered ->
-                "offered" + number + ": " + offered.bytes() + " bytes, " + offered.pieces() + " pieces"
+                "offered" + number + ": " + offered.bytes() + " bytes, " + offered.pieceCount() + " pieces"
                         + (offered.remainingMillis() < 0 ? "" : ", " + offered.remainingMillis() + " ms left");
             case ChunkMessage.Granted(_, var received, var beyond, var upTo) ->
                 "granted" + number + ": has " + received

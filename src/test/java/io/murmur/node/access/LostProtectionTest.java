@@ -47,7 +47,7 @@ final class LostProtectionTest {
     /// Runs the check that precedes a start on a network, and records the protection as a start does.
     private void start(String more) throws BadSettings, IOException {
         NodeSettings settings = settings(more);
-        LostProtectionCheck.require(settings, false);
+        LostProtectionCheck.check(settings, false);
         ProtectionFile.update(new DurableFile(folder.resolve("protection")), settings.protection());
     }
 
@@ -76,7 +76,7 @@ final class LostProtectionTest {
         assertTrue(said.contains("tls.clients = off"), said);
         assertTrue(said.contains("tls.client-certificates = off"), said);
         assertTrue(said.contains("tls.nodes = off"), said);
-        LostProtectionCheck.require(settings(""), true);
+        LostProtectionCheck.check(settings(""), true);
     }
 
     /// Follows the advice exactly as it is printed.
@@ -108,7 +108,7 @@ final class LostProtectionTest {
             })
     void considersUsersSetByAclCommands(String rules, boolean isClosed) throws Exception {
         byte[] table = UserTable.EMPTY
-                .with("default", new UserRecord(rules, 1, new NodeId(1)))
+                .withChange("default", new UserRecord(rules, 1, new NodeId(1)))
                 .encoded();
         new DurableFile(folder.resolve("users"))
                 .write(new BytesWriter(100).u8(1).raw(table).toByteArray());

@@ -35,12 +35,12 @@ final class OpenNodeCheckTest {
         }
 
         @Override
-        public String nameOf(InetAddress address) {
+        public String hostNameOf(InetAddress address) {
             return address.getHostAddress();
         }
 
         @Override
-        public boolean isOwn(InetAddress address) {
+        public boolean isLocalAddress(InetAddress address) {
             return false;
         }
     };
@@ -49,7 +49,7 @@ final class OpenNodeCheckTest {
     private Path folder;
 
     private List<String> check(String more) throws BadSettings {
-        return OpenNodeCheck.require(
+        return OpenNodeCheck.check(
                 NodeSettings.read(ConfigFactory.parseString("""
                     murmur.node { name = n1, data = "%s" }
                     murmur.cluster { nodes = ["n1=10.0.0.1:7355"], replicas = 1 }

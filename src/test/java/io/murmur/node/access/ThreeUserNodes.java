@@ -43,7 +43,7 @@ final class ThreeUserNodes {
     private static final Duration EVERY = Duration.ofMillis(50);
     private static final List<Peer> PEERS =
             Stream.of(1, 2, 3).map(id -> new Peer(new NodeId(id), 1, 1)).toList();
-    private static final FormedCluster CLUSTER = FormedCluster.first(
+    private static final FormedCluster CLUSTER = FormedCluster.firstEpoch(
             new ClusterId(1, 2),
             new ClusterTerms(List.of("n1", "n2", "n3"), List.of(), 3, 4, ""),
             PEERS.stream()
@@ -76,20 +76,20 @@ final class ThreeUserNodes {
         Peer self = PEERS.get(node);
         SharedUsers users = new SharedUsers(new DurableFile(file(node)), List.of(), self.node());
         LocalIdentity identity = new LocalIdentity(self, NodeClock.SYSTEM);
-        identity.belongTo(CLUSTER);
+        identity.setCluster(CLUSTER);
         PeerDirectory peers = new PeerDirectory();
         var ways = new Outbox.Routes(identity, new LocalExchange(), peers, (_, _) -> {}, new FrameStatistics());
         ActorSystem<NodeGuardian.Command> system = ActorSystem.create(
                 NodeGuardian.create(_ -> {}),
                 "users",
                 ConfigFactory.parseString("pekko.actor.provider = local")
-                        .withFallback(PekkoSettings.needed())
+                        .withFallback(PekkoSettings.requiredConfig())
                         .withFallback(ConfigFactory.load()));
         running.put(node, new Running(users, peers, system));
         connect();
         users.start(
                 system, () -> others(node), EVERY, new Outbox(ways, FrameLimits.DEFAULT), features, isConfirmed::get);
-        users.compareWith(others(node).stream()
+        users.fetchUsersFrom(others(node).stream()
                 .filter(other -> running.containsKey((int) other.bits() - 1))
                 .toList());
     }
@@ -121,7 +121,7 @@ final class ThreeUserNodes {
         decoded.messages()
                 .forEach(framed -> node.users()
                         .inbox()
-                        .offer(new UserActor.Command.TakeMessage(
+                        .offer(new UserActor.Command.MessageReceived(
                                 decoded.header().sender().node(), (UserMessage) framed.message())));
     }
 

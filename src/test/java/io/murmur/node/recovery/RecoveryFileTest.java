@@ -32,8 +32,8 @@ class RecoveryFileTest {
         DataDirectories dataDirectories = new DataDirectories();
         try (DataDirectory one = dataDirectories.opened(folder.resolve("one"));
                 DataDirectory other = dataDirectories.opened(folder.resolve("other"))) {
-            new RecoveryFile(0, RECOVERY).storeIn(one);
-            new RecoveryFile(0, RECOVERY).storeIn(other);
+            new RecoveryFile(0, RECOVERY).writeTo(one);
+            new RecoveryFile(0, RECOVERY).writeTo(other);
             Path damaged = folder.resolve("one/recovery");
             Files.write(damaged, new byte[20]);
             IOException refused = assertThrows(IOException.class, () -> RecoveryFile.read(one, CLUSTER));

@@ -24,7 +24,7 @@ class AgreedSettingsTest {
         """;
 
     private static FormedCluster formed(ClusterTerms terms) {
-        return FormedCluster.first(
+        return FormedCluster.firstEpoch(
                 new ClusterId(1, 2),
                 terms,
                 List.of(
@@ -44,7 +44,7 @@ class AgreedSettingsTest {
     void readsBackAgreedSettings() throws Exception {
         var configured = Configurations.read(AGREED).namespaces();
         var agreed = agreed(AGREED);
-        assertEquals(configured.fallback(), agreed.namespaces().fallback());
+        assertEquals(configured.defaultNamespace(), agreed.namespaces().defaultNamespace());
         assertEquals(configured.named(), agreed.namespaces().named());
         assertEquals(List.of(), agreed.overruled());
     }
@@ -78,7 +78,7 @@ class AgreedSettingsTest {
                         "murmur.namespaces.default.read-quorum is 3 in this node's configuration, but stays 2, the"
                                 + " value that the cluster has agreed on"),
                 agreed.overruled());
-        assertEquals(2, agreed.namespaces().fallback().readQuorum());
+        assertEquals(2, agreed.namespaces().defaultNamespace().readQuorum());
     }
 
     @Test

@@ -46,7 +46,7 @@ final class ClusterRulesTest {
 
     /// Returns the namespaces that nodes use while a plan changes the rules from `before` to `after`.
     private Namespaces inForce(Rules before, Rules after) throws BadSettings {
-        FormedCluster first = FormedCluster.first(
+        FormedCluster first = FormedCluster.firstEpoch(
                 new ClusterId(0, 1),
                 terms,
                 List.of(
@@ -54,7 +54,7 @@ final class ClusterRulesTest {
                         new FormedCluster.Member("b", new NodeId(2)),
                         new FormedCluster.Member("c", new NodeId(3))));
         var plan = new Planning.Plan(List.of(), first.partitionMap(), after, List.of(), 0, 0, false);
-        return ClusterRules.inForce(new FormedCluster(
+        return ClusterRules.effectiveNamespaces(new FormedCluster(
                 first.cluster(),
                 terms,
                 first.members(),
@@ -234,7 +234,7 @@ final class ClusterRulesTest {
             """).namespaces();
         assertEquals(
                 List.of("three-phase", "three-phase", "off", "off", "off", "off"),
-                read.all().stream().map(one -> one.commit().word()).toList());
+                read.all().stream().map(one -> one.commit().settingName()).toList());
         BadSettings refused =
                 assertThrows(BadSettings.class, () -> Configurations.read("murmur.namespaces.a.commit = two-phase"));
         assertTrue(refused.problems().toString().contains("a.commit is two-phase, which needs protocol = raft"));
@@ -252,7 +252,7 @@ final class ClusterRulesTest {
 
     @Test
     void refusesRulesThatAnOlderMemberCouldNotRead() {
-        CommonFeatures older = feature -> feature.isIn(5);
+        CommonFeatures older = feature -> feature.isAvailableAt(5);
         Rules paxos = with("new", "protocol=paxos");
         Rules committing = with("orders", "together=off", "commit=two-phase");
         assertRefused("supports protocol = paxos", () -> ClusterRules.requireSupport(paxos, older));

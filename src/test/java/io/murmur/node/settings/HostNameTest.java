@@ -21,25 +21,25 @@ final class HostNameTest {
     @ParameterizedTest
     @ValueSource(strings = {"db1", "DB1.", "10.0.0.1", "murmur-0.murmur-headless", "1a.example.org"})
     void acceptsOrdinaryNames(String host) {
-        assertNull(HostName.flaw(host, false));
+        assertNull(HostName.findProblem(host, false));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.256", "-db1", "db1..org", "db1,db2", "mühle"})
     void refusesNamesThatRemotingCannotReach(String host) {
-        assertEquals("is not a host name or IPv4 address", HostName.flaw(host, false));
+        assertEquals("is not a host name or IPv4 address", HostName.findProblem(host, false));
     }
 
     @Test
     void refusesUnderscores() {
-        String flaw = String.valueOf(HostName.flaw("my_db.example.org", false));
+        String flaw = String.valueOf(HostName.findProblem("my_db.example.org", false));
         assertTrue(flaw.contains("underscore"), flaw);
     }
 
     /// No other node connects to a single node, so only the rules of Pekko remoting apply.
     @Test
     void singleNodeMayHaveAnyNameRemotingAccepts() {
-        assertNull(HostName.flaw("my_db.example.org", true));
-        assertNotNull(HostName.flaw("db_1", true));
+        assertNull(HostName.findProblem("my_db.example.org", true));
+        assertNotNull(HostName.findProblem("db_1", true));
     }
 }

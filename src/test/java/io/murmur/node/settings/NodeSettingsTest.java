@@ -117,7 +117,7 @@ final class NodeSettingsTest {
     @Test
     void majorityDependsOnReplicas() throws Exception {
         Namespace namespace =
-                Configurations.read("murmur.cluster.replicas = 1").namespaces().fallback();
+                Configurations.read("murmur.cluster.replicas = 1").namespaces().defaultNamespace();
         assertEquals(1, namespace.writeQuorum());
         assertEquals(1, namespace.readQuorum());
     }

@@ -19,13 +19,13 @@ class OpenFilesTest {
     void readsSoftLimit() {
         assertEquals(
                 300,
-                OpenFiles.parse(List.of(
+                OpenFiles.parseLimit(List.of(
                         "Limit                     Soft Limit           Hard Limit           Units     ",
                         "Max processes             96000                96000                processes ",
                         "Max open files            300                  4096                 files     ")));
         assertEquals(
                 Long.MAX_VALUE,
-                OpenFiles.parse(
+                OpenFiles.parseLimit(
                         List.of("Max open files            unlimited            unlimited            files     ")));
     }
 
@@ -40,7 +40,7 @@ class OpenFilesTest {
 
     @Test
     void neededFilesSufficeForAllClients() {
-        long needed = OpenFiles.needed(5, REDIS, HTTP);
+        long needed = OpenFiles.descriptorsNeeded(5, REDIS, HTTP);
         assertEquals(REDIS, OpenFiles.of(needed, 5, REDIS, HTTP).redisConnections());
         assertEquals(HTTP, OpenFiles.of(needed, 5, REDIS, HTTP).httpConnections());
         assertTrue(OpenFiles.of(needed - 1, 5, REDIS, HTTP).redisConnections() < REDIS);

@@ -135,8 +135,8 @@ final class SettingsFilesTest {
         Path file = good("murmur.membership.hello-interval = 200 ms\nmurmur.namespaces.default { write-owners = 3 }");
         NodeSettings settings = NodeSettings.load(file, Map.of("MURMUR_NAMESPACES_DEFAULT_READ_OWNERS", "1"));
         assertEquals(200, settings.membership().heartbeatMillis());
-        assertEquals(3, settings.namespaces().fallback().writeQuorum());
-        assertEquals(1, settings.namespaces().fallback().readQuorum());
+        assertEquals(3, settings.namespaces().defaultNamespace().writeQuorum());
+        assertEquals(1, settings.namespaces().defaultNamespace().readQuorum());
     }
 
     @Test
@@ -249,7 +249,7 @@ final class SettingsFilesTest {
         assertEquals(folder.resolve("data/n1"), settings.place().data());
         assertEquals(
                 Path.of("data/n1").toAbsolutePath(),
-                settings.place().dataLocation().former());
+                settings.place().dataLocation().legacyPath());
     }
 
     @Test

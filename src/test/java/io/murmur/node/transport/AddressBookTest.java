@@ -31,7 +31,7 @@ final class AddressBookTest {
         var terms = new ClusterTerms(List.of("n1"), List.of(), 1, 4, "w=1");
         var view = new Viewpoint(_ -> true, _ -> false, Map.of("n1", "prod1:1"), 0);
         FormedCluster formed =
-                FormedCluster.first(new ClusterId(1, 1), terms, List.of(new FormedCluster.Member("n1", new NodeId(1))));
+                FormedCluster.firstEpoch(new ClusterId(1, 1), terms, List.of(new FormedCluster.Member("n1", new NodeId(1))));
         for (int node = 2; node <= 3; node++) {
             formed = Orders.admit(
                     formed,
@@ -52,7 +52,7 @@ final class AddressBookTest {
                 addresses.getFirst(),
                 new PeerAddresses(addresses, Network.SYSTEM, _ -> {}),
                 null);
-        book.follow(formed);
+        book.applyEpoch(formed);
         return book;
     }
 
@@ -67,14 +67,14 @@ final class AddressBookTest {
     void copyAtAnotherAddressUsesOnlyConfiguredAddresses() {
         AddressBook book = started(GROWN, "n1=trial1:1", "n2=trial2:1");
         assertEquals(Map.of("n1", "trial1:1", "n2", "trial2:1"), book.current().targets());
-        book.follow(Orders.renew(GROWN, new Viewpoint(_ -> true, _ -> false, Map.of(), 0)));
+        book.applyEpoch(Orders.renewStewards(GROWN, new Viewpoint(_ -> true, _ -> false, Map.of(), 0)));
         assertEquals(Map.of("n1", "trial1:1", "n2", "trial2:1"), book.current().targets());
     }
 
     @Test
     void movedNodeRepliesToMembersThatContactIt() {
         AddressBook book = started(GROWN, "n1=new1:1");
-        book.heardFrom(N2, "prod2:1", 0);
+        book.recordReportedAddress(N2, "prod2:1", 0);
         assertEquals(Map.of("n1", "new1:1", "n2", "prod2:1"), book.current().targets());
     }
 
@@ -82,7 +82,7 @@ final class AddressBookTest {
     void restartAfterRecoveryDoesNotContactOriginalCluster() {
         AddressBook book = started(GROWN, "n1=trial1:1", "n2=trial2:1");
         assertTrue(book.isRelocated());
-        AddressBook later = started(book.recordedIn(GROWN), "n1=trial1:1");
+        AddressBook later = started(book.withAddressesInUse(GROWN), "n1=trial1:1");
         assertFalse(later.isRelocated());
         assertEquals(Map.of("n1", "trial1:1", "n2", "trial2:1"), later.current().targets());
     }
@@ -90,17 +90,17 @@ final class AddressBookTest {
     @Test
     void switchesToConfiguredAddressOnceAgreedAddressIsSilent() {
         AddressBook book = started(GROWN, "n1=prod1:1", "n2=new2:1");
-        book.heardFrom(N2, "prod2:1", 0);
-        book.heardFrom(N2, "new2:1", 1);
+        book.recordReportedAddress(N2, "prod2:1", 0);
+        book.recordReportedAddress(N2, "new2:1", 1);
         assertEquals(PRODUCTION, book.current().targets());
-        book.heardFrom(N2, "new2:1", TimeUnit.SECONDS.toNanos(3));
+        book.recordReportedAddress(N2, "new2:1", TimeUnit.SECONDS.toNanos(3));
         assertEquals("new2:1", book.current().targets().get("n2"));
     }
 
     @Test
     void doesNotSwitchToUnconfiguredAddress() {
         AddressBook book = started(GROWN, "n1=prod1:1");
-        book.heardFrom(N2, "trial2:1", 0);
+        book.recordReportedAddress(N2, "trial2:1", 0);
         assertEquals(PRODUCTION, book.current().targets());
     }
 }

@@ -79,7 +79,7 @@ final class FrameGreeterTest {
                 FrameLinks there = FrameLinks.listen(HOST, 0, rules, () -> taken::add)) {
             greeter.useLinks(here, HOST, here.port(), there.port());
             remoting.awaitAssert(PATIENCE, () -> {
-                greeter.greet(HOST + ":7355", heartbeat());
+                greeter.sendTo(HOST + ":7355", heartbeat());
                 return assertInstanceOf(Frame.class, taken.poll());
             });
         }
@@ -103,7 +103,7 @@ final class FrameGreeterTest {
                 FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, LARGE.length(), null), () -> _ -> {})) {
             greeter.useLinks(links, null, links.port(), 0);
 
-            greeter.greet(HOST + ":7355", heartbeat());
+            greeter.sendTo(HOST + ":7355", heartbeat());
 
             assertEquals(isAnnounced ? 3 : 2, statistics.messagesOut(), "heartbeat, level, and perhaps the port");
         }
@@ -112,7 +112,7 @@ final class FrameGreeterTest {
     private static FeatureTracker trackerAt(int level, Path folder) throws IOException {
         DurableFile file = new DurableFile(folder.resolve("features"));
         file.write(FeatureTracker.FORM.encode().apply(new FeatureTracker.StoredState(level, false)));
-        FormedCluster formed = FormedCluster.first(
+        FormedCluster formed = FormedCluster.firstEpoch(
                 new ClusterId(1, 2),
                 new ClusterTerms(List.of("here", "there"), List.of(), 1, 4, "w=1"),
                 List.of(
@@ -130,7 +130,7 @@ final class FrameGreeterTest {
                 1,
                 new ClientEndpoints(HOST, 7379, 7380),
                 new OwnProgress(DataDirectoryStarts.NONE, 0, false),
-                new Contact(true, false, Contact.NOBODY, PeerProgress.NOTHING));
+                new Contact(true, false, Contact.NO_BOOT, PeerProgress.NOTHING));
     }
 
     @Test
@@ -152,7 +152,7 @@ final class FrameGreeterTest {
             mailbox.accept(LARGE);
             assertEquals(LARGE, remoting.receiveMessage(PATIENCE).message(), "there is no link yet");
 
-            links.reach(node, 1, new FrameLinks.Place(HOST, deaf.getLocalPort(), null), () -> {});
+            links.ensureConnected(node, 1, new FrameLinks.Place(HOST, deaf.getLocalPort(), null), () -> {});
             remoting.awaitAssert(PATIENCE, () -> {
                 assertTrue(links.send(node, SMALL));
                 return true;

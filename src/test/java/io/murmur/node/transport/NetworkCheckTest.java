@@ -39,18 +39,18 @@ final class NetworkCheckTest {
         }
 
         @Override
-        public String nameOf(InetAddress address) {
+        public String hostNameOf(InetAddress address) {
             return address.getHostAddress();
         }
 
         @Override
-        public boolean isOwn(InetAddress address) {
+        public boolean isLocalAddress(InetAddress address) {
             return address.isLoopbackAddress() || address.getHostAddress().equals("10.0.0.1");
         }
     }
 
     private static void check(String ownName, String nodes, String more) throws BadSettings, InterruptedException {
-        NetworkCheck.require(
+        NetworkCheck.validate(
                 NodeSettings.read(ConfigFactory.parseString("""
                     murmur.node { name = n1, data = "/data" }
                     murmur.cluster { nodes = [%s], replicas = 1 }

@@ -31,12 +31,12 @@ final class PeerAddressesTest {
         }
 
         @Override
-        public String nameOf(InetAddress address) {
+        public String hostNameOf(InetAddress address) {
             return address.getHostAddress().equals("10.0.0.1") ? "db1.example.org" : "db2.example.org";
         }
 
         @Override
-        public boolean isOwn(InetAddress address) {
+        public boolean isLocalAddress(InetAddress address) {
             return false;
         }
     };
@@ -48,14 +48,14 @@ final class PeerAddressesTest {
     @Test
     void usesAddressThatNodeAdvertises() {
         PeerAddresses peers = with("db1");
-        assertEquals("db1:7355", peers.of("db1:7355"));
+        assertEquals("db1:7355", peers.remotingAddressOf("db1:7355"));
         for (String itself : List.of("DB1:7355", "db1.:7355", "db1.example.org:7355")) {
             peers.addressReported("n1", itself);
-            assertEquals(itself, peers.of("db1:7355"));
-            assertEquals(List.of(itself), peers.forGreeting("db1:7355"));
+            assertEquals(itself, peers.remotingAddressOf("db1:7355"));
+            assertEquals(List.of(itself), peers.addressesForGreeting("db1:7355"));
         }
         peers.hostReported("n1", "Db1");
-        assertEquals("Db1:7355", peers.of("db1:7355"));
+        assertEquals("Db1:7355", peers.remotingAddressOf("db1:7355"));
         assertNull(peers.mismatchOf("n1"));
     }
 
@@ -66,7 +66,7 @@ final class PeerAddressesTest {
             PeerAddresses peers = with(host);
             Set<String> tried = new TreeSet<>();
             for (int greeting = 0; greeting < 8; greeting++) {
-                tried.addAll(peers.forGreeting(host + ":7355"));
+                tried.addAll(peers.addressesForGreeting(host + ":7355"));
             }
             assertTrue(tried.containsAll(List.of(host + ":7355", "db1:7355", "db1.example.org:7355")), tried::toString);
             assertTrue(tried.stream().noneMatch(address -> address.startsWith("10:")), tried::toString);
@@ -77,7 +77,7 @@ final class PeerAddressesTest {
     void repliesToAddressThatSenderAdvertises() {
         PeerAddresses peers = with("db1");
         for (int greeting = 0; greeting < 8; greeting++) {
-            assertEquals(List.of("DB9:7355"), peers.forGreeting("DB9:7355"));
+            assertEquals(List.of("DB9:7355"), peers.addressesForGreeting("DB9:7355"));
         }
     }
 
@@ -86,7 +86,7 @@ final class PeerAddressesTest {
         PeerAddresses peers = with("db1");
         for (String itself : List.of("db2:7355", "db1.example.org:7356")) {
             peers.addressReported("n1", itself);
-            assertEquals("db1:7355", peers.of("db1:7355"));
+            assertEquals("db1:7355", peers.remotingAddressOf("db1:7355"));
             String said = String.valueOf(peers.mismatchOf("n1"));
             assertTrue(said.contains("reports the address " + itself) && said.contains("n1=db1:7355"), said);
         }

@@ -60,7 +60,7 @@ final class CertificateWatchTest {
     @Test
     void warnsOnceADayOfExpiringCertificate() throws IOException {
         Instant now = Instant.now();
-        Certificates certificates = Certificates.ofNode(authority.issue("n1", "localhost"), OwnCertificate.Check.NONE);
+        Certificates certificates = Certificates.readForNode(authority.issue("n1", "localhost"), OwnCertificate.Check.NONE);
         CertificateWatch watch = new CertificateWatch(certificates, Duration.ofDays(30), now);
         assertTrue(look(watch, now).matches("\\[WARN] TLS: .*n1.pem: the certificate of CN=n1 expires at .*"));
         assertEquals("", look(watch, now.plus(Duration.ofHours(23))));
@@ -84,8 +84,8 @@ final class CertificateWatchTest {
     private void assertRefused(TlsFiles files, String part) throws BadSettings {
         NodeSettings settings = settings(files);
         for (BadSettings bad : List.of(
-                assertThrows(BadSettings.class, () -> CertificateWatch.require(settings)),
-                assertThrows(BadSettings.class, () -> CertificateWatch.requireForStart(settings, true)))) {
+                assertThrows(BadSettings.class, () -> CertificateWatch.validate(settings)),
+                assertThrows(BadSettings.class, () -> CertificateWatch.validateForStart(settings, true)))) {
             assertTrue(bad.problems().getFirst().contains(part), bad.problems()::toString);
         }
     }
@@ -94,16 +94,16 @@ final class CertificateWatchTest {
     void refusesToStartNewNodeWithInvalidCertificate() throws Exception {
         assertRefused(authority.issue("wrong", "10.0.0.2"), "is for 10.0.0.2, not for 10.0.0.1");
         assertRefused(authority.expired("old", "10.0.0.1"), "expired at ");
-        CertificateWatch.requireForStart(settings(authority.issue("n1", "10.0.0.1")), true);
+        CertificateWatch.validateForStart(settings(authority.issue("n1", "10.0.0.1")), true);
     }
 
     /// The node loads a renewed certificate as soon as one is available.
     @Test
     void startsNodesThatHaveDataWithAnExpiredCertificate() throws Exception {
-        CertificateWatch.requireForStart(settings(authority.expired("old", "10.0.0.1")), false);
-        CertificateWatch.requireForStart(settings(authority.issue("wrong", "10.0.0.2")), false);
+        CertificateWatch.validateForStart(settings(authority.expired("old", "10.0.0.1")), false);
+        CertificateWatch.validateForStart(settings(authority.issue("wrong", "10.0.0.2")), false);
         TlsFiles missing = new TlsFiles(folder.resolve("none"), folder.resolve("none"), authority.authorities());
-        assertThrows(BadSettings.class, () -> CertificateWatch.requireForStart(settings(missing), false));
+        assertThrows(BadSettings.class, () -> CertificateWatch.validateForStart(settings(missing), false));
     }
 
     @Test
@@ -112,7 +112,7 @@ final class CertificateWatchTest {
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         Path others = new TestCertificates(elsewhere).authorities();
         NodeSettings settings = settings(new TlsFiles(own.certificate(), own.key(), others));
-        CertificateWatch.requireForStart(settings, true);
-        assertThrows(BadSettings.class, () -> CertificateWatch.require(settings));
+        CertificateWatch.validateForStart(settings, true);
+        assertThrows(BadSettings.class, () -> CertificateWatch.validate(settings));
     }
 }

@@ -23,7 +23,7 @@ class NodeGuardianTest {
             NodeGuardian.create(lost::add),
             "guarded",
             ConfigFactory.parseString("pekko.actor.provider = local")
-                    .withFallback(PekkoSettings.needed())
+                    .withFallback(PekkoSettings.requiredConfig())
                     .withFallback(ConfigFactory.load()));
 
     @AfterEach

@@ -18,11 +18,11 @@ class ReadinessGateTest {
 
     @Test
     void waitsLongestForRunningMembersWhenTooFewAreReachable() {
-        assertEquals(0, USUAL.millisMax(new ReadinessGate.View(List.of(), true), false));
-        assertEquals(2_000, USUAL.millisMax(new ReadinessGate.View(ONE, true), false));
-        assertEquals(9_000, USUAL.millisMax(new ReadinessGate.View(ONE, true), true));
-        assertEquals(9_000, USUAL.millisMax(new ReadinessGate.View(ONE, false), false), "a node that starts alone");
-        assertEquals(60_000, USUAL.millisMax(new ReadinessGate.View(ONE, false), true));
+        assertEquals(0, USUAL.timeoutMillis(new ReadinessGate.View(List.of(), true), false));
+        assertEquals(2_000, USUAL.timeoutMillis(new ReadinessGate.View(ONE, true), false));
+        assertEquals(9_000, USUAL.timeoutMillis(new ReadinessGate.View(ONE, true), true));
+        assertEquals(9_000, USUAL.timeoutMillis(new ReadinessGate.View(ONE, false), false), "a node that starts alone");
+        assertEquals(60_000, USUAL.timeoutMillis(new ReadinessGate.View(ONE, false), true));
     }
 
     @Test

@@ -44,7 +44,7 @@ final class ShardWatchTest implements ShardWatch.Bypass {
                 }
             });
             await(() -> hasAnnounced && isBypassed);
-            assertNull(watch.stuck());
+            assertNull(watch.stuckReason());
             released.complete(true);
             await(() -> !isBypassed);
         }
@@ -54,20 +54,20 @@ final class ShardWatchTest implements ShardWatch.Bypass {
     void reportsHungThreadUntilItResumes() {
         try (ShardWatch watch = new ShardWatch(loop, () -> false, 300, this)) {
             loop.execute(released::join);
-            await(() -> watch.stuck() != null);
+            await(() -> watch.stuckReason() != null);
             assertFalse(isBypassed);
             released.complete(true);
-            await(() -> watch.stuck() == null);
+            await(() -> watch.stuckReason() == null);
         }
     }
 
     @Override
-    public void set(boolean isOccupied) {
+    public void setOccupied(boolean isOccupied) {
         isBypassed = isOccupied;
     }
 
     @Override
-    public void announce() {
+    public void announceOccupied() {
         hasAnnounced = true;
     }
 }

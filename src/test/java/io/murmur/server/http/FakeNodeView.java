@@ -67,7 +67,7 @@ public final class FakeNodeView implements NodeView {
     private volatile @Nullable ShownKey shown;
     private volatile NodeStatus.Integrity integrity = new NodeStatus.Integrity(0.5, 0, 3_600, 0);
     private volatile NodeStatus.@Nullable Certificates certificates;
-    private volatile OutageHistory cuts = OutageHistory.NONE;
+    private volatile OutageHistory cuts = OutageHistory.EMPTY;
     private volatile ConflictOutcome fate = ConflictOutcome.SUPERSEDED;
     private volatile NodeStatus.Databases databases = new NodeStatus.Databases(true, true, List.of());
     private volatile boolean broken;
@@ -170,7 +170,7 @@ public final class FakeNodeView implements NodeView {
     }
 
     public void agreeOnEpoch(long epoch) {
-        var planned = Planner.first(List.of(id(0), id(1), id(2)), new Partitions(16), 3);
+        var planned = Planner.firstMap(List.of(id(0), id(1), id(2)), new Partitions(16), 3);
         agreement = new Agreement(
                 CLUSTER,
                 1,
@@ -258,7 +258,7 @@ public final class FakeNodeView implements NodeView {
     /// Returns the same comparison as [#ledPartition], but for the `paxos` namespace `locks`.
     public static ConsensusPartition paxosPartition(int home, boolean differs, ComparedReplicas.State ofLast) {
         return new ConsensusPartition(
-                LOCKS, home, ledPartition(home, differs, ofLast).found());
+                LOCKS, home, ledPartition(home, differs, ofLast).comparison());
     }
 
     /// Returns the report for a `paxos` key. The first replicas reply, and the others do not.
@@ -285,8 +285,8 @@ public final class FakeNodeView implements NodeView {
                 key,
                 new GroupId(1),
                 id(0),
-                partition.found().replicas(),
-                partition.found().differing().getFirst().held(),
+                partition.comparison().replicas(),
+                partition.comparison().differing().getFirst().held(),
                 ofLast == ComparedReplicas.State.COMPARED);
     }
 
@@ -316,7 +316,7 @@ public final class FakeNodeView implements NodeView {
                         .map(one -> new ConsensusPartition(
                                 one.namespace(),
                                 one.partition(),
-                                new ComparedReplicas(new GroupId(1), one.found().replicas(), count, List.of(), false)))
+                                new ComparedReplicas(new GroupId(1), one.comparison().replicas(), count, List.of(), false)))
                         .toList();
     }
 
@@ -442,7 +442,7 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public boolean switchDatabasesOn() {
+    public boolean enableDatabases() {
         if (databases.supported()) {
             databases = new NodeStatus.Databases(true, true, databases.refused());
         }

@@ -48,12 +48,12 @@ public final class FakePlans implements PlanService {
     }
 
     @Override
-    public String cluster() {
+    public String clusterId() {
         return CLUSTER;
     }
 
     @Override
-    public synchronized PlanDocument show() {
+    public synchronized PlanDocument currentPlan() {
         return plans.size() > 1 ? plans.removeFirst() : plans.getFirst();
     }
 
@@ -66,6 +66,6 @@ public final class FakePlans implements PlanService {
     public CompletionStage<PlanDocument> execute(String action, List<String> words) {
         orders.add(action + " " + words);
         RuntimeException cause = failure;
-        return cause == null ? CompletableFuture.completedFuture(show()) : CompletableFuture.failedFuture(cause);
+        return cause == null ? CompletableFuture.completedFuture(currentPlan()) : CompletableFuture.failedFuture(cause);
     }
 }

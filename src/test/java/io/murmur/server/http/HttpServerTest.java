@@ -72,7 +72,7 @@ final class HttpServerTest {
         boolean ready = state == NodeView.State.READY;
         assertEquals(ready ? 200 : 503, response.statusCode());
         assertEquals(
-                "{\"ready\":" + ready + ",\"state\":\"" + StatusReport.text(state)
+                "{\"ready\":" + ready + ",\"state\":\"" + StatusReport.stateName(state)
                         + "\",\"detail\":\"It says \\\"why\\\".\"}",
                 response.body());
         assertEquals(

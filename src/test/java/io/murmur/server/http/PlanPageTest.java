@@ -30,7 +30,7 @@ final class PlanPageTest {
 
     /// Returns the status code and the body of the response.
     private static String answer(PlanPage page, HttpRequest request) {
-        HttpResponse response = page.answer(request).toCompletableFuture().join();
+        HttpResponse response = page.handle(request).toCompletableFuture().join();
         return response.status().intValue() + " "
                 + ((HttpEntity.Strict) response.entity()).getData().utf8String().strip();
     }
@@ -48,7 +48,7 @@ final class PlanPageTest {
     void getShowsPlanToAnyHostAndChangesNothing() throws IOException {
         String answer = answer(HttpRequest.GET(ORDER + "commit"), ELSEWHERE);
         assertRefused("200 ", answer);
-        assertEquals(plans.show(), StatusJson.readPlan(answer.substring(4).getBytes(StandardCharsets.UTF_8)));
+        assertEquals(plans.currentPlan(), StatusJson.readPlan(answer.substring(4).getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

@@ -131,7 +131,7 @@ class DatabasesTest {
 
     @Test
     void refusesNamesThatWouldBeKeysOfAnotherDatabase() throws IOException {
-        byte[] marked = Key.in(1, new byte[] {'k'}).bytes();
+        byte[] marked = Key.inDatabase(1, new byte[] {'k'}).bytes();
         client.send("*2\r\n$3\r\nGET\r\n$" + marked.length + "\r\n");
         client.socket().getOutputStream().write(marked);
         client.send("\r\n");
@@ -213,6 +213,6 @@ class DatabasesTest {
         assertEquals(
                 new RefusedSelects.Program("127.0.0.1", "default", "shop", 1),
                 refused.getFirst().program());
-        assertEquals(2, refused.getFirst().times());
+        assertEquals(2, refused.getFirst().count());
     }
 }

@@ -128,7 +128,7 @@ final class EncryptedLimitsTest {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
             var statistics = server.fixture().server(0).statistics();
-            ServerFixture.await(() -> statistics.evicted().sum() == 1, "the slow reader to be closed");
+            ServerFixture.await(() -> statistics.evictedConnections().sum() == 1, "the slow reader to be closed");
             ServerFixture.await(() -> server.fixture().server(0).connections() == 1, "its connection to be gone");
             assertTrue(statistics.commands().sum() < 2_000);
             assertEquals("PONG", neighbour.ask("PING"));
@@ -158,7 +158,7 @@ final class EncryptedLimitsTest {
             assertEquals("PONG", first.ask("PING"));
             assertEquals("PONG", second.ask("PING"));
             assertThrows(IOException.class, () -> third.ask("PING"));
-            assertEquals(1, server.fixture().server(0).statistics().rejected().sum());
+            assertEquals(1, server.fixture().server(0).statistics().rejectedConnections().sum());
         }
     }
 

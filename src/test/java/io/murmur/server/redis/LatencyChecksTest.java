@@ -37,14 +37,14 @@ class LatencyChecksTest {
             OperationTrace trace = new OperationTrace(new NodeId(0), now, false);
             Turn turn = new Turn(now);
             trace.step(turn);
-            trace.ask(OTHER, 1, false);
+            trace.recordRequest(OTHER, 1, false);
             turn.markSent(now);
             trace.step(new Turn(now + 90_000), OTHER, 1, new ServiceTime(now + 90_000, 30_000, 20_000));
             trace.conclude();
             while (System.nanoTime() < trace.answeredNanos()) {
                 Thread.onSpinWait();
             }
-            memory.submit(operation, timeoutMillis, (outcome, _) -> receiver.answered(outcome, trace));
+            memory.submit(operation, timeoutMillis, (outcome, _) -> receiver.onOutcome(outcome, trace));
         };
     }
 

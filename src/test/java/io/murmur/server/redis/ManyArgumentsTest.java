@@ -25,10 +25,10 @@ final class ManyArgumentsTest {
     @Test
     void limitDependsOnHeapSize() {
         // These are the sizes that the JVM reports for heaps of 192 MiB and 768 MiB.
-        assertEquals(new ArgumentLimit(262_144, 65_536), ArgumentLimit.inHeapOf(194_641_920));
-        assertEquals(new ArgumentLimit(1_048_576, 65_536), ArgumentLimit.inHeapOf(778_502_144));
-        assertEquals(new ArgumentLimit(1_048_576, 65_536), ArgumentLimit.inHeapOf(1L << 40));
-        assertEquals(ArgumentLimit.of(65_536), ArgumentLimit.inHeapOf(1 << 20));
+        assertEquals(new ArgumentLimit(262_144, 65_536), ArgumentLimit.defaultForHeap(194_641_920));
+        assertEquals(new ArgumentLimit(1_048_576, 65_536), ArgumentLimit.defaultForHeap(778_502_144));
+        assertEquals(new ArgumentLimit(1_048_576, 65_536), ArgumentLimit.defaultForHeap(1L << 40));
+        assertEquals(ArgumentLimit.of(65_536), ArgumentLimit.defaultForHeap(1 << 20));
     }
 
     @Test

@@ -102,7 +102,7 @@ class PubSubTest {
                 assertEquals(Collections.nCopies(12, "[\"message\", \"c\", \"" + large + "\"]"), unread(late));
             }
             assertEquals("1", writer.ask("PUBLISH", "c", "last"));
-            assertEquals(1, fixture.server(0).statistics().evicted().sum());
+            assertEquals(1, fixture.server(0).statistics().evictedConnections().sum());
         }
     }
 

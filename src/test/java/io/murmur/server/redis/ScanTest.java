@@ -225,9 +225,9 @@ class ScanTest {
                 int from = (int) list.fromHash();
                 boolean last = from + list.limit() >= keys.size();
                 int to = Math.min(keys.size(), from + list.limit());
-                receiver.answered(new Outcome.Listed(keys.subList(from, to), to, last), null);
+                receiver.onOutcome(new Outcome.Listed(keys.subList(from, to), to, last), null);
             } else {
-                receiver.answered(new Outcome.Listed(List.of(), 0, true), null);
+                receiver.onOutcome(new Outcome.Listed(List.of(), 0, true), null);
             }
         };
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), crowded)) {

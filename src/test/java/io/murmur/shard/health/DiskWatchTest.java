@@ -54,7 +54,7 @@ final class DiskWatchTest {
 
     private void awaitState(int of, DiskStates.State state) {
         for (int place = 0; place < 3; place++) {
-            shards.await(place, shard -> shard.peers.disks.of(shards.nodeAt(of)) == state);
+            shards.await(place, shard -> shard.peers.disks.stateOf(shards.nodeAt(of)) == state);
         }
     }
 
@@ -159,7 +159,7 @@ final class DiskWatchTest {
     }
 
     private Path aside(int place) {
-        return RowFiles.asideOf(shards.folderOf(place));
+        return RowFiles.setAsidePath(shards.folderOf(place));
     }
 
     private void awaitObstacle(int place, String words) {
@@ -179,16 +179,16 @@ final class DiskWatchTest {
     void scrubFindsUnreadDamageAndNodeRefetchesRows() throws IOException {
         RowScrub scrub = shards.watchDisk(0);
         shards.await(0, _ -> scrub.rows() > 3 * STEPS);
-        assertEquals(0, scrub.flaws());
+        assertEquals(0, scrub.damageCount());
         // Corrupt the tables repeatedly, because a running compaction may replace the files.
         shards.await(0, _ -> {
-            if (scrub.flaws() == 0) {
+            if (scrub.damageCount() == 0) {
                 assertDoesNotThrow(() -> CorruptRows.changeEveryTable(shards.folderOf(0)));
             }
-            return scrub.flaws() > 0;
+            return scrub.damageCount() > 0;
         });
         awaitReplaced();
-        assertEquals(1, scrub.flaws());
+        assertEquals(1, scrub.damageCount());
         ShardWorkload.run(shards, 0, STEPS, 2 * STEPS);
         assertFirstIsWhole(2 * STEPS);
         long before = scrub.rows();

@@ -27,14 +27,14 @@ final class ArrivalsTest {
                 1,
                 0,
                 false,
-                Client.in(0),
+                Client.forDatabase(0),
                 null,
                 new GroupOperation.Command(Request.of("PING")));
-        arrivals.add(new Arrivals.Addressed(from, new GroupId(0), submit, name, 0));
+        arrivals.add(new Arrivals.AddressedMessage(from, new GroupId(0), submit, name, 0));
     }
 
     private void reply(long name) {
-        arrivals.add(new Arrivals.Addressed(new NodeId(1), new GroupId(0), new GroupMessage.Woken(1), name, 0));
+        arrivals.add(new Arrivals.AddressedMessage(new NodeId(1), new GroupId(0), new GroupMessage.Woken(1), name, 0));
     }
 
     private List<Long> takeAll(boolean takesCommands) {

@@ -102,8 +102,8 @@ final class AuditsTest {
 
         ShownKey shown = shards.explain(0, PARTITION, missing);
         assertTrue(shown.isContradictory());
-        assertFalse(shown.heldBy(shards.nodeAt(1)).exists());
-        assertEquals("v8", shown.heldBy(shards.nodeAt(2)).start().toString());
+        assertFalse(shown.rowOf(shards.nodeAt(1)).exists());
+        assertEquals("v8", shown.rowOf(shards.nodeAt(2)).start().toString());
         assertFalse(shards.explain(1, PARTITION, Key.of("key9")).isContradictory());
     }
 

@@ -21,31 +21,31 @@ final class BusyNodesTest implements ShardLinks {
     private void pass(int times, long each) {
         for (int i = 0; i < times; i++) {
             millis += each;
-            caller.noteTime(new Now(millis * 1_000_000, millis));
+            caller.onTimeRead(new Now(millis * 1_000_000, millis));
         }
     }
 
     @Test
     void nodeIsBusyWhileItReportsLateBatches() {
         leader.tick();
-        assertFalse(caller.isDelayed(LEADER));
-        leader.noteLateBatch();
+        assertFalse(caller.isBusy(LEADER));
+        leader.onBatchOverBudget();
         leader.tick();
         pass(9, 100);
-        assertTrue(leader.isDelayed(LEADER));
-        assertTrue(caller.isDelayed(LEADER));
-        assertFalse(caller.isDelayed(CALLER));
+        assertTrue(leader.isBusy(LEADER));
+        assertTrue(caller.isBusy(LEADER));
+        assertFalse(caller.isBusy(CALLER));
         leader.tick();
         pass(1, 100);
-        assertFalse(caller.isDelayed(LEADER));
+        assertFalse(caller.isBusy(LEADER));
     }
 
     @Test
     void ownStallBrieflyExtendsTimeoutsForOthers() {
         pass(1, 10_000);
-        assertTrue(caller.isDelayed(LEADER));
+        assertTrue(caller.isBusy(LEADER));
         pass(5, 100);
-        assertFalse(caller.isDelayed(LEADER));
+        assertFalse(caller.isBusy(LEADER));
     }
 
     @Override

@@ -41,7 +41,7 @@ class DetoursTest {
                 return Math.abs(node.bits() - place) < 2 || place == unaware;
             }
         });
-        detours.begin(start);
+        detours.setStartNumber(start);
         return detours;
     }
 

@@ -11,25 +11,25 @@ final class CommitTimesTest {
     @Test
     void measuresFollowerThatStaysBehind() {
         for (long now = 1; now <= 1_000; now++) {
-            times.note(10 * now, Math.max(0, 10 * (now - 41)), now);
+            times.addSample(10 * now, Math.max(0, 10 * (now - 41)), now);
         }
-        assertEquals(40, times.ageAfter(10 * (1_000 - 41), 1_000));
-        assertEquals(0, times.ageAfter(10_000, 1_000));
+        assertEquals(40, times.ageNanosAfter(10 * (1_000 - 41), 1_000));
+        assertEquals(0, times.ageNanosAfter(10_000, 1_000));
     }
 
     @Test
     void keepsAgeOfStoppedFollowerWhenSamplesAreDropped() {
         for (long now = 1; now <= 100_000; now++) {
-            times.note(now, 0, now);
+            times.addSample(now, 0, now);
         }
-        assertEquals(99_999, times.ageAfter(0, 100_000));
-        assertEquals(0, times.ageAfter(100_000, 100_000));
+        assertEquals(99_999, times.ageNanosAfter(0, 100_000));
+        assertEquals(0, times.ageNanosAfter(100_000, 100_000));
     }
 
     @Test
     void doesNotCountIdleTimeAsLag() {
-        times.note(5, 5, 0);
-        times.note(6, 5, 1_000);
-        assertEquals(1, times.ageAfter(5, 1_001));
+        times.addSample(5, 5, 0);
+        times.addSample(6, 5, 1_000);
+        assertEquals(1, times.ageNanosAfter(5, 1_001));
     }
 }

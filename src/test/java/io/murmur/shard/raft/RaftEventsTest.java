@@ -28,9 +28,9 @@ final class RaftEventsTest {
     void summarisesGroupsWithTheSameEvent() {
         for (int group = 0; group < 256; group++) {
             if (group < 100) {
-                events.wonElection(new GroupId(group), 2 + group % 3, ElectionReason.UNREACHABLE, "n1");
+                events.onElectionWon(new GroupId(group), 2 + group % 3, ElectionReason.UNREACHABLE, "n1");
             } else {
-                events.follows(new GroupId(group), 2, "n3", "n1");
+                events.onNewLeader(new GroupId(group), 2, "n3", "n1");
             }
         }
         events.flushIfDue(true, 0);
@@ -46,7 +46,7 @@ final class RaftEventsTest {
     @Test
     void logsSpreadNamespaceEveryTenSecondsAtMost() {
         for (int second = 0; second <= 20; second++) {
-            events.installedSnapshot(new GroupId(second), 1);
+            events.onSnapshotInstalled(new GroupId(second), 1);
             events.flushIfDue(true, second * SECOND);
         }
         assertEquals(

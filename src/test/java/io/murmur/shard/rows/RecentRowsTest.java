@@ -44,12 +44,12 @@ final class RecentRowsTest {
     }
 
     private static Row ending(long millis, long index) {
-        return new Row(Item.text(new byte[] {1}).until(millis), index);
+        return new Row(Item.text(new byte[] {1}).withExpiry(millis), index);
     }
 
     private void settle() throws IOException {
         stored.write(
-                List.of(new StoredRows.Changes(GROUP, rows.beginCheckpoint(), Checkpoint.nothing(true)::writeTo)), 1);
+                List.of(new StoredRows.Changes(GROUP, rows.beginCheckpoint(), Checkpoint.empty(true)::writeTo)), 1);
         rows.endCheckpoint();
     }
 
@@ -102,7 +102,7 @@ final class RecentRowsTest {
         assertEquals(List.of(Key.of("recent")), rows.expiredBy(200, 1));
         assertEquals(
                 List.of(),
-                stored.expiredBy(GROUP, StoredRows.ExpiryMark.at(0), 200, 10, (_, _) -> StoredRows.ExpiryStatus.DUE)
+                stored.findExpired(GROUP, StoredRows.ExpiryMark.at(0), 200, 10, (_, _) -> StoredRows.ExpiryStatus.DUE)
                         .keys());
     }
 
@@ -143,9 +143,9 @@ final class RecentRowsTest {
     @Test
     void pageThatCouldNotBeReadIsNotEmpty() {
         RecentRows.BackgroundRead failed = rows.read(new WantedRows(null, 5));
-        rows.loaded(failed);
-        assertEquals(rows.after(new WantedRows(null, 5)), rows.afterInMemory(new WantedRows(null, 5)));
-        assertEquals(1, rows.afterInMemory(new WantedRows(null, 5)).size());
+        rows.onLoaded(failed);
+        assertEquals(rows.readPage(new WantedRows(null, 5)), rows.readPageInMemory(new WantedRows(null, 5)));
+        assertEquals(1, rows.readPageInMemory(new WantedRows(null, 5)).size());
     }
 
     /// Each page begins after a key, and only the last page is empty.
@@ -160,10 +160,10 @@ final class RecentRowsTest {
         // Delete a whole page of stored rows.
         keys.subList(0, 10).forEach(rows::remove);
         List<Key> listed = new ArrayList<>();
-        List<KeyedRow> page = rows.after(new WantedRows(null, 5));
+        List<KeyedRow> page = rows.readPage(new WantedRows(null, 5));
         while (!page.isEmpty()) {
             page.forEach(one -> listed.add(one.key()));
-            page = rows.after(new WantedRows(listed.getLast(), 5));
+            page = rows.readPage(new WantedRows(listed.getLast(), 5));
         }
         assertEquals(keys.subList(10, 20), listed);
     }

@@ -31,7 +31,7 @@ class RowCacheTest {
                     random.nextBytes(value);
                     Row row = random.nextInt(5) == 0
                             ? null
-                            : new Row(Item.text(value).until(step), step);
+                            : new Row(Item.text(value).withExpiry(step), step);
                     stored.compute(name, (_, _) -> row);
                     cache.replace(new GroupId(name.partition()), name.key(), row);
                 }

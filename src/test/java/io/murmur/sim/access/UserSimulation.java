@@ -126,7 +126,7 @@ final class UserSimulation {
             String name = "user" + random.nextInt(NAMES);
             String text = random.nextInt(3) == 0 ? null : "on ~" + random.nextInt(1_000);
             UserTable change =
-                    UserTable.EMPTY.with(name, new UserRecord(text, world.wallMillis() + clockErrorMillis, id));
+                    UserTable.EMPTY.withChange(name, new UserRecord(text, world.wallMillis() + clockErrorMillis, id));
             newest = newest.merge(change);
             users = users.merge(change);
             step(new UserInput.Changed(users));

@@ -23,7 +23,7 @@ class CheckersTest {
     private static final ClusterTerms TERMS = new ClusterTerms(List.of("ant", "bee"), List.of(), 1, 1, "");
 
     private static FormedCluster cluster(long id, ClusterTerms terms, FormedCluster.Member... members) {
-        return FormedCluster.first(new ClusterId(0, id), terms, List.of(members));
+        return FormedCluster.firstEpoch(new ClusterId(0, id), terms, List.of(members));
     }
 
     private static FormedCluster.Member ant(NodeId node) {

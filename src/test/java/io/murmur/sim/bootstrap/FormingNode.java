@@ -145,9 +145,9 @@ final class FormingNode {
         switch (message) {
             case BootstrapMessage.Request question -> {
                 int asker = BootstrapSimulation.NAMES.indexOf(question.replyTo());
-                tell(new BootstrapCommand.Asked(asker, question));
+                tell(new BootstrapCommand.RequestReceived(asker, question));
             }
-            case BootstrapMessage.Answer answer -> tell(new BootstrapCommand.Answered(answer));
+            case BootstrapMessage.Answer answer -> tell(new BootstrapCommand.ReplyReceived(answer));
         }
     }
 
@@ -206,7 +206,7 @@ final class FormingNode {
         for (Output<BootstrapMessage.Answer> output : outputs) {
             switch (output) {
                 case Output.Send<BootstrapMessage.Answer>(var to, BootstrapMessage.Request question, _) ->
-                    send(terms.nameAt(to), question);
+                    send(terms.nameOfPlaceholder(to), question);
                 case Output.Answer<BootstrapMessage.Answer>(var correlation, var answer) ->
                     network.send(place, (int) correlation, answer);
                 case Output.Publish<BootstrapMessage.Answer>(BootstrapStatus.Member(var formed)) -> {

@@ -73,8 +73,8 @@ public final class SimEpochs {
         List<FormedCluster.Member> members = new ArrayList<>();
         ids.forEach(node -> members.add(new FormedCluster.Member(nameOf(members.size()), node)
                 .at("at:" + members.size(), true)
-                .placed("z" + members.size(), FormedCluster.Member.DEFAULT_WEIGHT)));
-        decided.put(1L, FormedCluster.first(new ClusterId(0, 0x51), terms, members));
+                .withPlacement("z" + members.size(), FormedCluster.Member.DEFAULT_WEIGHT)));
+        decided.put(1L, FormedCluster.firstEpoch(new ClusterId(0, 0x51), terms, members));
     }
 
     /// Returns the terms of a cluster with the given number of nodes.
@@ -249,13 +249,13 @@ public final class SimEpochs {
 
     /// Returns whether a plan is running or an operator command is pending.
     public boolean isBusy() {
-        return Steps.isDue(latest()) || stewards.stream().anyMatch(SimSteward::isBusy);
+        return Steps.hasWork(latest()) || stewards.stream().anyMatch(SimSteward::isBusy);
     }
 
     /// Checks that no work is left, and that all members know that.
     public void judge() {
         FormedCluster last = latest();
-        if (Steps.isDue(last)) {
+        if (Steps.hasWork(last)) {
             violations.accept("a plan has not ended: " + last.planning().plan() + " in " + last.partitionMap());
         }
         for (NodeId member : last.nodes()) {
@@ -269,7 +269,7 @@ public final class SimEpochs {
     public int moves() {
         return (int) decided.values().stream()
                 .flatMap(formed -> formed.partitionMap().replicaSets().stream()
-                        .filter(set -> set.epoch() == formed.epoch() && set.isIn(Move.Stage.JOINT)))
+                        .filter(set -> set.epoch() == formed.epoch() && set.isInStage(Move.Stage.JOINT)))
                 .count();
     }
 }

@@ -37,7 +37,7 @@ public final class SimSteward implements EpochStep {
 
         boolean isReachable(NodeId node);
 
-        Steps.Facts facts();
+        Steps.NodeProgress facts();
 
         /// Switches to an epoch in which this node is a member.
         void follow(FormedCluster formed);
@@ -154,8 +154,8 @@ public final class SimSteward implements EpochStep {
             return;
         }
         FormedCluster next = agreement().needsEpoch(recovery())
-                ? Orders.renew(last, viewpoint())
-                : Steps.isDue(last) ? Steps.next(last, viewpoint(), self, shell.facts()) : null;
+                ? Orders.renewStewards(last, viewpoint())
+                : Steps.hasWork(last) ? Steps.next(last, viewpoint(), self, shell.facts()) : null;
         if (next != null) {
             agreement().propose(next, this);
         }
@@ -192,7 +192,7 @@ public final class SimSteward implements EpochStep {
 
     void hear(NodeId from, EpochMessage message) {
         switch (message) {
-            case EpochMessage.Ask ask when !confirming.isEmpty() -> agreement().answer(from, ask, this);
+            case EpochMessage.Ask ask when !confirming.isEmpty() -> agreement().onRequest(from, ask, this);
             case EpochMessage.Said said -> agreement().onReply(from, said, this);
             case EpochMessage.Decided(var decided) -> agreement().learn(decided, this);
             case EpochMessage.Known(var epoch, _, _)

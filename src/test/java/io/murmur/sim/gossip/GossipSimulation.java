@@ -170,12 +170,12 @@ public final class GossipSimulation {
             return;
         }
         NodeId self = SimGossiper.nodeAt(node.place());
-        DatedReport own = after.of(self);
-        if (own != null && !own.equals(before.of(self))) {
+        DatedReport own = after.find(self);
+        if (own != null && !own.equals(before.find(self))) {
             noteReport(node, own.report());
         }
         for (DatedReport known : after.all()) {
-            DatedReport last = before.of(known.origin());
+            DatedReport last = before.find(known.origin());
             if (!known.equals(last)) {
                 judge(self, node, last, known);
             }
@@ -201,7 +201,7 @@ public final class GossipSimulation {
         Made origin = made.get(new Name(known.origin(), version));
         if (origin == null || !origin.report().equals(known.report())) {
             violations.add(self + " knows what nobody said: " + known);
-        } else if (known.madeNanos() - node.clock(origin.nanos()) < 0) {
+        } else if (known.createdNanos() - node.clock(origin.nanos()) < 0) {
             violations.add(self + " takes something for older than it is: " + known);
         }
         if (!node.members().contains(known.origin())) {
@@ -215,18 +215,18 @@ public final class GossipSimulation {
     private void compare(SimGossiper viewer, List<GossipTable> then) {
         for (SimGossiper node : nodes) {
             NodeId origin = SimGossiper.nodeAt(node.place());
-            DatedReport seen = viewer.table().of(origin);
+            DatedReport seen = viewer.table().find(origin);
             if (left.contains(node.place())) {
                 check(seen == null, viewer, () -> "still knows " + seen);
             } else if (!node.isUp()) {
                 SimGossiper other =
                         nodes.stream().filter(SimGossiper::isUp).findFirst().orElseThrow();
-                DatedReport theirs = other.table().of(origin);
+                DatedReport theirs = other.table().find(origin);
                 boolean same =
                         Objects.equals(seen == null ? null : seen.report(), theirs == null ? null : theirs.report());
                 check(same, viewer, () -> "knows of the dead " + seen + ", another " + theirs);
             } else {
-                compareWithTruth(viewer, node, seen, then.get(node.place()).of(origin));
+                compareWithTruth(viewer, node, seen, then.get(node.place()).find(origin));
             }
         }
     }
@@ -239,7 +239,7 @@ public final class GossipSimulation {
                 && seen.report().version().compareTo(noteReport.report().version()) >= 0;
         check(knows, viewer, () -> "knows " + seen + " though it was said " + noteReport);
         if (knows && seen != null) {
-            var steady = node.condition().steadiedBy(seen.report().condition());
+            var steady = node.condition().ignoringSmallChangesSince(seen.report().condition());
             check(
                     steady.equals(seen.report().condition()),
                     viewer,

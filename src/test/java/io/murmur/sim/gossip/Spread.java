@@ -80,11 +80,11 @@ final class Spread {
         GossipTable all = GossipTable.empty(plan.nodes());
         for (NodeId id : ids) {
             Report report = new Report(id, Version.ofBoot(BOOT).next(), conditions[0], List.of());
-            all = all.with(new DatedReport(report, 0));
+            all = all.withIfNewer(new DatedReport(report, 0));
         }
         for (int place = 0; place < plan.nodes(); place++) {
             machines.add(new GossipMachine(
-                    new GossipMachine.Identity(members.at(place), BOOT),
+                    new GossipMachine.Identity(members.get(place), BOOT),
                     members,
                     all,
                     plan.settings(),
@@ -156,7 +156,7 @@ final class Spread {
             return world.nanos();
         }
         int only = origins.first();
-        NodeId origin = members.at(only);
+        NodeId origin = members.get(only);
         while (!knows(machines.get(only).table(), origin)) {
             world.runUntil(world.nanos() + World.MILLI);
         }
@@ -199,7 +199,7 @@ final class Spread {
         machine.on(input, new Now(world.nanos(), 0), outputs);
         for (Output<Void> output : outputs.drain()) {
             if (output instanceof Output.Send<Void>(var to, var message, _)) {
-                send(place, members.placeOf(to), (GossipMessage) message);
+                send(place, members.indexOf(to), (GossipMessage) message);
             }
         }
         if (machine.table().hash() != before.hash() && missingReports[place] > 0) {
@@ -210,7 +210,7 @@ final class Spread {
     private void learnt(int place, GossipTable table) {
         int lacking = 0;
         for (int origin : origins) {
-            lacking += knows(table, members.at(origin)) ? 0 : 1;
+            lacking += knows(table, members.get(origin)) ? 0 : 1;
         }
         if (lacking == 0 && missingReports[place] > 0) {
             nodesWithoutNews--;
@@ -219,7 +219,7 @@ final class Spread {
     }
 
     private static boolean knows(GossipTable table, NodeId origin) {
-        DatedReport known = table.of(origin);
+        DatedReport known = table.find(origin);
         return known != null && known.report().condition().partitionMapEpoch() == 2;
     }
 
@@ -232,7 +232,7 @@ final class Spread {
             return;
         }
         // The message is passed on without decoding it, so that all nodes share one object for each report.
-        GossipInput told = new GossipInput.Received(members.at(from), message);
+        GossipInput told = new GossipInput.Received(members.get(from), message);
         world.after(random.nextLong(DELAY_NANOS), () -> happen(to, () -> take(to, told)));
     }
 }

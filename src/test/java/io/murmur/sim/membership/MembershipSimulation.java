@@ -84,7 +84,7 @@ public final class MembershipSimulation {
         List<FormedCluster.Member> rows = names.stream()
                 .map(name -> new FormedCluster.Member(name, new NodeId(0x100 + NAMES.indexOf(name))))
                 .toList();
-        this.table = FormedCluster.first(new ClusterId(0, 0x77), new ClusterTerms(names, List.of(), 1, 4, ""), rows);
+        this.table = FormedCluster.firstEpoch(new ClusterId(0, 0x77), new ClusterTerms(names, List.of(), 1, 4, ""), rows);
         for (int place = 0; place < options.nodes(); place++) {
             members.add(new SimMember(this, place, table));
         }
@@ -118,7 +118,7 @@ public final class MembershipSimulation {
         });
         world.after(FAULTS_NANOS - 1, () -> {
             MemberView own = copy.view().member(copy.node());
-            if (own != null && own.answers()) {
+            if (own != null && own.isServing()) {
                 violations.add("the copy of " + own.name() + " answers while the original runs");
             }
             copy.crash();
@@ -226,7 +226,7 @@ public final class MembershipSimulation {
     private void sendAsCopy(int place, Introduction copy) {
         if (world.nanos() < FAULTS_NANOS) {
             Contact contact =
-                    new Contact(random.nextBoolean(), random.nextBoolean(), Contact.NOBODY, PeerProgress.NOTHING);
+                    new Contact(random.nextBoolean(), random.nextBoolean(), Contact.NO_BOOT, PeerProgress.NOTHING);
             Heartbeat heartbeat = new Heartbeat(
                     table.cluster(), copy, 1, new ClientEndpoints("copy", 1, 1), SimMember.DATA_DIRECTORY, contact);
             for (int to = 0; to < members.size(); to++) {
@@ -284,7 +284,7 @@ public final class MembershipSimulation {
                 violations.add(member + " has a foreign peer");
             }
             boolean isOwn = member.node().equals(viewer.node());
-            if (isOwn && member.answers() && members.size() > 1 && !viewer.wasHeard()) {
+            if (isOwn && member.isServing() && members.size() > 1 && !viewer.wasHeard()) {
                 violations.add(member + " answers though no other member has ever heard it");
             }
         }
@@ -316,7 +316,7 @@ public final class MembershipSimulation {
         } else {
             // The last running node serves only if another member had confirmed its start earlier, see #judge.
             boolean isLeftAlone = members.size() > 1 && dead.size() == members.size() - 1;
-            boolean answers = !isLeftAlone || seen.answers();
+            boolean answers = !isLeftAlone || seen.isServing();
             MemberView truth = new MemberView(
                     member.node(),
                     seen.name(),
@@ -335,7 +335,7 @@ public final class MembershipSimulation {
         long led = countClocks(viewer, 1);
         long trailed = countClocks(viewer, -1);
         boolean off = 2 * led > members.size() || 2 * trailed > members.size();
-        if (off != viewer.view().clock().isOff()) {
+        if (off != viewer.view().clock().isSkewed()) {
             violations.add(viewer.node() + " leads " + led + " of " + members.size() + " and trails " + trailed
                     + " but says " + viewer.view());
         }

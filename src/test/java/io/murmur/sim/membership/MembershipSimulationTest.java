@@ -44,7 +44,7 @@ class MembershipSimulationTest {
     /// The checker must notice when nodes use their own clocks for expiry.
     @Test
     void detectsEarlyExpiryWhenNodesUseOwnClocks() {
-        var checker = new ValuesDoNotExpireEarly(member -> TimeOfDay.own(member.now()));
+        var checker = new ValuesDoNotExpireEarly(member -> TimeOfDay.ofLocalClock(member.now()));
         long caught = LongStream.range(0, 20)
                 .filter(seed -> !MembershipSimulation.runWithOneWrongClock(seed, checker)
                         .violations()

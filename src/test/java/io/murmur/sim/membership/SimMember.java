@@ -167,7 +167,7 @@ final class SimMember {
 
     void receive(Heartbeat heartbeat, long senderWallMillis) {
         if (process != null) {
-            process.wasHeard |= heartbeat.contact().hears() == process.self.boot();
+            process.wasHeard |= heartbeat.contact().heardBoot() == process.self.boot();
             tell(process, new MembershipInput.HeartbeatHeard(heartbeat, senderWallMillis));
         }
     }

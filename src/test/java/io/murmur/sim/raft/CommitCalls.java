@@ -136,7 +136,7 @@ final class CommitCalls {
             List<Key> keys = IntStream.range(1, command.size())
                     .mapToObj(command::text)
                     .filter(word -> word.indexOf(GROUP_MARK) >= 0)
-                    .map(word -> Key.in(database, word.getBytes(StandardCharsets.UTF_8)))
+                    .map(word -> Key.inDatabase(database, word.getBytes(StandardCharsets.UTF_8)))
                     .toList();
             keys.forEach(key -> places.put(key, groupOf(nameOf(key))));
             keyed.add(new CrossGroup.KeyedCommand(command, keys));
@@ -181,7 +181,7 @@ final class CommitCalls {
         });
         GroupRequest request = new GroupRequest(id, id, database, operation);
         boolean blocks = BLOCKING.contains(operation.commands().getFirst().text(0));
-        workload.call(node, blocks ? request.blocking() : request, TIMEOUT_MILLIS);
+        workload.call(node, blocks ? request.asBlocking() : request, TIMEOUT_MILLIS);
         if (operation instanceof CrossGroup across && !across.isRead() && random.nextInt(UNLUCKY) == 0) {
             world.after(random.nextLong(10 * World.MILLI), () -> simulation.strike(node));
         }

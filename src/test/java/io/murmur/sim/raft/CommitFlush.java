@@ -74,9 +74,9 @@ final class CommitFlush implements FlushCoordinator.Host {
     }
 
     @Override
-    public void ended(FlushCoordinator.Ending ending, long deleted, boolean mayHaveDeleted) {
+    public void ended(FlushCoordinator.Outcome ending, long deleted, boolean mayHaveDeleted) {
         hasEnded = true;
-        if (ending != FlushCoordinator.Ending.COMPLETE) {
+        if (ending != FlushCoordinator.Outcome.COMPLETE) {
             then.run();
             return;
         }

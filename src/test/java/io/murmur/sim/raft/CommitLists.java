@@ -159,7 +159,7 @@ final class CommitLists {
                 owned.addAll(new Pages(keys, key)
                         .all(head, Integer.MAX_VALUE, Long.MAX_VALUE)
                         .keySet());
-                lists.add(RaftNode.ENGINE.run(read(list), keys, Client.in(0)));
+                lists.add(RaftNode.ENGINE.run(read(list), keys, Client.forDatabase(0)));
             }
         }
         List<Key> stored = rows.keySet().stream().filter(HiddenKeys::isPage).toList();

@@ -176,7 +176,7 @@ final class CommitStrings {
         Verdict verdict = new LinearizabilityChecker(RUNS_MAX).check(history);
         if (verdict instanceof Verdict.Undecided) {
             simulation.verdicts.add(RaftWorkload.UNDECIDED, 1);
-        } else if (verdict instanceof Verdict.Wrong) {
+        } else if (verdict instanceof Verdict.NotLinearizable) {
             simulation.violations.add(verdict.toString());
         } else {
             simulation.verdicts.add(

@@ -126,7 +126,7 @@ final class PaxosWorkload {
     /// Sends a blocking pop. The checker treats it as a pop at some moment during the wait.
     private void pop(int node, Runnable next) {
         long sent = world.nanos();
-        send(node, request(Request.of("BLPOP", QUEUE, "0.3")).blocking(), outcome -> {
+        send(node, request(Request.of("BLPOP", QUEUE, "0.3")).asBlocking(), outcome -> {
             Outcome popped = outcome;
             if (outcome instanceof Outcome.Answered(var nanos, var reply)) {
                 calls.judged(POPS, 1);

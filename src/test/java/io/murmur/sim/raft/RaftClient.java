@@ -46,7 +46,7 @@ final class RaftClient implements RaftWaiter {
     }
 
     private void connect() {
-        open.forEach((id, sent) -> workload.record(sent.operation().with(new Outcome.Unanswered())));
+        open.forEach((id, sent) -> workload.record(sent.operation().withOutcome(new Outcome.Unanswered())));
         open.clear();
         workload.judgeOrder(own);
         own.clear();
@@ -123,7 +123,7 @@ final class RaftClient implements RaftWaiter {
     public void answered(long id, Reply reply) {
         Sent sent = open.remove(id);
         if (sent != null) {
-            Operation done = sent.operation().with(new Outcome.Answered(world.nanos(), reply));
+            Operation done = sent.operation().withOutcome(new Outcome.Answered(world.nanos(), reply));
             own.add(done);
             workload.record(done);
         }
@@ -133,7 +133,7 @@ final class RaftClient implements RaftWaiter {
     public void gaveUp(long id, boolean mayHaveRun) {
         Sent sent = open.remove(id);
         if (sent != null) {
-            workload.record(sent.operation().with(mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused()));
+            workload.record(sent.operation().withOutcome(mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused()));
             connect();
         }
     }

@@ -24,7 +24,7 @@ final class RaftDisk {
     private final SplittableRandom random;
     private final List<byte[]> synced = new ArrayList<>();
     private final List<byte[]> unsynced = new ArrayList<>();
-    private Checkpoint settled = Checkpoint.nothing(true);
+    private Checkpoint settled = Checkpoint.empty(true);
     private TreeMap<Key, Row> settledRows = new TreeMap<>();
     private @Nullable Backup backup;
     private long suspensions;
@@ -70,7 +70,7 @@ final class RaftDisk {
             sync(1);
             return true;
         }
-        reset(Checkpoint.nothing(false));
+        reset(Checkpoint.empty(false));
         return false;
     }
 
@@ -133,7 +133,7 @@ final class RaftDisk {
     }
 
     LogState replay(Safeguards safeguards) {
-        LogState log = settled.log(safeguards);
+        LogState log = settled.toLogState(safeguards);
         synced.forEach(record -> log.apply(read(record)));
         return log;
     }

@@ -131,12 +131,12 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         isSyncing = false;
         isBatchOpen = false;
         isCheckpointing = false;
-        if (!replicas.has(members.get(place))) {
+        if (!replicas.includes(members.get(place))) {
             disk.reset(null);
             replica = null;
             return;
         } else if (!disk.hasReplica()) {
-            disk.reset(Checkpoint.nothing(!hasLostData && replicas.voters().contains(members.get(place))));
+            disk.reset(Checkpoint.empty(!hasLostData && replicas.voters().contains(members.get(place))));
         }
         RaftSettings settings = new RaftSettings(60, 150, 200, 64, 400, simulation.safeguards());
         RaftReplica raft = new RaftReplica(
@@ -165,9 +165,9 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 return;
             }
             replicas = next;
-            Objects.requireNonNull(caller).follow(next.voters(), this);
-            if (replica != null && next.has(members.get(place))) {
-                replica.follow(next, this);
+            Objects.requireNonNull(caller).updateVoters(next.voters(), this);
+            if (replica != null && next.includes(members.get(place))) {
+                replica.updateReplicas(next, this);
                 return;
             } else if (replica != null) {
                 replica.leave(this);
@@ -178,14 +178,14 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
 
     /// Returns the progress of this node's moves. In this simulation, only the log has to catch up.
     @Override
-    public Steps.Facts facts() {
+    public Steps.NodeProgress facts() {
         FormedCluster formed = Objects.requireNonNull(steward).formed();
         PartitionMap.ReplicaSet set = formed.partitionMap().replicaSets().getFirst();
         boolean lacks =
-                members.get(place).equals(set.catchingUp()) && !replica().hasCaughtUp(this);
+                members.get(place).equals(set.nodeToCatchUp()) && !replica().hasCaughtUp(this);
         whenAwake(() -> {});
         Map<Integer, Long> done = Map.of(0, set.epoch());
-        return new Steps.Facts(new Moves.Done(lacks ? Map.of() : done, done), formed.epoch(), Steps.Prefix.UNKNOWN);
+        return new Steps.NodeProgress(new Moves.Done(lacks ? Map.of() : done, done), formed.epoch(), Steps.KeySearchResult.UNKNOWN);
     }
 
     @Override
@@ -275,11 +275,11 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         }
         isSyncing = true;
         int records = disk.unsynced();
-        long mark = replica().written();
+        long mark = replica().writtenRecordCount();
         world.after(simulation.syncNanos(random), ofThisReplica(() -> {
             disk.sync(records);
             isSyncing = false;
-            whenAwake(ofThisReplica(() -> replica().synced(mark, this)));
+            whenAwake(ofThisReplica(() -> replica().onSynced(mark, this)));
         }));
     }
 
@@ -293,7 +293,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 isCheckpointing = false;
                 disk.settle(state, as, steward == null ? () -> {} : steward::takeBackup);
                 whenAwake(ofThisReplica(() -> {
-                    replica().checkpointed(state.index(), this);
+                    replica().onCheckpointStored(state.index(), this);
                     if (replica().hasSnapshot()) {
                         checkpoint();
                     }
@@ -320,7 +320,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 case GroupMessage.ToCaller answer ->
                     Objects.requireNonNull(caller).receive(members.get(from), answer, this);
                 case GroupMessage.Submit submit
-                when replica == null -> send(members.get(from), GroupReplica.notHere(submit));
+                when replica == null -> send(members.get(from), GroupReplica.declineAsNonReplica(submit));
                 case Message _ when replica == null -> {}
                 case RaftMessage raft -> replica().receive(members.get(from), raft, this);
                 case GroupMessage.Submit submit -> replica().submit(submit, this);
@@ -371,7 +371,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
 
     @Override
     public void load(WantedRows wanted) {
-        Runnable loaded = ofThisReplica(() -> replica().loaded(this));
+        Runnable loaded = ofThisReplica(() -> replica().onRowsLoaded(this));
         world.after(random.nextLong(World.MILLI), ofThisReplica(() -> whenAwake(loaded)));
     }
 

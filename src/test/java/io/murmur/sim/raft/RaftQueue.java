@@ -83,7 +83,7 @@ final class RaftQueue {
                 },
                 () -> unknown--);
         return new GroupRequest(id, id, 0, new GroupOperation.Command(Request.of("BRPOPLPUSH", QUEUE, TAKEN, "0.4")))
-                .blocking();
+                .asBlocking();
     }
 
     private void await(long awaited, Consumer<Reply> then, Runnable refused) {

@@ -158,7 +158,7 @@ final class RaftWorkload {
         Verdict verdict = new LinearizabilityChecker(RUNS_MAX).check(history);
         if (verdict instanceof Verdict.Undecided) {
             judged(UNDECIDED, 1);
-        } else if (verdict instanceof Verdict.Wrong) {
+        } else if (verdict instanceof Verdict.NotLinearizable) {
             violations.add(verdict.toString());
         } else {
             judged(
@@ -188,7 +188,7 @@ final class RaftWorkload {
         if (command.text(1).startsWith(RaftClient.OWN)) {
             judged(OWN_KEYS, 1);
             Workspace keys = new Workspace(stored::get, 0);
-            Reply expected = RaftNode.ENGINE.run(command, keys, Client.in(0));
+            Reply expected = RaftNode.ENGINE.run(command, keys, Client.forDatabase(0));
             keys.changes().forEach((key, item) -> put(stored, key, item));
             if (!told.equals(expected)) {
                 violations.add("out of order: " + command.text(0) + " " + command.text(1) + " was answered with " + told
@@ -255,7 +255,7 @@ final class RaftWorkload {
             client.answered(id, reply);
         } else if (last != null) {
             judged(LAST_READS, 1);
-            record(last.with(new Outcome.Answered(world.nanos(), reply)));
+            record(last.withOutcome(new Outcome.Answered(world.nanos(), reply)));
         }
     }
 

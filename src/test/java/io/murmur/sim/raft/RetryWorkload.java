@@ -99,7 +99,7 @@ final class RetryWorkload {
             execute(append, answered);
         } else {
             Request settling =
-                    append.id().settling(Value.of(append.keys().getFirst()).bytes(), Replies.NULL);
+                    append.id().settleCommand(Value.of(append.keys().getFirst()).bytes(), Replies.NULL);
             calls.send(groupOf(append), new GroupOperation.Command(settling), answered);
         }
     }

@@ -171,7 +171,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     /// Returns whether the node lacks data. Like a real node, it does so until all its replicas vote again.
     boolean lacksData() {
-        hasLostData &= shard == null || !shard.afterStart().isRebuilt() || (steward != null && !steward.knowsEpoch());
+        hasLostData &= shard == null || !shard.startupCatchUp().isRebuilt() || (steward != null && !steward.knowsEpoch());
         return hasLostData;
     }
 
@@ -224,16 +224,16 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             simulation.verdicts.add(ShardSimulation.ELECTIONS, all.counts().elections());
             simulation.verdicts.add(
                     CommitWorkload.RECOVERED,
-                    shard.commitCounts().of(CommitMeter.Event.RECOVERED)
-                            + shard.commitCounts().of(CommitMeter.Event.RELAYED));
-            simulation.verdicts.add(CommitWorkload.RETRIED, shard.commitCounts().of(CommitMeter.Event.RETRIED));
+                    shard.commitCounts().countOf(CommitMeter.Event.RECOVERED)
+                            + shard.commitCounts().countOf(CommitMeter.Event.RELAYED));
+            simulation.verdicts.add(CommitWorkload.RETRIED, shard.commitCounts().countOf(CommitMeter.Event.RETRIED));
         }
     }
 
     /// Adds the Paxos counters of all of this node's processes to the verdicts.
     void countRounds() {
         for (PaxosMeter.Event event : PaxosMeter.Event.values()) {
-            simulation.verdicts.add(event.name(), rounds.of(event));
+            simulation.verdicts.add(event.name(), rounds.countOf(event));
         }
     }
 
@@ -289,12 +289,12 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     }
 
     @Override
-    public void answered(long id, Reply reply, Served served) {
+    public void onReply(long id, Reply reply, Served served) {
         simulation.workloadOf(id).answered(id, reply);
     }
 
     @Override
-    public void gaveUp(long id, boolean mayHaveRun) {
+    public void onNoReply(long id, boolean mayHaveRun) {
         simulation.workloadOf(id).gaveUp(id, mayHaveRun);
     }
 
@@ -311,10 +311,10 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     }
 
     @Override
-    public CommandEnvironment surroundingsOf(GroupId group) {
+    public CommandEnvironment environmentOf(GroupId group) {
         return new CommandEnvironment() {
             @Override
-            public boolean holds(Key key) {
+            public boolean ownsKey(Key key) {
                 return !simulation.hasTransactions() || CommitCalls.mayBeIn(key, group, simulation.groups);
             }
 
@@ -348,12 +348,12 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     @Override
     public void follow(FormedCluster formed) {
         onShard(there ->
-                there.follow(simulation.groupsOf(formed), settings(Objects.requireNonNull(process)), lacksData()));
+                there.updatePartitionMap(simulation.groupsOf(formed), settings(Objects.requireNonNull(process)), lacksData()));
     }
 
     /// A partition has caught up when all its groups have.
     @Override
-    public Steps.Facts facts() {
+    public Steps.NodeProgress facts() {
         FormedCluster formed = Objects.requireNonNull(steward).formed();
         PartitionMap map = formed.partitionMap();
         Map<Integer, Long> epochs = new TreeMap<>();
@@ -364,12 +364,12 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         for (GroupId group : simulation.groups) {
             int home = group.home(map.partitions());
             PartitionMap.ReplicaSet set = map.replicaSets().get(home);
-            if (self.equals(set.catchingUp()) && (shard == null || !shard.hasCaughtUp(group, set.epoch()))) {
+            if (self.equals(set.nodeToCatchUp()) && (shard == null || !shard.hasCaughtUp(group, set.epoch()))) {
                 caughtUp.remove(home);
                 onShard(there -> there.catchUp(List.of(group)));
             }
         }
-        return new Steps.Facts(new Moves.Done(caughtUp, epochs), formed.epoch(), Steps.Prefix.UNKNOWN);
+        return new Steps.NodeProgress(new Moves.Done(caughtUp, epochs), formed.epoch(), Steps.KeySearchResult.UNKNOWN);
     }
 
     @Override

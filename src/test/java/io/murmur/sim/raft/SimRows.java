@@ -128,7 +128,7 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public boolean isFull() {
+    public boolean isFlushDue() {
         return unflushedRows >= UNFLUSHED_ROWS_MAX;
     }
 
@@ -158,7 +158,7 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public long nextStart(long least) {
+    public long nextStartNumber(long least) {
         long next = Math.max(least, table.start + 1);
         apply(true, into -> into.start = next);
         return next;
@@ -194,14 +194,14 @@ final class SimRows implements StoredRows {
         NavigableMap<Key, Row> rows = table.of(group);
         return (key == null ? rows : rows.tailMap(key, false))
                 .entrySet().stream()
-                        .filter(row -> row.getKey().isIn(page.databases()))
+                        .filter(row -> row.getKey().isInAnyOf(page.databases()))
                         .limit(Math.min(page.limit(), 1 + random.nextInt(10)))
                         .map(row -> new KeyedRow(row.getKey(), row.getValue()))
                         .toList();
     }
 
     @Override
-    public ExpiredKeys expiredBy(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
+    public ExpiredKeys findExpired(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
         List<Key> due = new ArrayList<>();
         long next = Item.NEVER;
         for (Map.Entry<Key, Row> row : table.of(group).entrySet()) {
@@ -240,7 +240,7 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public long knownRecord() {
+    public long lastSyncedRecord() {
         return table.knownRecord;
     }
 
@@ -293,7 +293,7 @@ final class SimRows implements StoredRows {
     public void close() {}
 
     @Override
-    public FrozenRows.Stored freeze(GroupId group) {
+    public FrozenRows.StoredSnapshot freeze(GroupId group) {
         return MemoryRows.copyOf(rowsOf(group));
     }
 }

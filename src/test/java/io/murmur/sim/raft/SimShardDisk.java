@@ -27,7 +27,7 @@ record SimShardDisk(TornDisk log, SimRows rows) implements ShardDisk {
 
     @Override
     public boolean hasLog() {
-        return !log.names().isEmpty();
+        return !log.fileNames().isEmpty();
     }
 
     @Override

@@ -18,7 +18,7 @@ class ProblemLogLimiterTest {
     private List<Report> told(boolean isThere, long seconds) {
         List<Report> told = new ArrayList<>();
         for (long look = 0; look < 2 * seconds; look++) {
-            Report news = trouble.note(isThere, nanos);
+            Report news = trouble.update(isThere, nanos);
             nanos += TimeUnit.MILLISECONDS.toNanos(500);
             if (news != Report.NONE) {
                 told.add(news);

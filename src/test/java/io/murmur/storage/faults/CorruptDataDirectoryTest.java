@@ -15,8 +15,8 @@ import io.murmur.storage.NumberedEvent;
 import io.murmur.storage.Opening;
 import io.murmur.storage.SnapshotStore;
 import io.murmur.storage.SnapshotStore.Bounds;
-import io.murmur.storage.SnapshotStore.Stored;
-import io.murmur.storage.SnapshotStore.Taken;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
+import io.murmur.storage.SnapshotStore.Metadata;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
@@ -184,8 +184,8 @@ class CorruptDataDirectoryTest {
     void skipsCorruptSnapshotOnlyIfJournalIsComplete() throws Exception {
         try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
             SnapshotStore snapshots = new SnapshotStore(dataDirectory);
-            snapshots.save("a", new Stored(new Taken(50, 1), new byte[10])).join();
-            snapshots.save("a", new Stored(new Taken(100, 2), new byte[10])).join();
+            snapshots.save("a", new StoredSnapshot(new Metadata(50, 1), new byte[10])).join();
+            snapshots.save("a", new StoredSnapshot(new Metadata(100, 2), new byte[10])).join();
         }
         try (Database database = Database.open(data.resolve("db"), DataDirectories.SMALL)) {
             byte[] row = database.get(Family.SNAPSHOTS, Keys.snapshot("a", 100));
@@ -196,7 +196,7 @@ class CorruptDataDirectoryTest {
         try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
             SnapshotStore snapshots = new SnapshotStore(dataDirectory);
             assertEquals(
-                    50, snapshots.newest("a", ALL).join().orElseThrow().taken().sequence());
+                    50, snapshots.newest("a", ALL).join().orElseThrow().metadata().sequence());
             new JournalStore(dataDirectory).deleteTo("a", 90).join();
             var failed = assertThrows(
                     CompletionException.class, () -> snapshots.newest("a", ALL).join());
@@ -212,7 +212,7 @@ class CorruptDataDirectoryTest {
         Path crashed = folder.resolve("crashed");
         int written = 0;
         try (DataDirectoryProcess process = new DataDirectoryProcess(crashed, Map.of())) {
-            while (LogAudit.logsIn(crashed.resolve("db")).size() < LOGS) {
+            while (LogAudit.listLogs(crashed.resolve("db")).size() < LOGS) {
                 assertEquals("20", process.tell("write 20 60000"));
                 written += 20;
                 assertTrue(written < 5_000, "the logs do not grow");
@@ -222,7 +222,7 @@ class CorruptDataDirectoryTest {
         for (int missing = 0; missing < LOGS - 1; missing++) {
             Path copy = folder.resolve("missing" + missing);
             DataDirectories.copy(crashed, copy);
-            Files.delete(LogAudit.logsIn(copy.resolve("db")).get(missing));
+            Files.delete(LogAudit.listLogs(copy.resolve("db")).get(missing));
             switch (dataDirectories.open(copy, false)) {
                 case Opening.Refused(var reason, _) -> {
                     assertEquals(Opening.Reason.DAMAGED, reason);

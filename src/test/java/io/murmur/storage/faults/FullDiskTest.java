@@ -80,7 +80,7 @@ class FullDiskTest {
             for (long number = 1; number <= 100; number++) {
                 DataDirectories.append(dataDirectory, "a", number).join();
             }
-            assertTrue(dataDirectory.hasRoom());
+            assertTrue(dataDirectory.hasSpace());
             fillUpTo(RESERVE / 8);
             long commits = dataDirectory.counters().commits();
             awaitRoom(dataDirectory, false);
@@ -113,8 +113,8 @@ class FullDiskTest {
     /// Waits until the data directory notices the change. It checks the free space twice a second.
     private static void awaitRoom(DataDirectory dataDirectory, boolean room) {
         long patience = System.nanoTime() + 60_000_000_000L;
-        while (dataDirectory.hasRoom() != room) {
-            assertTrue(System.nanoTime() < patience, "has room: " + dataDirectory.hasRoom());
+        while (dataDirectory.hasSpace() != room) {
+            assertTrue(System.nanoTime() < patience, "has room: " + dataDirectory.hasSpace());
             Thread.onSpinWait();
         }
     }

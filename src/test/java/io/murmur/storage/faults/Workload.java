@@ -127,7 +127,7 @@ final class Workload {
                 new SnapshotStore(dataDirectory)
                         .save(
                                 save.journal(),
-                                new SnapshotStore.Stored(new SnapshotStore.Taken(save.at(), save.at()), save.state()));
+                                new SnapshotStore.StoredSnapshot(new SnapshotStore.Metadata(save.at(), save.at()), save.state()));
             case Step.DeleteEvents(var journal, var to) -> new JournalStore(dataDirectory).deleteTo(journal, to);
             case Step.DeleteSnapshots(var journal, var to) ->
                 new SnapshotStore(dataDirectory)
@@ -135,7 +135,7 @@ final class Workload {
         };
     }
 
-    private record Event(NumberedEvent event, boolean synced) implements StorableEvent {
+    private record Event(NumberedEvent event, boolean requiresSync) implements StorableEvent {
 
         @Override
         public int recordTag() {

@@ -43,9 +43,9 @@ final class PersistentSystem implements AutoCloseable {
     PersistentSystem(Path folder, boolean knowsNumbered) throws IOException {
         this.dataDirectory = new DataDirectories().opened(folder);
         this.system = ActorSystem.create("test", CONFIG);
-        StorageExtension storage = StorageExtension.of(system).use(dataDirectory);
+        StorageExtension storage = StorageExtension.of(system).setDataDirectory(dataDirectory);
         if (knowsNumbered) {
-            storage.decode(NumberedEvent.TAG, NumberedEvent::decode);
+            storage.registerDecoder(NumberedEvent.TAG, NumberedEvent::decode);
         }
     }
 

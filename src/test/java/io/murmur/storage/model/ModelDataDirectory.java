@@ -81,12 +81,12 @@ public final class ModelDataDirectory {
                         event -> journal.events.put(event.sequence(), event.content()))
                 .join();
         SnapshotStore snapshots = new SnapshotStore(dataDirectory);
-        Function<Long, Optional<SnapshotStore.Stored>> newestUpTo = sequence -> snapshots
+        Function<Long, Optional<SnapshotStore.StoredSnapshot>> newestUpTo = sequence -> snapshots
                 .newest(id, new SnapshotStore.Bounds(0, sequence, Long.MIN_VALUE, Long.MAX_VALUE))
                 .join();
-        Optional<SnapshotStore.Stored> found = newestUpTo.apply(Long.MAX_VALUE);
+        Optional<SnapshotStore.StoredSnapshot> found = newestUpTo.apply(Long.MAX_VALUE);
         while (found.isPresent()) {
-            long sequence = found.get().taken().sequence();
+            long sequence = found.get().metadata().sequence();
             journal.snapshots.put(sequence, found.get().content());
             found = newestUpTo.apply(sequence - 1);
         }

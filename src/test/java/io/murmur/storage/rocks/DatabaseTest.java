@@ -77,7 +77,7 @@ final class DatabaseTest {
             damageTables();
 
             assertArrayEquals(OLD, database.get(Family.OBJECTS, KEY));
-            assertThrows(StorageFailure.class, () -> database.get(Family.OBJECTS, KEY, Database.Reading.ONCE));
+            assertThrows(StorageFailure.class, () -> database.get(Family.OBJECTS, KEY, Database.ReadMode.ONCE));
 
             database.evictObject(KEY);
             assertThrows(StorageFailure.class, () -> database.get(Family.OBJECTS, KEY));

@@ -64,7 +64,7 @@ final class RocksRowsTest {
         NavigableMap<Key, @Nullable Row> rows = new TreeMap<>();
         for (int database : List.of(0, 1, 15, 16, 18)) {
             for (int i = 0; i < 50; i++) {
-                rows.put(Key.in(database, Value.of("key" + i).bytes()), i == 7 ? PAGED : TEXT);
+                rows.put(Key.inDatabase(database, Value.of("key" + i).bytes()), i == 7 ? PAGED : TEXT);
             }
         }
         return rows;
@@ -81,7 +81,7 @@ final class RocksRowsTest {
             }
             assertEquals(
                     expected.keySet().stream()
-                            .filter(key -> key.isIn(databases))
+                            .filter(key -> key.isInAnyOf(databases))
                             .toList(),
                     listed.stream().map(KeyedRow::key).toList());
         }
@@ -124,7 +124,7 @@ final class RocksRowsTest {
     @Test
     void forgetsKeysThatHaveNoPagesAnyMore() throws IOException {
         Key replaced = Key.of("replaced");
-        Key dropped = Key.in(5, Value.of("dropped").bytes());
+        Key dropped = Key.inDatabase(5, Value.of("dropped").bytes());
         try (RocksRows rows = open()) {
             write(rows, GROUP, Map.of(replaced, PAGED));
             write(rows, GROUP, Map.of(replaced, TEXT));
@@ -177,7 +177,7 @@ final class RocksRowsTest {
         BytesWriter bytes = new BytesWriter(0).varint(1);
         large.item().writeTo(bytes);
         List<Key> keys = IntStream.range(0, 100)
-                .mapToObj(i -> Key.in(i % 3, Value.of("key" + i).bytes()))
+                .mapToObj(i -> Key.inDatabase(i % 3, Value.of("key" + i).bytes()))
                 .toList();
         NativeLibrary.load(folder);
         try (RocksDB rocks = RocksDB.open(folder.toString())) {
@@ -198,13 +198,13 @@ final class RocksRowsTest {
     void continuesAmongKeysThatExpireAtTheSameTime() throws IOException {
         Map<Key, @Nullable Row> all = new TreeMap<>();
         IntStream.range(0, 1_000)
-                .forEach(i -> all.put(Key.of("key" + i), new Row(TEXT.item().until(500), 1)));
+                .forEach(i -> all.put(Key.of("key" + i), new Row(TEXT.item().withExpiry(500), 1)));
         Set<Key> deleted = new HashSet<>();
         try (RocksRows rows = open()) {
             write(rows, GROUP, all);
             ExpiryMark mark = ExpiryMark.at(0);
             for (int round = 0; round <= 10; round++) {
-                StoredRows.ExpiredKeys ended = rows.expiredBy(
+                StoredRows.ExpiredKeys ended = rows.findExpired(
                         GROUP,
                         mark,
                         500,
@@ -223,12 +223,12 @@ final class RocksRowsTest {
     void wantsFlushWhenALargePartWasDeleted() throws IOException {
         try (RocksRows rows = open()) {
             write(rows, GROUP, numbered(0, 60_000, TEXT));
-            assertFalse(rows.isFull());
+            assertFalse(rows.isFlushDue());
             rows.flush();
             write(rows, GROUP, numbered(0, 12_000, null));
-            assertFalse(rows.isFull());
+            assertFalse(rows.isFlushDue());
             write(rows, GROUP, numbered(12_000, 16_000, null));
-            assertTrue(rows.isFull());
+            assertTrue(rows.isFlushDue());
             rows.flush();
             assertTrue(rows.hasManyDeletions());
             assertTrue(rows.reclaim(_ -> true));
@@ -246,10 +246,10 @@ final class RocksRowsTest {
     void readsOnTheCallingThreadOnlyWhileReadsAreQuick() {
         ReadLatency latency = new ReadLatency();
         assertFalse(latency.isLow());
-        IntStream.range(0, 500).forEach(_ -> latency.note(8_000));
-        latency.note(50_000_000);
+        IntStream.range(0, 500).forEach(_ -> latency.record(8_000));
+        latency.record(50_000_000);
         assertTrue(latency.isLow(), "one pause is no slow disk");
-        IntStream.range(0, 10).forEach(_ -> latency.note(1_000_000));
+        IntStream.range(0, 10).forEach(_ -> latency.record(1_000_000));
         assertFalse(latency.isLow());
     }
 }

@@ -69,7 +69,7 @@ final class NodeCertificateCheckTest {
     }
 
     private Certificates load(TlsMode nodes) throws IOException {
-        return Certificates.ofNode(
+        return Certificates.readForNode(
                 new TlsFiles(folder.resolve("own.pem"), folder.resolve("own.key"), folder.resolve("authorities.pem")),
                 new NodeCertificateCheck(nodes, HOSTS, HOST, false));
     }
@@ -215,7 +215,7 @@ final class NodeCertificateCheckTest {
         for (NodeCertificateCheck check : List.of(
                 new NodeCertificateCheck(TlsMode.OPTIONAL, HOSTS, "db2.example.org", false),
                 new NodeCertificateCheck(TlsMode.REQUIRED, HOSTS, "db2.example.org", true))) {
-            List<Flaw> flaws = Certificates.ofNode(
+            List<Flaw> flaws = Certificates.readForNode(
                             new TlsFiles(
                                     folder.resolve("own.pem"),
                                     folder.resolve("own.key"),

@@ -43,23 +43,23 @@ public final class Connection {
 
     /// The connection counts as broken if its own `PING` takes this long. The dispatcher checks the timeouts of all
     /// other commands.
-    private static final long PING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+    private static final long PING_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final Command PING = Command.of("PING");
     private static final Command TRACKING = Command.of("CLIENT", "TRACKING", "ON");
 
     /// Receives the events of a connection.
     interface Listener {
-        void answered(Connection connection, Attempt attempt, List<Reply> replies);
+        void onReplies(Connection connection, Attempt attempt, List<Reply> replies);
 
-        void lost(Attempt attempt, boolean wasSent, String reason);
+        void onAttemptLost(Attempt attempt, boolean wasSent, String reason);
 
-        void pushed(Connection connection, List<Reply> message);
+        void onPush(Connection connection, List<Reply> message);
 
         /// Called when the connection has buffered commands, so [Connection#flush] must be called soon.
-        void written(Connection connection);
+        void onFlushNeeded(Connection connection);
 
-        void closed(Connection connection);
+        void onClosed(Connection connection);
     }
 
     /// A group of commands that wait for their replies.
@@ -72,14 +72,14 @@ public final class Connection {
     private final List<Command> handshake;
     private final boolean requestsTracking;
     private final long createdNanos = System.nanoTime();
-    private final long connectNanos;
-    private final List<Attempt> waiting = new ArrayList<>();
+    private final long connectTimeoutNanos;
+    private final List<Attempt> unsentAttempts = new ArrayList<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
     private @Nullable Channel channel;
     private @Nullable ByteBuf unflushed;
     private boolean isOpen;
-    private long usedNanos = System.nanoTime();
-    private long pingNanos;
+    private long lastUsedNanos = System.nanoTime();
+    private long pingSentNanos;
     private volatile boolean isTracking;
     private volatile boolean isClosed;
     private volatile long lastReceivedNanos = System.nanoTime();
@@ -87,9 +87,9 @@ public final class Connection {
     Connection(Link link, ConnectionSettings settings, Listener listener) {
         this.link = link;
         this.listener = listener;
-        this.connectNanos = TimeUnit.MILLISECONDS.toNanos(settings.connectMillis());
+        this.connectTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(settings.connectTimeoutMillis());
         // Only shared connections track keys. Negative ids are those for health checks and subscriptions.
-        this.requestsTracking = settings.tracks() && link.connectionId() >= 0 && !link.isExclusive();
+        this.requestsTracking = settings.tracksKeys() && link.connectionId() >= 0 && !link.isExclusive();
         this.handshake = new ArrayList<>(settings.handshake());
         if (requestsTracking) {
             handshake.add(TRACKING);
@@ -111,20 +111,20 @@ public final class Connection {
     }
 
     /// Attaches the newly created socket to this connection.
-    void attach(Channel created) {
-        channel = created;
-        created.pipeline().addLast(new Handler());
+    void attach(Channel newChannel) {
+        channel = newChannel;
+        newChannel.pipeline().addLast(new Handler());
         if (isClosed) {
             closeChannel();
         }
     }
 
     void send(Attempt attempt) {
-        usedNanos = System.nanoTime();
+        lastUsedNanos = System.nanoTime();
         if (isOpen) {
             write(attempt, attempt.commands());
         } else {
-            waiting.add(attempt);
+            unsentAttempts.add(attempt);
         }
     }
 
@@ -133,7 +133,7 @@ public final class Connection {
         if (out == null) {
             out = Objects.requireNonNull(channel).alloc().ioBuffer();
             unflushed = out;
-            listener.written(this);
+            listener.onFlushNeeded(this);
         }
         for (List<byte[]> words : commands) {
             writeHeader('*', words.size(), out);
@@ -164,24 +164,24 @@ public final class Connection {
     /// Pings an idle connection, and closes it if the handshake or the `PING` times out. One connection can be
     /// broken while other connections to the same node work.
     void tick(long nowNanos) {
-        Pending first = pending.peek();
+        Pending oldest = pending.peek();
         if (!isOpen) {
-            if (nowNanos - createdNanos > connectNanos) {
+            if (nowNanos - createdNanos > connectTimeoutNanos) {
                 close("it has not accepted the connection in time");
             }
-        } else if (first == null) {
+        } else if (oldest == null) {
             if (nowNanos - lastReceivedNanos > IDLE_NANOS && !link.isExclusive()) {
-                pingNanos = nowNanos;
+                pingSentNanos = nowNanos;
                 write(null, List.of(PING.words()));
             }
-        } else if (first.attempt() == null && nowNanos - pingNanos > PING_NANOS_MAX) {
+        } else if (oldest.attempt() == null && nowNanos - pingSentNanos > PING_TIMEOUT_NANOS) {
             close("it has not answered a PING");
         }
     }
 
     /// Returns the time since an attempt was last sent on this connection, or 0 if an attempt is in flight.
     long unusedNanos(long nowNanos) {
-        return waiting.isEmpty() && pending.stream().allMatch(one -> one.attempt() == null) ? nowNanos - usedNanos : 0;
+        return unsentAttempts.isEmpty() && pending.stream().allMatch(group -> group.attempt() == null) ? nowNanos - lastUsedNanos : 0;
     }
 
     void close(String reason) {
@@ -192,14 +192,14 @@ public final class Connection {
         ReferenceCountUtil.release(unflushed);
         unflushed = null;
         closeChannel();
-        listener.closed(this);
+        listener.onClosed(this);
         pending.stream()
                 .map(Pending::attempt)
                 .filter(Objects::nonNull)
-                .forEach(attempt -> listener.lost(attempt, true, reason));
-        waiting.forEach(attempt -> listener.lost(attempt, false, reason));
+                .forEach(attempt -> listener.onAttemptLost(attempt, true, reason));
+        unsentAttempts.forEach(attempt -> listener.onAttemptLost(attempt, false, reason));
         pending.clear();
-        waiting.clear();
+        unsentAttempts.clear();
     }
 
     private void closeChannel() {
@@ -211,31 +211,31 @@ public final class Connection {
     private void receive(ReplyDecoder.Decoded decoded) {
         // The confirmation of a subscription arrives as a push message, but is handled as a reply.
         if (decoded.isPush() && !isConfirmation(decoded.reply().asList())) {
-            listener.pushed(this, decoded.reply().asList());
+            listener.onPush(this, decoded.reply().asList());
             return;
         }
-        Pending first = pending.peek();
+        Pending oldest = pending.peek();
         // A node may send an error before any command, for example to reject the connection.
-        if (first == null) {
+        if (oldest == null) {
             close(
                     decoded.reply().type() == Reply.Type.ERROR
                             ? decoded.reply().toString()
                             : "it has sent a reply without a command");
             return;
         }
-        first.replies().add(decoded.reply());
+        oldest.replies().add(decoded.reply());
         // An error in the handshake closes the connection, unless it is the reply to CLIENT TRACKING, which comes
         // last.
         if (!isOpen
                 && decoded.reply().type() == Reply.Type.ERROR
-                && !(requestsTracking && first.replies().size() == first.count())) {
+                && !(requestsTracking && oldest.replies().size() == oldest.count())) {
             close(decoded.reply().toString());
-        } else if (first.replies().size() == first.count()) {
+        } else if (oldest.replies().size() == oldest.count()) {
             pending.remove();
-            if (first.attempt() != null) {
-                listener.answered(this, first.attempt(), first.replies());
+            if (oldest.attempt() != null) {
+                listener.onReplies(this, oldest.attempt(), oldest.replies());
             } else if (!isOpen) {
-                opened(decoded.reply());
+                completeHandshake(decoded.reply());
             }
         }
     }
@@ -246,11 +246,11 @@ public final class Connection {
 
     /// Completes the handshake, and sends the queued attempts. If the node has rejected tracking, the connection
     /// still works, but its replies are not cached.
-    private void opened(Reply last) {
+    private void completeHandshake(Reply lastReply) {
         isOpen = true;
-        isTracking = requestsTracking && last.type() != Reply.Type.ERROR;
-        waiting.forEach(attempt -> write(attempt, attempt.commands()));
-        waiting.clear();
+        isTracking = requestsTracking && lastReply.type() != Reply.Type.ERROR;
+        unsentAttempts.forEach(attempt -> write(attempt, attempt.commands()));
+        unsentAttempts.clear();
     }
 
     private final class Handler extends ByteToMessageDecoder {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// The settings for opening connections.
 ///
 /// @param handshake the commands that are sent first on each connection, all of which must succeed
-/// @param tracks whether shared connections request invalidations for the near cache
+/// @param tracksKeys whether shared connections request invalidations for the near cache
 /// @param tls creates the TLS engine for a node, or null if TLS is off
 public record ConnectionSettings(
-        List<Command> handshake, boolean tracks, @Nullable Function<Address, SSLEngine> tls, int connectMillis) {}
+        List<Command> handshake, boolean tracksKeys, @Nullable Function<Address, SSLEngine> tls, int connectTimeoutMillis) {}

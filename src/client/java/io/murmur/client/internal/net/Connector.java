@@ -26,7 +26,7 @@ final class Connector {
     private final ConnectionSettings settings;
 
     /// The threads for DNS lookups, which block and so must not run on the event loop.
-    private final ExecutorService lookups =
+    private final ExecutorService dnsExecutor =
             Executors.newCachedThreadPool(new DefaultThreadFactory("murmur-client-lookup", true));
 
     Connector(EventLoop loop, ConnectionSettings settings) {
@@ -37,22 +37,22 @@ final class Connector {
     /// Starts to open a socket for the connection, without waiting. Closes the connection if that fails.
     void open(Connection connection) {
         Address address = connection.link().address();
-        CompletableFuture<?> unused = CompletableFuture.supplyAsync(() -> resolve(address.host()), lookups)
-                .thenAcceptAsync(found -> connect(connection, found), loop);
+        CompletableFuture<?> unused = CompletableFuture.supplyAsync(() -> resolve(address.host()), dnsExecutor)
+                .thenAcceptAsync(ipAddress -> connect(connection, ipAddress), loop);
     }
 
     /// Returns one of the host's IP addresses at random, or null if the name cannot be resolved.
     private static @Nullable InetAddress resolve(String host) {
         try {
-            InetAddress[] all = InetAddress.getAllByName(host);
-            return all[ThreadLocalRandom.current().nextInt(all.length)];
+            InetAddress[] addresses = InetAddress.getAllByName(host);
+            return addresses[ThreadLocalRandom.current().nextInt(addresses.length)];
         } catch (UnknownHostException unknown) {
             return null;
         }
     }
 
-    private void connect(Connection connection, @Nullable InetAddress found) {
-        if (found == null) {
+    private void connect(Connection connection, @Nullable InetAddress ipAddress) {
+        if (ipAddress == null) {
             connection.close("the name cannot be resolved");
             return;
         }
@@ -62,7 +62,7 @@ final class Connector {
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings.connectMillis())
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings.connectTimeoutMillis())
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
@@ -73,15 +73,15 @@ final class Connector {
                         connection.attach(channel);
                     }
                 })
-                .connect(new InetSocketAddress(found, address.port()))
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        connection.close(Connection.reasonOf(done.cause()));
+                .connect(new InetSocketAddress(ipAddress, address.port()))
+                .addListener(result -> {
+                    if (!result.isSuccess()) {
+                        connection.close(Connection.reasonOf(result.cause()));
                     }
                 });
     }
 
     void close() {
-        lookups.shutdownNow();
+        dnsExecutor.shutdownNow();
     }
 }

@@ -42,10 +42,10 @@ public final class EventLoopClient {
     private static final int BATCH_MAX = 1_024;
 
     /// Receives the messages that nodes push without a request. Called on the event loop.
-    public interface Pushes {
+    public interface PushListener {
 
         /// Called for each push message. The first element of the message is its type.
-        void pushed(Link link, List<Reply> message);
+        void onPush(Link link, List<Reply> message);
 
         /// Called when a connection has closed, so that its later push messages are missed.
         void closed(Link link);
@@ -55,13 +55,13 @@ public final class EventLoopClient {
             1, new DefaultThreadFactory("murmur-client", true), NioIoHandler.newFactory());
     private final EventLoop loop = group.next();
     private final ConnectionSettings settings;
-    private final Pushes pushes;
+    private final PushListener pushListener;
     private final Connector connector;
     private final Dispatcher dispatcher;
     private final Sockets sockets = new Sockets();
     private final Queue<Call> submitted = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean isDrainDue = new AtomicBoolean();
-    private final CompletableFuture<Topology> first = new CompletableFuture<>();
+    private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
+    private final CompletableFuture<Topology> firstTopology = new CompletableFuture<>();
     private volatile @Nullable Topology topology;
     private volatile String lastFailure = "";
     private volatile boolean isClosed;
@@ -69,9 +69,9 @@ public final class EventLoopClient {
     private int ticks;
 
     /// Starts the event loop, which begins to contact the seeds.
-    public EventLoopClient(RoutingSettings routing, ConnectionSettings settings, Pushes pushes) {
+    public EventLoopClient(RoutingSettings routing, ConnectionSettings settings, PushListener pushListener) {
         this.settings = settings;
-        this.pushes = pushes;
+        this.pushListener = pushListener;
         this.connector = new Connector(loop, settings);
         this.dispatcher =
                 new Dispatcher(routing, sockets, new SecureRandom(), System::currentTimeMillis, System.nanoTime());
@@ -81,7 +81,7 @@ public final class EventLoopClient {
 
     /// Returns a future that completes when the first node has returned the cluster's topology.
     public CompletableFuture<Topology> firstTopology() {
-        return first;
+        return firstTopology;
     }
 
     /// Returns the latest topology. Must not be called before [#firstTopology] has completed.
@@ -110,7 +110,7 @@ public final class EventLoopClient {
         submitted.add(call);
         if (isClosed) {
             refuseSubmitted();
-        } else if (isDrainDue.compareAndSet(false, true)) {
+        } else if (isDrainScheduled.compareAndSet(false, true)) {
             execute(this::drain);
         }
     }
@@ -134,10 +134,10 @@ public final class EventLoopClient {
     }
 
     /// Closes a connection, which drops its watches, and then runs a short task.
-    public void disconnect(Link link, Runnable then) {
+    public void disconnect(Link link, Runnable onDone) {
         execute(() -> {
             sockets.close(link, "the client has closed the connection");
-            then.run();
+            onDone.run();
         });
     }
 
@@ -153,7 +153,7 @@ public final class EventLoopClient {
     }
 
     private void drain() {
-        isDrainDue.set(false);
+        isDrainScheduled.set(false);
         long nowNanos = System.nanoTime();
         for (int i = 0; i < BATCH_MAX && !isClosed; i++) {
             Call call = submitted.poll();
@@ -164,7 +164,7 @@ public final class EventLoopClient {
         }
         sockets.flush();
         // Continue in a scheduled task, so that the event loop serves the sockets first.
-        if (!submitted.isEmpty() && !isClosed && isDrainDue.compareAndSet(false, true)) {
+        if (!submitted.isEmpty() && !isClosed && isDrainScheduled.compareAndSet(false, true)) {
             schedule(this::drain, 0);
         }
     }
@@ -176,19 +176,19 @@ public final class EventLoopClient {
     }
 
     private void tick() {
-        boolean isRegular = ticks++ % IDLE_TICKS == 0;
-        if (isClosed || (!isRegular && dispatcher.isIdle() && topology != null)) {
+        boolean isFullTick = ticks++ % IDLE_TICKS == 0;
+        if (isClosed || (!isFullTick && dispatcher.isIdle() && topology != null)) {
             return;
         }
         long nowNanos = System.nanoTime();
         dispatcher.tick(nowNanos);
-        if (isRegular) {
+        if (isFullTick) {
             sockets.tick(nowNanos);
         }
         lastFailure = dispatcher.lastFailure();
         topology = dispatcher.topology();
         if (topology != null) {
-            first.complete(topology);
+            firstTopology.complete(topology);
         }
     }
 
@@ -198,7 +198,7 @@ public final class EventLoopClient {
         refuseSubmitted();
         execute(() -> {
             dispatcher.close();
-            List.copyOf(sockets.all.values()).forEach(connection -> connection.close("the client was closed"));
+            List.copyOf(sockets.connections.values()).forEach(connection -> connection.close("the client was closed"));
         });
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         connector.close();
@@ -207,19 +207,19 @@ public final class EventLoopClient {
     /// Holds all connections, and passes attempts and replies between the dispatcher and Netty.
     private final class Sockets implements Transport, Connection.Listener {
 
-        private final Map<Link, Connection> all = new HashMap<>();
+        private final Map<Link, Connection> connections = new HashMap<>();
         private final List<Connection> unflushed = new ArrayList<>();
 
         @Override
         public void send(Attempt attempt) {
-            Connection connection = all.get(attempt.link());
+            Connection connection = connections.get(attempt.link());
             if (attempt.needsOpenConnection() && (connection == null || !connection.isOpen())) {
-                lost(attempt, false, "the connection with the watched keys was closed");
+                onAttemptLost(attempt, false, "the connection with the watched keys was closed");
                 return;
             }
             if (connection == null) {
                 connection = new Connection(attempt.link(), settings, this);
-                all.put(attempt.link(), connection);
+                connections.put(attempt.link(), connection);
                 connector.open(connection);
             }
             connection.send(attempt);
@@ -227,7 +227,7 @@ public final class EventLoopClient {
 
         @Override
         public void close(Link link, String reason) {
-            Connection connection = all.get(link);
+            Connection connection = connections.get(link);
             if (connection != null) {
                 connection.close(reason);
             }
@@ -235,16 +235,16 @@ public final class EventLoopClient {
 
         @Override
         public void closeAll(Address address, String reason) {
-            List.copyOf(all.keySet()).stream()
+            List.copyOf(connections.keySet()).stream()
                     .filter(link -> link.address().equals(address))
                     .forEach(link -> close(link, reason));
         }
 
         void tick(long nowNanos) {
-            for (Connection connection : List.copyOf(all.values())) {
+            for (Connection connection : List.copyOf(connections.values())) {
                 Link link = connection.link();
-                boolean isSpare = link.isExclusive() || !dispatcher.uses(link.address());
-                if (isSpare && connection.unusedNanos(nowNanos) > UNUSED_NANOS_MAX) {
+                boolean isClosableWhenUnused = link.isExclusive() || !dispatcher.usesAddress(link.address());
+                if (isClosableWhenUnused && connection.unusedNanos(nowNanos) > UNUSED_NANOS_MAX) {
                     connection.close("it is no longer needed");
                 } else {
                     connection.tick(nowNanos);
@@ -253,7 +253,7 @@ public final class EventLoopClient {
         }
 
         @Override
-        public void written(Connection connection) {
+        public void onFlushNeeded(Connection connection) {
             unflushed.add(connection);
             // One flush task serves all connections that are written to before it runs.
             if (unflushed.size() == 1) {
@@ -269,28 +269,28 @@ public final class EventLoopClient {
         }
 
         @Override
-        public void answered(Connection connection, Attempt attempt, List<Reply> replies) {
+        public void onReplies(Connection connection, Attempt attempt, List<Reply> replies) {
             replyingConnection = connection;
-            dispatcher.answered(attempt, replies, System.nanoTime());
+            dispatcher.onReplies(attempt, replies, System.nanoTime());
             replyingConnection = null;
         }
 
         /// Notifies the dispatcher in a later task, because the dispatcher itself may be closing the connection
         /// right now.
         @Override
-        public void lost(Attempt attempt, boolean wasSent, String reason) {
-            execute(() -> dispatcher.lost(attempt, wasSent, reason, System.nanoTime()));
+        public void onAttemptLost(Attempt attempt, boolean wasSent, String reason) {
+            execute(() -> dispatcher.onAttemptLost(attempt, wasSent, reason, System.nanoTime()));
         }
 
         @Override
-        public void pushed(Connection connection, List<Reply> message) {
-            pushes.pushed(connection.link(), message);
+        public void onPush(Connection connection, List<Reply> message) {
+            pushListener.onPush(connection.link(), message);
         }
 
         @Override
-        public void closed(Connection connection) {
-            all.remove(connection.link(), connection);
-            pushes.closed(connection.link());
+        public void onClosed(Connection connection) {
+            connections.remove(connection.link(), connection);
+            pushListener.closed(connection.link());
         }
     }
 }

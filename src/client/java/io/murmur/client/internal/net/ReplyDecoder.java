@@ -25,9 +25,9 @@ final class ReplyDecoder {
     private static final int FORMAT_BYTES = 4;
 
     /// An aggregate whose elements have not all arrived.
-    private record Open(byte type, long size, List<Reply> elements) {}
+    private record OpenAggregate(byte type, long size, List<Reply> elements) {}
 
-    private final Deque<Open> open = new ArrayDeque<>();
+    private final Deque<OpenAggregate> openAggregates = new ArrayDeque<>();
 
     /// Consumes all complete elements up to the end of the next reply, and returns that reply. Returns null if more
     /// bytes are needed.
@@ -50,9 +50,9 @@ final class ReplyDecoder {
             if (in.readerIndex() == start) {
                 return null;
             }
-            Decoded whole = reply == null ? null : add(reply, type);
-            if (whole != null) {
-                return whole;
+            Decoded complete = reply == null ? null : add(reply, type);
+            if (complete != null) {
+                return complete;
             }
         }
         return null;
@@ -64,16 +64,16 @@ final class ReplyDecoder {
         return switch (type) {
             case '+', ',', '(' -> Reply.string(ByteBufUtil.getBytes(in, from, to - from));
             case '-' -> Reply.error(in.toString(from, to - from, StandardCharsets.UTF_8));
-            case ':' -> Reply.integer(number(in, from, to));
+            case ':' -> Reply.integer(parseLong(in, from, to));
             case '#' -> Reply.integer(in.getByte(from) == 't' ? 1 : 0);
             case '_' -> Reply.NULL;
-            case '$', '=', '!' -> string(type, number(in, from, to), in, from - 1);
-            case '*', '~', '>', '%' -> aggregate(type, number(in, from, to));
+            case '$', '=', '!' -> decodeString(type, parseLong(in, from, to), in, from - 1);
+            case '*', '~', '>', '%' -> beginAggregate(type, parseLong(in, from, to));
             default -> throw notRespError();
         };
     }
 
-    private static @Nullable Reply string(byte type, long length, ByteBuf in, int start) {
+    private static @Nullable Reply decodeString(byte type, long length, ByteBuf in, int start) {
         if (length == -1) {
             return Reply.NULL;
         }
@@ -88,12 +88,12 @@ final class ReplyDecoder {
         return type == '!' ? Reply.error(new String(bytes, StandardCharsets.UTF_8)) : Reply.string(bytes);
     }
 
-    private @Nullable Reply aggregate(byte type, long count) {
-        require(count >= -1 && count <= Integer.MAX_VALUE && open.size() < DEPTH_MAX);
+    private @Nullable Reply beginAggregate(byte type, long count) {
+        require(count >= -1 && count <= Integer.MAX_VALUE && openAggregates.size() < DEPTH_MAX);
         if (count <= 0) {
             return count < 0 ? Reply.NULL : replyOf(type, List.of());
         }
-        open.push(new Open(type, type == '%' ? 2 * count : count, new ArrayList<>()));
+        openAggregates.push(new OpenAggregate(type, type == '%' ? 2 * count : count, new ArrayList<>()));
         return null;
     }
 
@@ -106,25 +106,25 @@ final class ReplyDecoder {
     private @Nullable Decoded add(Reply element, byte elementType) {
         Reply reply = element;
         byte type = elementType;
-        while (!open.isEmpty()) {
-            Open inner = open.element();
-            inner.elements().add(reply);
-            if (inner.elements().size() < inner.size()) {
+        while (!openAggregates.isEmpty()) {
+            OpenAggregate innermost = openAggregates.element();
+            innermost.elements().add(reply);
+            if (innermost.elements().size() < innermost.size()) {
                 return null;
             }
-            open.pop();
-            type = inner.type();
-            reply = replyOf(type, inner.elements());
+            openAggregates.pop();
+            type = innermost.type();
+            reply = replyOf(type, innermost.elements());
         }
         return new Decoded(reply, type == '>');
     }
 
-    private static long number(ByteBuf in, int from, int to) {
+    private static long parseLong(ByteBuf in, int from, int to) {
         boolean isNegative = in.getByte(from) == '-';
         // Accumulate negatively, because Long.MIN_VALUE has no positive counterpart.
         long negated = 0;
-        for (int at = isNegative ? from + 1 : from; at < to; at++) {
-            int digit = in.getByte(at) - '0';
+        for (int index = isNegative ? from + 1 : from; index < to; index++) {
+            int digit = in.getByte(index) - '0';
             require(digit >= 0 && digit <= 9);
             negated = 10 * negated - digit;
         }

@@ -27,22 +27,22 @@ public final class Call {
     boolean mayHaveRun;
 
     /// The attempts that are in flight. Only a hedged read can have two.
-    final List<Attempt> open = new ArrayList<>(1);
+    final List<Attempt> openAttempts = new ArrayList<>(1);
 
     /// The nodes that this call has tried since its last backoff pause.
-    final List<Address> tried = new ArrayList<>(1);
+    final List<Address> triedAddresses = new ArrayList<>(1);
 
     /// Whether this call retries an earlier call, and reuses its identity.
-    boolean isContinued;
+    boolean isRetryOfEarlierCall;
 
     int attempts;
     /// The number of backoff pauses so far, which decides the length of the next one.
-    int pauses;
+    int backoffCount;
     int unknownReplies;
     /// The time from the submission of this call to its deadline.
     long timeoutNanos;
     /// The earliest time of the next attempt.
-    long dueNanos;
+    long nextAttemptNanos;
     boolean isEnded;
 
     @Nullable
@@ -61,10 +61,10 @@ public final class Call {
     }
 
     /// Makes this call a retry of an earlier call whose outcome was unknown.
-    public Call continuing(Identity earlier) {
+    public Call asRetryOf(Identity earlier) {
         identity = earlier;
         mayHaveRun = true;
-        isContinued = true;
+        isRetryOfEarlierCall = true;
         return this;
     }
 
@@ -92,11 +92,11 @@ public final class Call {
 
     /// Returns whether this call must be sent on the connection that watches its keys.
     boolean isPinned() {
-        return request.watchedAt() != null && !mayHaveRun;
+        return request.watchLink() != null && !mayHaveRun;
     }
 
     /// Returns whether this call only asks for the outcome of a transaction whose watches are lost.
-    boolean isSettling() {
-        return request.watchedAt() != null && mayHaveRun;
+    boolean asksOnlyForOutcome() {
+        return request.watchLink() != null && mayHaveRun;
     }
 }

@@ -61,10 +61,10 @@ public final class Command {
     private Command(List<byte[]> words) {
         this.words = words;
         // A fenced command has the form `KV.FENCE token command...`.
-        this.isFenced = words.size() > 2 && upper(words.get(0)).equals("KV.FENCE");
-        List<byte[]> inner = isFenced ? words.subList(2, words.size()) : words;
-        this.facts = CommandTable.factsOf(inner);
-        this.keys = facts.keysIn(inner);
+        this.isFenced = words.size() > 2 && toUpperCase(words.get(0)).equals("KV.FENCE");
+        List<byte[]> wrappedWords = isFenced ? words.subList(2, words.size()) : words;
+        this.facts = CommandTable.factsOf(wrappedWords);
+        this.keys = facts.keysIn(wrappedWords);
     }
 
     /// Creates a command from its name and arguments.
@@ -75,11 +75,11 @@ public final class Command {
         if (words.length == 0) {
             throw new IllegalArgumentException("a command needs a name");
         }
-        List<byte[]> all = new ArrayList<>(words.length);
+        List<byte[]> encodedWords = new ArrayList<>(words.length);
         for (Object word : words) {
-            all.add(bytesOf(word));
+            encodedWords.add(bytesOf(word));
         }
-        return new Command(all);
+        return new Command(encodedWords);
     }
 
     /// Converts a word to bytes. An array is copied, because a retry may send it long after the call has returned.
@@ -99,15 +99,15 @@ public final class Command {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static String upper(byte[] word) {
+    static String toUpperCase(byte[] word) {
         return new String(word, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     }
 
     /// Returns this command wrapped in `KV.FENCE` with the given fencing token.
     public Command fenced(long token) {
-        List<byte[]> all = new ArrayList<>(List.of(bytes("KV.FENCE"), bytes(Long.toString(token))));
-        all.addAll(words);
-        return new Command(all);
+        List<byte[]> encodedWords = new ArrayList<>(List.of(bytes("KV.FENCE"), bytes(Long.toString(token))));
+        encodedWords.addAll(words);
+        return new Command(encodedWords);
     }
 
     /// Returns this command, or throws if it would change the state of a shared connection.

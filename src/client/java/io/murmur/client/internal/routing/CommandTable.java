@@ -19,60 +19,60 @@ final class CommandTable {
     private static final String RESOURCE = "/io/murmur/resp/commands.txt";
     /// Matches the key column: optionally the first position, the last position and the step, and then optionally a
     /// rule with its position.
-    private static final Pattern KEYS =
+    private static final Pattern KEY_SPEC =
             Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|streams|store) (\\d+))?.*");
-    private static final Map<String, Facts> BY_NAME = read();
+    private static final Map<String, Facts> BY_NAME = loadTable();
 
     /// The flags and key positions of one command.
     ///
-    /// @param last the position of the last key. A negative position counts from the end
-    /// @param rule the rule that finds further keys, starting at position `ruleAt`, or null if there are no further
+    /// @param lastKeyIndex the position of the last key. A negative position counts from the end
+    /// @param rule the rule that finds further keys, starting at position `ruleIndex`, or null if there are no further
     ///     keys
     record Facts(
             String name,
             Command.Effect effect,
             boolean isBlocking,
-            int first,
-            int last,
+            int firstKeyIndex,
+            int lastKeyIndex,
             int step,
             @Nullable String rule,
-            int ruleAt) {
+            int ruleIndex) {
 
         /// Returns the keys among the words. For a malformed command it returns the keys that it can find, and
         /// leaves the error to the server.
         List<byte[]> keysIn(List<byte[]> words) {
             List<byte[]> keys = new ArrayList<>(1);
-            int to = last >= 0 ? Math.min(last, words.size() - 1) : words.size() + last;
-            for (int at = first; at > 0 && at <= to; at += step) {
-                keys.add(words.get(at));
+            int to = lastKeyIndex >= 0 ? Math.min(lastKeyIndex, words.size() - 1) : words.size() + lastKeyIndex;
+            for (int index = firstKeyIndex; index > 0 && index <= to; index += step) {
+                keys.add(words.get(index));
             }
             if ("streams".equals(rule)) {
                 // STREAMS is followed by the keys, and then by the same number of ids.
                 int from = indexOf("STREAMS", words) + 1;
                 keys.addAll(words.subList(from, from == 0 ? 0 : from + (words.size() - from) / 2));
             } else if ("store".equals(rule)) {
-                addStored(words, keys);
+                addDestinationKeys(words, keys);
             } else if (rule != null
-                    && ruleAt < words.size()
-                    && Command.upper(words.get(ruleAt)).matches("[0-9]{1,9}")) {
+                    && ruleIndex < words.size()
+                    && Command.toUpperCase(words.get(ruleIndex)).matches("[0-9]{1,9}")) {
                 // The word at the rule's position is the number of keys that follow it.
-                int count = Integer.parseInt(Command.upper(words.get(ruleAt)));
-                keys.addAll(words.subList(ruleAt + 1, Math.min(words.size(), ruleAt + 1 + count)));
+                int count = Integer.parseInt(Command.toUpperCase(words.get(ruleIndex)));
+                keys.addAll(words.subList(ruleIndex + 1, Math.min(words.size(), ruleIndex + 1 + count)));
             }
             return keys;
         }
 
         /// Adds the destination key of a `STORE` or `STOREDIST` option. Skips the arguments of `BY` and `GET`,
         /// which could look like options.
-        private void addStored(List<byte[]> words, List<byte[]> keys) {
-            int at = ruleAt;
-            while (at + 1 < words.size()) {
-                String option = Command.upper(words.get(at));
+        private void addDestinationKeys(List<byte[]> words, List<byte[]> keys) {
+            int index = ruleIndex;
+            while (index + 1 < words.size()) {
+                String option = Command.toUpperCase(words.get(index));
                 boolean stores = option.equals("STORE") || option.equals("STOREDIST");
                 if (stores) {
-                    keys.add(words.get(at + 1));
+                    keys.add(words.get(index + 1));
                 }
-                at += stores || option.equals("BY") || option.equals("GET") ? 2 : 1;
+                index += stores || option.equals("BY") || option.equals("GET") ? 2 : 1;
             }
         }
 
@@ -83,11 +83,11 @@ final class CommandTable {
         /// Returns the position of an option, or -1. Skips the two arguments of `GROUP`, which could look like
         /// options.
         private static int indexOf(String option, List<byte[]> words) {
-            for (int at = 1;
-                    at < words.size();
-                    at += Command.upper(words.get(at)).equals("GROUP") ? 3 : 1) {
-                if (Command.upper(words.get(at)).equals(option)) {
-                    return at;
+            for (int index = 1;
+                    index < words.size();
+                    index += Command.toUpperCase(words.get(index)).equals("GROUP") ? 3 : 1) {
+                if (Command.toUpperCase(words.get(index)).equals(option)) {
+                    return index;
                 }
             }
             return -1;
@@ -99,16 +99,16 @@ final class CommandTable {
     /// Looks up a command. An unknown command is treated as a write without keys, so it is never retried once it
     /// may have been executed.
     static Facts factsOf(List<byte[]> words) {
-        String name = Command.upper(words.get(0));
+        String name = Command.toUpperCase(words.get(0));
         Facts facts = BY_NAME.get(name);
         // A command without keys may have subcommands, which have entries of their own.
-        if (facts != null && facts.first() == 0 && facts.rule() == null && words.size() > 1) {
-            return BY_NAME.getOrDefault(name + " " + Command.upper(words.get(1)), facts);
+        if (facts != null && facts.firstKeyIndex() == 0 && facts.rule() == null && words.size() > 1) {
+            return BY_NAME.getOrDefault(name + " " + Command.toUpperCase(words.get(1)), facts);
         }
         return facts != null ? facts : new Facts(name, Command.Effect.WRITES, false, 0, 0, 0, null, 0);
     }
 
-    private static Map<String, Facts> read() {
+    private static Map<String, Facts> loadTable() {
         try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(RESOURCE), RESOURCE)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -122,7 +122,7 @@ final class CommandTable {
 
     private static Facts factsOf(String[] fields) {
         List<String> flags = List.of(fields[2].split(" ", -1));
-        Matcher keys = KEYS.matcher(fields[3]);
+        Matcher keys = KEY_SPEC.matcher(fields[3]);
         if (!keys.matches()) {
             throw new IllegalStateException("the keys of " + fields[0] + " are " + fields[3]);
         }
@@ -132,25 +132,25 @@ final class CommandTable {
                 fields[0],
                 effectOf(fields[0], flags),
                 flags.contains("blocking"),
-                hasKeys ? numberOf(keys.group(1)) : 0,
-                numberOf(keys.group(2)),
-                numberOf(keys.group(3)),
+                hasKeys ? parseOrZero(keys.group(1)) : 0,
+                parseOrZero(keys.group(2)),
+                parseOrZero(keys.group(3)),
                 keys.group(4),
-                numberOf(keys.group(5)));
+                parseOrZero(keys.group(5)));
     }
 
     private static Command.Effect effectOf(String name, List<String> flags) {
         if (name.equals("EVAL") || name.equals("EVALSHA") || name.equals("FCALL")) {
             return Command.Effect.SCRIPT;
         }
-        boolean changes = flags.contains("write")
+        boolean isWrite = flags.contains("write")
                 || flags.contains("admin")
                 || name.endsWith("PUBLISH")
                 || name.equals("SCRIPT FLUSH");
-        return changes ? Command.Effect.WRITES : Command.Effect.READS;
+        return isWrite ? Command.Effect.WRITES : Command.Effect.READS;
     }
 
-    private static int numberOf(@Nullable String digits) {
+    private static int parseOrZero(@Nullable String digits) {
         return digits == null ? 0 : Integer.parseInt(digits);
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// - Every call ends, as long as [#tick] is called.
 public final class Dispatcher {
 
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long BACKOFF_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int DOUBLINGS_MAX = 4;
     private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -56,8 +56,8 @@ public final class Dispatcher {
         this.monitor = new Monitor(settings, transport, nowNanos);
         this.router = new Router(settings, monitor, openAttempts, random.nextInt(1 << 30));
         this.identities = new Identities(random);
-        this.silenceNanos = settings.silenceNanos();
-        this.hedging = new Hedging(settings.hedgeNanos());
+        this.silenceNanos = settings.silenceTimeoutNanos();
+        this.hedging = new Hedging(settings.hedgeDelayNanos());
     }
 
     /// Returns the latest topology, or null if no node has returned one yet.
@@ -71,7 +71,7 @@ public final class Dispatcher {
     }
 
     /// Returns whether calls may be sent to this address.
-    public boolean uses(Address address) {
+    public boolean usesAddress(Address address) {
         return monitor.peer(address) != null;
     }
 
@@ -81,7 +81,7 @@ public final class Dispatcher {
 
     public void submit(Call call, long nowNanos) {
         calls.add(call);
-        call.dueNanos = nowNanos;
+        call.nextAttemptNanos = nowNanos;
         call.timeoutNanos = call.deadlineNanos - nowNanos;
         advance(call, nowNanos);
     }
@@ -92,13 +92,13 @@ public final class Dispatcher {
         for (Call call : List.copyOf(calls)) {
             advance(call, nowNanos);
         }
-        for (Attempt first : openAttempts.oldestPerConnection()) {
-            long waitedNanos = nowNanos - first.waitingSinceNanos;
-            if (waitedNanos > silenceNanos && isStuck(first, waitedNanos)) {
-                first.waitingSinceNanos = nowNanos;
-                avoid(first, nowNanos);
+        for (Attempt oldest : openAttempts.oldestPerConnection()) {
+            long waitedNanos = nowNanos - oldest.waitingSinceNanos;
+            if (waitedNanos > silenceNanos && isStuck(oldest, waitedNanos)) {
+                oldest.waitingSinceNanos = nowNanos;
+                avoidNode(oldest, nowNanos);
                 transport.close(
-                        first.link(), "it has not replied for " + TimeUnit.NANOSECONDS.toMillis(waitedNanos) + " ms");
+                        oldest.link(), "it has not replied for " + TimeUnit.NANOSECONDS.toMillis(waitedNanos) + " ms");
             }
         }
     }
@@ -108,11 +108,11 @@ public final class Dispatcher {
     /// A node can pass health checks while one of its connections is broken, or while it is cut off from the other
     /// nodes. So a call that can fail over waits for only half of its remaining time, and keeps the rest for
     /// another node.
-    private boolean isStuck(Attempt first, long waitedNanos) {
-        Call call = Objects.requireNonNull(first.call);
+    private boolean isStuck(Attempt oldest, long waitedNanos) {
+        Call call = Objects.requireNonNull(oldest.call);
         return call.canFailOver()
-                ? waitedNanos > (call.deadlineNanos - first.sentNanos) / 2
-                        || monitor.isCutOff(first.link().address())
+                ? waitedNanos > (call.deadlineNanos - oldest.sentNanos) / 2
+                        || monitor.isCutOff(oldest.link().address())
                 : waitedNanos > call.timeoutNanos;
     }
 
@@ -120,15 +120,15 @@ public final class Dispatcher {
     private void advance(Call call, long nowNanos) {
         if (nowNanos - call.deadlineNanos >= 0) {
             abandon(call, "the timeout has passed");
-        } else if (call.open.isEmpty() && nowNanos - call.dueNanos >= 0) {
-            if (!attempt(call, nowNanos) && !call.tried.isEmpty()) {
+        } else if (call.openAttempts.isEmpty() && nowNanos - call.nextAttemptNanos >= 0) {
+            if (!attempt(call, nowNanos) && !call.triedAddresses.isEmpty()) {
                 // No further node can be tried. Back off exponentially with jitter, and then try all nodes again.
-                long pause = PAUSE_NANOS_MIN << Math.min(call.pauses++, DOUBLINGS_MAX);
-                call.dueNanos = nowNanos + pause + random.nextLong(pause);
-                call.tried.clear();
+                long backoffNanos = BACKOFF_NANOS_MIN << Math.min(call.backoffCount++, DOUBLINGS_MAX);
+                call.nextAttemptNanos = nowNanos + backoffNanos + random.nextLong(backoffNanos);
+                call.triedAddresses.clear();
             }
         } else if (hedging.isDue(call, nowNanos) && attempt(call, nowNanos)) {
-            hedging.spend();
+            hedging.recordHedge();
         }
     }
 
@@ -141,13 +141,13 @@ public final class Dispatcher {
         if (call.identity == null) {
             call.identity = identities.assign(call.request(), topology, wallMillis.getAsLong());
         }
-        Link link = call.isPinned() ? call.request().watchedAt() : router.choose(call, topology, nowNanos);
+        Link link = call.isPinned() ? call.request().watchLink() : router.choose(call, topology, nowNanos);
         if (link == null) {
             return false;
         }
         Attempt attempt = new Attempt(link, Wire.commandsOf(call), call.isPinned(), call, nowNanos);
-        call.open.add(attempt);
-        call.tried.add(link.address());
+        call.openAttempts.add(attempt);
+        call.triedAddresses.add(link.address());
         call.attempts++;
         call.lastLink = link;
         openAttempts.add(attempt);
@@ -158,20 +158,20 @@ public final class Dispatcher {
     /// Returns whether an earlier attempt of the same leaderless write is still in flight. If two attempts
     /// overlapped, the later one could become a sibling of a newer value.
     private boolean wouldOverlap(Call call) {
-        return call.isContinued
+        return call.isRetryOfEarlierCall
                 && call.identity().kind() == Identity.Kind.LEADERLESS
-                && openAttempts.hasOneWith(call.identity());
+                && openAttempts.hasAttemptWith(call.identity());
     }
 
     /// Handles the replies to an attempt, one for each of its commands.
-    public void answered(Attempt attempt, List<Reply> replies, long nowNanos) {
-        monitor.answered(attempt, replies.get(0), nowNanos);
+    public void onReplies(Attempt attempt, List<Reply> replies, long nowNanos) {
+        monitor.onReply(attempt, replies.get(0), nowNanos);
         openAttempts.remove(attempt, nowNanos);
         Call call = attempt.call;
         if (call == null || call.isEnded) {
             return;
         }
-        call.open.remove(attempt);
+        call.openAttempts.remove(attempt);
         call.lastLink = attempt.link();
         Wire.Answer answer = Wire.answerOf(call, replies);
         if (answer.reply().type() == Reply.Type.ERROR) {
@@ -179,11 +179,11 @@ public final class Dispatcher {
             return;
         }
         if (call.request().isRead() && call.request().connectionId() == Request.ANY_CONNECTION) {
-            hedging.answered(nowNanos - attempt.sentNanos);
+            hedging.recordReadLatency(nowNanos - attempt.sentNanos);
             // If a hedged attempt has overtaken the original one, avoid the slower node.
-            call.open.stream()
+            call.openAttempts.stream()
                     .filter(other -> other.sentNanos - attempt.sentNanos < 0)
-                    .forEach(slow -> avoid(slow, nowNanos));
+                    .forEach(slow -> avoidNode(slow, nowNanos));
         }
         end(call, Outcome.Kind.ANSWERED, answer, "");
     }
@@ -202,11 +202,11 @@ public final class Dispatcher {
         }
         boolean isScript =
                 !call.request().isTransaction() && call.request().command().effect() == Command.Effect.SCRIPT;
-        boolean hasRun = isScript && Errors.isFromScript(error);
-        if (!hasRun && (code.equals(Errors.UNKNOWN) || Errors.TEMPORARY.contains(code))) {
+        boolean scriptHasRun = isScript && Errors.isFromScript(error);
+        if (!scriptHasRun && (code.equals(Errors.UNKNOWN) || Errors.TEMPORARY_CODES.contains(code))) {
             // TRYAGAIN can mean that a key is locked, which is no reason to avoid the node.
             if (!code.equals("TRYAGAIN")) {
-                avoid(attempt, nowNanos);
+                avoidNode(attempt, nowNanos);
             }
             monitor.refreshTopologySoon(nowNanos);
             call.unknownReplies += code.equals(Errors.UNKNOWN) ? 1 : 0;
@@ -214,11 +214,11 @@ public final class Dispatcher {
         } else if (call.mayHaveRun
                 && (call.identity().kind() != Identity.Kind.SEQUENCED
                         || isAborted
-                        || Errors.BEFORE_LOOKUP.contains(code))) {
+                        || Errors.CODES_BEFORE_RETRY_LOOKUP.contains(code))) {
             // This error says nothing about the earlier attempt, so the outcome stays unknown.
             abandon(call, "an earlier attempt got no reply");
         } else {
-            boolean mayBePartial = hasRun || (isScript && !Errors.BEFORE_SCRIPT.contains(code));
+            boolean mayBePartial = scriptHasRun || (isScript && !Errors.CODES_BEFORE_SCRIPT_START.contains(code));
             String reason = mayBePartial
                     ? "the script has failed, and keeps the changes that it made before: " + error
                     : error.toString();
@@ -231,7 +231,7 @@ public final class Dispatcher {
     }
 
     /// Makes the router prefer other nodes over the node of this attempt for a short time.
-    private void avoid(Attempt attempt, long nowNanos) {
+    private void avoidNode(Attempt attempt, long nowNanos) {
         Peer peer = monitor.peer(attempt.link().address());
         if (peer != null) {
             peer.avoidedUntilNanos = nowNanos + AVOID_NANOS;
@@ -241,12 +241,12 @@ public final class Dispatcher {
     /// Handles an attempt whose connection has closed or could not be opened.
     ///
     /// @param wasSent false if the node has certainly not received the attempt
-    public void lost(Attempt attempt, boolean wasSent, String reason, long nowNanos) {
-        monitor.lost(attempt, reason, nowNanos);
+    public void onAttemptLost(Attempt attempt, boolean wasSent, String reason, long nowNanos) {
+        monitor.onAttemptLost(attempt, reason, nowNanos);
         openAttempts.remove(attempt, nowNanos);
         Call call = attempt.call;
         if (call != null && !call.isEnded) {
-            call.open.remove(attempt);
+            call.openAttempts.remove(attempt);
             call.lastFailure = attempt.link().address() + ": " + reason;
             retry(call, wasSent, nowNanos);
         }
@@ -268,15 +268,15 @@ public final class Dispatcher {
     }
 
     /// Ends a call without a final reply.
-    private void abandon(Call call, String why) {
-        call.mayHaveRun |= !call.open.isEmpty() && !call.request().isRead();
-        for (Attempt attempt : call.open) {
+    private void abandon(Call call, String reason) {
+        call.mayHaveRun |= !call.openAttempts.isEmpty() && !call.request().isRead();
+        for (Attempt attempt : call.openAttempts) {
             if (attempt.link().isExclusive()) {
-                transport.close(attempt.link(), why);
+                transport.close(attempt.link(), reason);
             }
         }
-        String last = !call.open.isEmpty()
-                ? call.open.get(0).link().address() + " has not replied"
+        String lastFailureDetail = !call.openAttempts.isEmpty()
+                ? call.openAttempts.get(0).link().address() + " has not replied"
                 : call.lastFailure.isEmpty() ? monitor.lastFailure() : call.lastFailure;
         boolean mayRetry = call.mayHaveRun && call.identity().kind() != Identity.Kind.NONE;
         if (!call.mayHaveRun) {
@@ -287,7 +287,7 @@ public final class Dispatcher {
                 new Outcome(
                         call.mayHaveRun ? Outcome.Kind.UNKNOWN : Outcome.Kind.NOT_EXECUTED,
                         call.lastError,
-                        why + "; " + last,
+                        reason + "; " + lastFailureDetail,
                         call.lastLink,
                         call.attempts,
                         null,
@@ -298,7 +298,7 @@ public final class Dispatcher {
     /// Ends a call with a final reply.
     private void end(Call call, Outcome.Kind kind, Wire.Answer answer, String reason) {
         // The application may retry a continued call again. Its id is not reused, so that the node keeps the reply.
-        if (!call.isContinued) {
+        if (!call.isRetryOfEarlierCall) {
             identities.release(call.identity());
         }
         complete(

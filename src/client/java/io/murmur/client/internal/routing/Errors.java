@@ -10,16 +10,16 @@ final class Errors {
 
     /// The codes of temporary errors. The command was not executed, but may succeed on another node or a little
     /// later.
-    static final Set<String> TEMPORARY =
+    static final Set<String> TEMPORARY_CODES =
             Set.of("TRYAGAIN", "CLUSTERDOWN", "OVERLOADED", "DISKFULL", "CLOCKAHEAD", "ROTTEN");
 
     /// The codes that a node returns before it checks for an earlier attempt. They do not show whether an earlier
     /// attempt was executed.
-    static final Set<String> BEFORE_LOOKUP =
+    static final Set<String> CODES_BEFORE_RETRY_LOOKUP =
             Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "CROSSSLOT", "EXECABORT", "TOOLARGE", "SUPERSEDED");
 
     /// The codes that prove that a script has not started.
-    static final Set<String> BEFORE_SCRIPT = Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED");
+    static final Set<String> CODES_BEFORE_SCRIPT_START = Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED");
 
     private Errors() {}
 

@@ -20,8 +20,8 @@ final class Hedging {
         this.minDelayNanos = minDelayNanos;
     }
 
-    void answered(long nanos) {
-        averageLatencyNanos += (nanos - averageLatencyNanos) / SMOOTHING;
+    void recordReadLatency(long latencyNanos) {
+        averageLatencyNanos += (latencyNanos - averageLatencyNanos) / SMOOTHING;
         credit = Math.min(CREDIT_MAX, credit + 1);
     }
 
@@ -31,14 +31,14 @@ final class Hedging {
         Request request = call.request();
         return minDelayNanos > 0
                 && credit >= READS_PER_HEDGE
-                && call.open.size() == 1
-                && nowNanos - call.open.get(0).sentNanos > Math.max(minDelayNanos, LATENCY_FACTOR * averageLatencyNanos)
+                && call.openAttempts.size() == 1
+                && nowNanos - call.openAttempts.get(0).sentNanos > Math.max(minDelayNanos, LATENCY_FACTOR * averageLatencyNanos)
                 && request.isRead()
                 && request.connectionId() == Request.ANY_CONNECTION
                 && !request.keys().isEmpty();
     }
 
-    void spend() {
+    void recordHedge() {
         credit -= READS_PER_HEDGE;
     }
 }

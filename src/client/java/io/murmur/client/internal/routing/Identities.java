@@ -14,20 +14,20 @@ import java.util.random.RandomGenerator;
 /// after the previous write with that id has definitely ended.
 final class Identities {
 
-    private static final String FEATURE = "sequenced-once";
+    private static final String SEQUENCED_FEATURE = "sequenced-once";
     private static final int COUNTER_BITS = 20;
     private static final Set<String> EXPIRY_OPTIONS = Set.of("EX", "PX");
 
-    private final long origin;
+    private final long clientId;
     private final String prefix;
-    private final Deque<String> free = new ArrayDeque<>();
-    private long ids;
-    private long lastNumber;
-    private long lastLeaderless;
+    private final Deque<String> reusableIds = new ArrayDeque<>();
+    private long idCounter;
+    private long lastSequenceNumber;
+    private long lastLeaderlessTimestamp;
 
     Identities(RandomGenerator random) {
-        this.origin = random.nextLong();
-        this.prefix = Long.toUnsignedString(origin, Character.MAX_RADIX)
+        this.clientId = random.nextLong();
+        this.prefix = Long.toUnsignedString(clientId, Character.MAX_RADIX)
                 + Integer.toString(random.nextInt(1 << 30), Character.MAX_RADIX) + ".";
     }
 
@@ -40,25 +40,25 @@ final class Identities {
             return Identity.NONE;
         }
         Topology.Namespace namespace = topology.namespaceOf(keys.get(0));
-        boolean spansMore = keys.size() > 1
+        boolean hasIndependentKeys = keys.size() > 1
                 && (namespace.isPaxos()
                         || keys.stream()
                                 .anyMatch(
                                         key -> !topology.namespaceOf(key).name().equals(namespace.name())));
-        if (spansMore) {
+        if (hasIndependentKeys) {
             return Identity.NONE;
         } else if (namespace.isLeaderless()) {
             return !request.isTransaction() && takesOperationId(request.command())
-                    ? leaderless(wallMillis)
+                    ? newLeaderlessIdentity(wallMillis)
                     : Identity.NONE;
-        } else if (topology.features().contains(FEATURE)) {
-            return new Identity(Identity.Kind.SEQUENCED, free.isEmpty() ? nextId() : free.pop(), ++lastNumber);
+        } else if (topology.features().contains(SEQUENCED_FEATURE)) {
+            return new Identity(Identity.Kind.SEQUENCED, reusableIds.isEmpty() ? nextId() : reusableIds.pop(), ++lastSequenceNumber);
         }
         return request.isTransaction() ? Identity.NONE : new Identity(Identity.Kind.ONCE, nextId(), 0);
     }
 
     private String nextId() {
-        return prefix + Long.toString(ids++, Character.MAX_RADIX);
+        return prefix + Long.toString(idCounter++, Character.MAX_RADIX);
     }
 
     /// Returns whether the client can add an operation id to this leaderless write. A plain `SET` qualifies,
@@ -70,7 +70,7 @@ final class Identities {
                 && switch (command.name()) {
                     case "SET" ->
                         words.size() == 3
-                                || (words.size() == 5 && EXPIRY_OPTIONS.contains(Command.upper(words.get(3))));
+                                || (words.size() == 5 && EXPIRY_OPTIONS.contains(Command.toUpperCase(words.get(3))));
                     case "KV.SET" -> words.size() >= 3 && lacksId(words.subList(3, words.size()));
                     case "KV.DEL" -> lacksId(words.subList(2, words.size()));
                     default -> false;
@@ -78,15 +78,15 @@ final class Identities {
     }
 
     private static boolean lacksId(List<byte[]> options) {
-        return options.stream().noneMatch(option -> Command.upper(option).equals("ID"));
+        return options.stream().noneMatch(option -> Command.toUpperCase(option).equals("ID"));
     }
 
-    private Identity leaderless(long wallMillis) {
+    private Identity newLeaderlessIdentity(long wallMillis) {
         // The id combines the time with a counter, and keeps increasing even if the clock is set back.
-        lastLeaderless = Math.max(lastLeaderless + 1, wallMillis << COUNTER_BITS);
+        lastLeaderlessTimestamp = Math.max(lastLeaderlessTimestamp + 1, wallMillis << COUNTER_BITS);
         return new Identity(
                 Identity.Kind.LEADERLESS,
-                HexFormat.of().toHexDigits(origin) + HexFormat.of().toHexDigits(lastLeaderless),
+                HexFormat.of().toHexDigits(clientId) + HexFormat.of().toHexDigits(lastLeaderlessTimestamp),
                 0);
     }
 
@@ -94,7 +94,7 @@ final class Identities {
     /// effect.
     void release(Identity identity) {
         if (identity.kind() == Identity.Kind.SEQUENCED) {
-            free.push(identity.id());
+            reusableIds.push(identity.id());
         }
     }
 }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// id, because a different node may have taken over the address.
 final class Monitor {
 
-    private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long TOPOLOGY_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TOPOLOGY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /// The age at which the current topology counts as outdated. The client then also accepts a topology with an
     /// older epoch, or a seed's topology of another cluster. The cluster may have been restored or replaced.
@@ -31,17 +31,17 @@ final class Monitor {
     private final Transport transport;
     private final Map<Address, Peer> peers = new LinkedHashMap<>();
     private @Nullable Topology topology;
-    private long acceptedNanos;
+    private long topologyAcceptedNanos;
     private long topologyDueNanos;
-    private long tickNanos;
-    private int turn;
+    private long lastTickNanos;
+    private int roundRobinIndex;
     private String lastFailure = "no node has answered yet";
 
     Monitor(RoutingSettings settings, Transport transport, long nowNanos) {
         this.settings = settings;
         this.transport = transport;
         this.topologyDueNanos = nowNanos;
-        this.tickNanos = nowNanos;
+        this.lastTickNanos = nowNanos;
     }
 
     @Nullable
@@ -77,18 +77,18 @@ final class Monitor {
 
     void tick(long nowNanos) {
         // If this process was paused, replies may be waiting unread, so the silence does not count against nodes.
-        boolean wasPaused = nowNanos - tickNanos > settings.silenceNanos() / 2;
-        tickNanos = nowNanos;
+        boolean wasPaused = nowNanos - lastTickNanos > settings.silenceTimeoutNanos() / 2;
+        lastTickNanos = nowNanos;
         updatePeers(nowNanos);
-        Peer asked = nowNanos - topologyDueNanos >= 0 ? nextToAsk() : null;
-        topologyDueNanos = asked != null ? nowNanos + TOPOLOGY_NANOS : topologyDueNanos;
+        Peer topologySource = nowNanos - topologyDueNanos >= 0 ? nextTopologySource() : null;
+        topologyDueNanos = topologySource != null ? nowNanos + TOPOLOGY_INTERVAL_NANOS : topologyDueNanos;
         for (Peer peer : peers.values()) {
             peer.lastReplyNanos = wasPaused ? nowNanos : peer.lastReplyNanos;
             if (peer.probe != null) {
                 checkProbeTimeout(peer, peer.probe, nowNanos);
-            } else if (peer.equals(asked) || nowNanos - peer.probeNanos >= 0) {
+            } else if (peer.equals(topologySource) || nowNanos - peer.nextProbeNanos >= 0) {
                 // A node that is down is always asked for the topology, because only that reply proves its cluster.
-                probe(peer, !peer.isUp || peer.equals(asked), nowNanos);
+                probe(peer, !peer.isUp || peer.equals(topologySource), nowNanos);
             }
         }
     }
@@ -101,34 +101,34 @@ final class Monitor {
                     .filter(address -> address.port() != 0)
                     .forEach(wanted::add);
         }
-        long up = wanted.stream()
+        long upCount = wanted.stream()
                 .map(peers::get)
                 .filter(peer -> peer != null && peer.isUp)
                 .count();
-        if (2 * up <= wanted.size()) {
+        if (2 * upCount <= wanted.size()) {
             wanted.addAll(settings.seeds());
         }
         peers.keySet().retainAll(wanted);
-        wanted.forEach(address -> peers.computeIfAbsent(address, fresh -> new Peer(fresh, nowNanos)));
+        wanted.forEach(address -> peers.computeIfAbsent(address, newAddress -> new Peer(newAddress, nowNanos)));
     }
 
-    private @Nullable Peer nextToAsk() {
+    private @Nullable Peer nextTopologySource() {
         List<Peer> idle = peers.values().stream()
                 .filter(peer -> peer.isUp && peer.probe == null)
                 .toList();
-        return idle.isEmpty() ? null : idle.get(Math.floorMod(turn++, idle.size()));
+        return idle.isEmpty() ? null : idle.get(Math.floorMod(roundRobinIndex++, idle.size()));
     }
 
     private void probe(Peer peer, boolean asksTopology, long nowNanos) {
         List<List<byte[]>> commands = List.of(Wire.words(asksTopology ? "KV.TOPOLOGY" : "PING"));
         peer.probe = new Attempt(new Link(peer.address, Link.MONITOR), commands, false, null, nowNanos);
         peer.isAskedForTopology = asksTopology;
-        peer.probeNanos = nowNanos + PROBE_NANOS;
+        peer.nextProbeNanos = nowNanos + PROBE_INTERVAL_NANOS;
         transport.send(peer.probe);
     }
 
     private void checkProbeTimeout(Peer peer, Attempt probe, long nowNanos) {
-        long timeoutNanos = peer.isUp ? settings.silenceNanos() : settings.connectNanos();
+        long timeoutNanos = peer.isUp ? settings.silenceTimeoutNanos() : settings.connectTimeoutNanos();
         if (nowNanos - probe.sentNanos > timeoutNanos && nowNanos - peer.lastReplyNanos > timeoutNanos) {
             peer.isUp = false;
             peer.lastReplyNanos = nowNanos;
@@ -139,10 +139,10 @@ final class Monitor {
 
     /// Schedules an early refresh of the topology, because it may have changed.
     void refreshTopologySoon(long nowNanos) {
-        topologyDueNanos = nowNanos + Math.min(topologyDueNanos - nowNanos, PROBE_NANOS);
+        topologyDueNanos = nowNanos + Math.min(topologyDueNanos - nowNanos, PROBE_INTERVAL_NANOS);
     }
 
-    void answered(Attempt attempt, Reply reply, long nowNanos) {
+    void onReply(Attempt attempt, Reply reply, long nowNanos) {
         Peer peer = peers.get(attempt.link().address());
         if (peer == null) {
             return;
@@ -164,34 +164,34 @@ final class Monitor {
     /// Adopts the topology in a reply if it is acceptable. Returns whether the reply is from a node of this
     /// client's cluster.
     private boolean processTopology(Reply reply, Address from, long nowNanos) {
-        Topology next;
+        Topology received;
         try {
-            next = Topology.of(reply);
+            received = Topology.parse(reply);
         } catch (IllegalStateException | NumberFormatException unusable) {
             lastFailure = from
                     + " does not answer KV.TOPOLOGY. It must be a node of a current Murmur, and the user must be"
                     + " allowed that command: " + (reply.type() == Reply.Type.ERROR ? reply : unusable.getMessage());
             return false;
         }
-        Topology known = topology;
-        boolean isOutdated = nowNanos - acceptedNanos >= OUTDATED_NANOS;
-        if (known != null && !next.cluster().equals(known.cluster())) {
+        Topology current = topology;
+        boolean isOutdated = nowNanos - topologyAcceptedNanos >= OUTDATED_NANOS;
+        if (current != null && !received.cluster().equals(current.cluster())) {
             if (!isOutdated || !settings.seeds().contains(from)) {
                 lastFailure = from + " belongs to another cluster";
                 return false;
             }
             // The client switches to the other cluster, so every node must prove its membership again.
             peers.values().forEach(peer -> peer.isUp = false);
-        } else if (known != null && !isOutdated && (next.epoch() < known.epoch() || !next.reachesMajority())) {
+        } else if (current != null && !isOutdated && (received.epoch() < current.epoch() || !received.reachesMajority())) {
             // The node belongs to this cluster, but its topology is older or it is in a minority. Ask another node.
             refreshTopologySoon(nowNanos);
             return true;
         }
-        lastFailure = known == null ? "no node could be asked in time" : lastFailure;
-        topology = next;
-        acceptedNanos = nowNanos;
-        for (Topology.Node node : next.nodes()) {
-            if (!node.isReachable() && next.reachesMajority()) {
+        lastFailure = current == null ? "no node could be asked in time" : lastFailure;
+        topology = received;
+        topologyAcceptedNanos = nowNanos;
+        for (Topology.Node node : received.nodes()) {
+            if (!node.isReachable() && received.reachesMajority()) {
                 // Subscribers on an isolated node would silently miss the messages that are published on other nodes.
                 transport.close(new Link(node.address(), Link.SUBSCRIPTIONS), "the other nodes do not reach it");
             }
@@ -200,7 +200,7 @@ final class Monitor {
     }
 
     /// Handles a failed connection. Its node counts as down until it replies to a probe.
-    void lost(Attempt attempt, String reason, long nowNanos) {
+    void onAttemptLost(Attempt attempt, String reason, long nowNanos) {
         Peer peer = peers.get(attempt.link().address());
         boolean wasClosedByClient = attempt.link().isExclusive() && attempt.call != null && attempt.call.isEnded;
         if (peer == null || wasClosedByClient) {

@@ -38,7 +38,7 @@ final class OpenAttempts {
         return byLink.values().stream().map(Deque::element).toList();
     }
 
-    boolean hasOneWith(Identity identity) {
+    boolean hasAttemptWith(Identity identity) {
         return byLink.values().stream()
                 .flatMap(Deque::stream)
                 .anyMatch(attempt ->

@@ -16,7 +16,7 @@ final class Peer {
 
     boolean isAskedForTopology;
     /// The time at which the next probe is due.
-    long probeNanos;
+    long nextProbeNanos;
     long lastReplyNanos;
 
     /// The estimated round-trip time. It stays close to the shortest recent sample, so that a busy node does not
@@ -28,7 +28,7 @@ final class Peer {
 
     Peer(Address address, long nowNanos) {
         this.address = address;
-        this.probeNanos = nowNanos;
+        this.nextProbeNanos = nowNanos;
         this.lastReplyNanos = nowNanos;
         this.avoidedUntilNanos = nowNanos;
     }

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param commands a single command, or the commands of a transaction
 /// @param connectionId the connection id of a [Link], or [#ANY_CONNECTION]
-/// @param watchedAt the connection on which the transaction's keys are watched, or null if no keys are watched
+/// @param watchLink the connection on which the transaction's keys are watched, or null if no keys are watched
 /// @param session the session token, which is empty for a new session and null outside a session
 /// @param isTraced whether to ask the node for a breakdown of the latency
 public record Request(
         List<Command> commands,
         boolean isTransaction,
         int connectionId,
-        @Nullable Link watchedAt,
+        @Nullable Link watchLink,
         @Nullable String session,
         boolean isTraced) {
 
@@ -26,8 +26,8 @@ public record Request(
         return new Request(List.of(command), false, ANY_CONNECTION, null, null, false);
     }
 
-    public Request onConnection(int other) {
-        return new Request(commands, isTransaction, other, watchedAt, session, isTraced);
+    public Request onConnection(int newConnectionId) {
+        return new Request(commands, isTransaction, newConnectionId, watchLink, session, isTraced);
     }
 
     /// Returns the only command, or the first command of a transaction.

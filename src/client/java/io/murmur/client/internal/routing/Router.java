@@ -30,13 +30,13 @@ final class Router {
 
     /// The leaderless writes that any replica can execute. The partition's first replica executes all other
     /// leaderless writes.
-    private static final Set<String> UNORDERED = Set.of("SET", "KV.SET", "KV.DEL", "MSET");
+    private static final Set<String> UNORDERED_WRITES = Set.of("SET", "KV.SET", "KV.DEL", "MSET");
 
     private final RoutingSettings settings;
     private final Monitor monitor;
     private final OpenAttempts openAttempts;
     private final int favorite;
-    private int turn;
+    private int roundRobinIndex;
 
     /// Creates a router.
     ///
@@ -60,22 +60,22 @@ final class Router {
                 keys.isEmpty() ? List.of() : topology.replicas().get(partition);
         int orderingNode = namespace == null ? -1 : orderingNode(request, namespace, partition, topology);
         Address best = null;
-        long lowest = Long.MAX_VALUE;
+        long lowestCost = Long.MAX_VALUE;
         for (int index = 0; index < topology.nodes().size(); index++) {
             Topology.Node node = topology.nodes().get(index);
             Peer peer = monitor.peer(node.address());
-            if (peer != null && peer.isUp && !call.tried.contains(peer.address)) {
+            if (peer != null && peer.isUp && !call.triedAddresses.contains(peer.address)) {
                 int rank = replicas.indexOf(index);
                 if (rank >= 0 && namespace != null && namespace.isActive()) {
                     rank = rankInActive(index, peer, topology);
                 }
                 long cost =
                         (index == orderingNode ? 0 : NOT_ORDERING_NODE_PENALTY) + costOf(node, peer, rank, nowNanos);
-                best = cost < lowest ? peer.address : best;
-                lowest = Math.min(cost, lowest);
+                best = cost < lowestCost ? peer.address : best;
+                lowestCost = Math.min(cost, lowestCost);
             }
         }
-        best = best != null ? best : anyOther(call);
+        best = best != null ? best : anyUntriedAddress(call);
         return best == null ? null : new Link(best, connectionIdOf(call, namespace, partition));
     }
 
@@ -85,7 +85,7 @@ final class Router {
         if (!leaders.isEmpty()) {
             return leaders.get(partition % leaders.size());
         } else if (namespace.isLeaderless()
-                && (request.isRead() || UNORDERED.contains(request.command().name()))) {
+                && (request.isRead() || UNORDERED_WRITES.contains(request.command().name()))) {
             return -1;
         }
         for (int replica : topology.replicas().get(partition)) {
@@ -122,9 +122,9 @@ final class Router {
     }
 
     /// Returns any untried address that is up, or null. This falls back to a seed when no member is left to try.
-    private @Nullable Address anyOther(Call call) {
+    private @Nullable Address anyUntriedAddress(Call call) {
         return monitor.peers().stream()
-                .filter(peer -> peer.isUp && !call.tried.contains(peer.address))
+                .filter(peer -> peer.isUp && !call.triedAddresses.contains(peer.address))
                 .map(peer -> peer.address)
                 .findFirst()
                 .orElse(null);
@@ -150,7 +150,7 @@ final class Router {
             // The node executes Paxos reads concurrently, so they can share one connection and its system calls.
             return 2 + settings.sharedConnections();
         } else if (namespace.isPaxos() || request.session() != null) {
-            return 1 + Math.floorMod(turn++, settings.sharedConnections());
+            return 1 + Math.floorMod(roundRobinIndex++, settings.sharedConnections());
         } else if (namespace.isLeaderless()) {
             return LEADERLESS_CONNECTION;
         }

@@ -6,16 +6,16 @@ import java.util.List;
 ///
 /// @param zone the client's zone, or an empty string if it has none
 /// @param sharedConnections the maximum number of shared connections to each node for `raft` and `paxos` keys
-/// @param silenceNanos how long a connected node may be silent before it counts as down
-/// @param connectNanos the timeout for a node that is not connected yet
-/// @param hedgeNanos the minimum time after which a read is also sent to another node, or 0 to turn this off
+/// @param silenceTimeoutNanos how long a connected node may be silent before it counts as down
+/// @param connectTimeoutNanos the timeout for a node that is not connected yet
+/// @param hedgeDelayNanos the minimum time after which a read is also sent to another node, or 0 to turn this off
 public record RoutingSettings(
         List<Address> seeds,
         String zone,
         int sharedConnections,
-        long silenceNanos,
-        long connectNanos,
-        long hedgeNanos) {
+        long silenceTimeoutNanos,
+        long connectTimeoutNanos,
+        long hedgeDelayNanos) {
 
     public RoutingSettings {
         seeds = List.copyOf(seeds);

@@ -10,12 +10,12 @@ final class Slots {
     private Slots() {}
 
     static int of(byte[] key) {
-        int open = indexOf('{', key, 0);
-        int close = indexOf('}', key, open + 1);
-        boolean hasTag = close < key.length && close > open + 1;
+        int openBrace = indexOf('{', key, 0);
+        int closeBrace = indexOf('}', key, openBrace + 1);
+        boolean hasTag = closeBrace < key.length && closeBrace > openBrace + 1;
         int crc = 0;
-        for (int at = hasTag ? open + 1 : 0; at < (hasTag ? close : key.length); at++) {
-            crc ^= (key[at] & 0xFF) << Byte.SIZE;
+        for (int index = hasTag ? openBrace + 1 : 0; index < (hasTag ? closeBrace : key.length); index++) {
+            crc ^= (key[index] & 0xFF) << Byte.SIZE;
             for (int bit = 0; bit < Byte.SIZE; bit++) {
                 // The negation turns the top bit into a mask, so the polynomial is applied only if that bit is set.
                 crc = (crc << 1) ^ (-((crc >> 15) & 1) & POLYNOMIAL);
@@ -27,10 +27,10 @@ final class Slots {
     /// Returns the index of the first `wanted` at or after `from`. If there is none, the result is at least the
     /// key's length.
     private static int indexOf(char wanted, byte[] key, int from) {
-        int at = from;
-        while (at < key.length && key[at] != wanted) {
-            at++;
+        int index = from;
+        while (index < key.length && key[index] != wanted) {
+            index++;
         }
-        return at;
+        return index;
     }
 }

@@ -48,16 +48,16 @@ public record Topology(
     /// Parses the reply to `KV.TOPOLOGY`.
     ///
     /// @throws IllegalStateException if the reply is not a valid topology
-    public static Topology of(Reply reply) {
+    public static Topology parse(Reply reply) {
         Map<String, Reply> fields = reply.asMap();
         Function<String, Reply> field = name -> fields.getOrDefault(name, Reply.NULL);
         Topology topology = new Topology(
                 field.apply("cluster").toString(),
                 field.apply("epoch").asLong(),
                 field.apply("features").asList().stream().map(Reply::toString).collect(Collectors.toUnmodifiableSet()),
-                field.apply("nodes").asList().stream().map(Topology::nodeOf).toList(),
+                field.apply("nodes").asList().stream().map(Topology::parseNode).toList(),
                 field.apply("replicas").asList().stream()
-                        .map(Topology::indexesOf)
+                        .map(Topology::parseIndexes)
                         .toList(),
                 field.apply("namespaces").asList().stream()
                         .map(Topology::namespaceOf)
@@ -68,7 +68,7 @@ public record Topology(
         return topology;
     }
 
-    private static Node nodeOf(Reply node) {
+    private static Node parseNode(Reply node) {
         return new Node(
                 node.get("name").toString(),
                 new Address(node.get("host").toString(), (int) node.get("port").asLong()),
@@ -81,10 +81,10 @@ public record Topology(
                 namespace.get("name").toString(),
                 namespace.get("protocol").toString(),
                 namespace.get("conflict").toString().equals("siblings"),
-                indexesOf(namespace.get("leaders")));
+                parseIndexes(namespace.get("leaders")));
     }
 
-    private static List<Integer> indexesOf(Reply list) {
+    private static List<Integer> parseIndexes(Reply list) {
         return list.asList().stream().map(index -> (int) index.asLong()).toList();
     }
 

@@ -5,7 +5,7 @@ package io.murmur.client.internal.routing;
 public interface Transport {
 
     /// Sends the commands of an attempt, and opens its connection if necessary. Each attempt ends with exactly one
-    /// call of [Dispatcher#answered] or [Dispatcher#lost].
+    /// call of [Dispatcher#onReplies] or [Dispatcher#onAttemptLost].
     void send(Attempt attempt);
 
     /// Closes a connection, if it is open.

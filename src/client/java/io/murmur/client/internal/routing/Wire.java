@@ -31,7 +31,7 @@ final class Wire {
         Request request = call.request();
         String session = request.session();
         if (request.isTransaction()) {
-            return transaction(call);
+            return transactionCommands(call);
         } else if (session == null) {
             return List.of(withIdentity(call, request.command().words()));
         }
@@ -45,12 +45,12 @@ final class Wire {
 
     /// Returns the commands of a transaction. Watches are lost with their connection, so the retry of a transaction
     /// with watches ends with `DISCARD`. That only asks for the outcome, and prevents a later commit.
-    private static List<List<byte[]>> transaction(Call call) {
-        List<List<byte[]>> all = new ArrayList<>();
-        all.add(words("MULTI"));
-        call.request().commands().forEach(command -> all.add(command.words()));
-        all.add(withIdentity(call, words(call.isSettling() ? "DISCARD" : "EXEC")));
-        return all;
+    private static List<List<byte[]>> transactionCommands(Call call) {
+        List<List<byte[]>> commands = new ArrayList<>();
+        commands.add(words("MULTI"));
+        call.request().commands().forEach(command -> commands.add(command.words()));
+        commands.add(withIdentity(call, words(call.asksOnlyForOutcome() ? "DISCARD" : "EXEC")));
+        return commands;
     }
 
     /// Adds the operation id of the call to a command, and wraps it in `KV.DELAYS` if it is traced.
@@ -75,10 +75,10 @@ final class Wire {
             case ONCE -> Collections.addAll(words, ONCE, Command.bytes(identity.id()));
             case LEADERLESS, NONE -> {}
         }
-        int name = words.size();
+        int nameIndex = words.size();
         words.addAll(command);
         if (identity.kind() == Identity.Kind.LEADERLESS) {
-            words.set(name, isRenamed(call) ? Command.bytes("KV.SET") : command.get(0));
+            words.set(nameIndex, isSentAsKvSet(call) ? Command.bytes("KV.SET") : command.get(0));
             // FIRST tells the node that there is no earlier attempt to look for.
             words.addAll(call.mayHaveRun ? words("ID", identity.id()) : words("ID", identity.id(), "FIRST"));
         }
@@ -86,7 +86,7 @@ final class Wire {
     }
 
     /// Returns whether a `SET` is sent as `KV.SET`, because only that command accepts the id of a leaderless write.
-    private static boolean isRenamed(Call call) {
+    private static boolean isSentAsKvSet(Call call) {
         return call.identity().kind() == Identity.Kind.LEADERLESS
                 && call.request().command().name().equals("SET");
     }
@@ -103,12 +103,12 @@ final class Wire {
             return new Answer(replies.get(0), null, null);
         }
         // In a session, the replies are those to BEGIN, the command, TOKEN and END.
-        Reply outer = replies.get(hasSession ? 1 : 0);
-        boolean hasTrace = request.isTraced() && outer.type() == Reply.Type.MAP;
-        Reply reply = hasTrace ? outer.get("reply") : outer;
+        Reply rawReply = replies.get(hasSession ? 1 : 0);
+        boolean hasTrace = request.isTraced() && rawReply.type() == Reply.Type.MAP;
+        Reply reply = hasTrace ? rawReply.get("reply") : rawReply;
         return new Answer(
-                isRenamed(call) && reply.type() == Reply.Type.STRING ? OK : reply,
-                hasTrace ? outer.get("operations") : null,
+                isSentAsKvSet(call) && reply.type() == Reply.Type.STRING ? OK : reply,
+                hasTrace ? rawReply.get("operations") : null,
                 isInSession && replies.get(2).type() == Reply.Type.STRING
                         ? replies.get(2).toString()
                         : null);

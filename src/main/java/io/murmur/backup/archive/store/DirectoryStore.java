@@ -49,13 +49,13 @@ public final class DirectoryStore implements Store {
         Path directory = file.resolveSibling("");
         Path temporary = root.resolve(name + "." + UUID.randomUUID() + TEMPORARY_SUFFIX);
         try {
-            create(directory);
+            createDirectoriesDurably(directory);
             writeAndSync(temporary, content);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             // The rename is durable only after the directory is synced.
-            sync(directory);
+            syncDirectory(directory);
         } catch (IOException failure) {
-            discard(temporary, failure);
+            deleteTemporaryFile(temporary, failure);
             String problem = FileErrors.isDiskFull(failure) ? " is full: " : " cannot be written: ";
             throw new IOException("the backup target " + root + problem + FileErrors.describe(failure), failure);
         }
@@ -63,15 +63,15 @@ public final class DirectoryStore implements Store {
 
     private static void writeAndSync(Path file, byte[] content) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            ByteBuffer rest = ByteBuffer.wrap(content);
-            while (rest.hasRemaining()) {
-                channel.write(rest);
+            ByteBuffer buffer = ByteBuffer.wrap(content);
+            while (buffer.hasRemaining()) {
+                channel.write(buffer);
             }
             channel.force(true);
         }
     }
 
-    private static void discard(Path temporary, IOException failure) {
+    private static void deleteTemporaryFile(Path temporary, IOException failure) {
         try {
             Files.deleteIfExists(temporary);
         } catch (IOException deleteFailure) {
@@ -80,17 +80,17 @@ public final class DirectoryStore implements Store {
     }
 
     /// Creates a directory and its missing parents one by one, so that each new entry can be synced to disk.
-    private static void create(Path directory) throws IOException {
+    private static void createDirectoriesDurably(Path directory) throws IOException {
         Path parent = directory.getParent();
         if (parent != null && !Files.isDirectory(directory)) {
-            create(parent);
+            createDirectoriesDurably(parent);
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            sync(parent);
+            syncDirectory(parent);
         }
     }
 
-    private static void sync(Path directory) throws IOException {
+    private static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
@@ -117,7 +117,7 @@ public final class DirectoryStore implements Store {
                         file.size(),
                         file.lastModifiedTime().toInstant()));
             }
-        } catch (NoSuchFileException gone) {
+        } catch (NoSuchFileException deletedMeanwhile) {
             // Another process may rename or delete files during a listing.
         }
     }

@@ -17,48 +17,48 @@ import org.jspecify.annotations.Nullable;
 public record S3Credentials(
         String keyId, String secret, @Nullable String sessionToken) {
 
-    private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
-    private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
-    private static final String TOKEN = "AWS_SESSION_TOKEN";
+    private static final String KEY_ID_VARIABLE = "AWS_ACCESS_KEY_ID";
+    private static final String SECRET_VARIABLE = "AWS_SECRET_ACCESS_KEY";
+    private static final String TOKEN_VARIABLE = "AWS_SESSION_TOKEN";
     private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
 
     /// Reads the credentials from the first available source: `file`, the environment variables, or the file that
     /// `AWS_SHARED_CREDENTIALS_FILE` names. Never queries a metadata service.
     public static S3Credentials find(@Nullable Path file, Map<String, String> environment) throws IOException {
-        String shared = environment.get("AWS_SHARED_CREDENTIALS_FILE");
-        if (file == null && (shared == null || environment.containsKey(KEY_ID))) {
-            return of(environment, "the environment");
+        String sharedFile = environment.get("AWS_SHARED_CREDENTIALS_FILE");
+        if (file == null && (sharedFile == null || environment.containsKey(KEY_ID_VARIABLE))) {
+            return fromValues(environment, "the environment");
         }
-        Path source = file == null ? Path.of(shared) : file;
+        Path source = file == null ? Path.of(sharedFile) : file;
         String profile = environment.getOrDefault("AWS_PROFILE", "default");
-        return of(read(source, profile), "the profile " + profile + " of " + source);
+        return fromValues(readProfile(source, profile), "the profile " + profile + " of " + source);
     }
 
     /// Reads a file in the format of `~/.aws/credentials`. Lines before the first section header apply to every
     /// profile.
-    private static Map<String, String> read(Path file, String profile) throws IOException {
+    private static Map<String, String> readProfile(Path file, String profile) throws IOException {
         Map<String, String> values = new TreeMap<>();
-        boolean applies = true;
+        boolean isInProfile = true;
         for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
             // The first line can begin with the byte order mark of UTF-8.
-            String[] sides = ByteOrderMark.removeAllFromLatin1(line).strip().split("\\s*=\\s*", 2);
-            if (sides[0].startsWith("[")) {
-                applies = sides[0].equals("[" + profile + "]");
-            } else if (applies && sides.length == 2) {
+            String[] nameAndValue = ByteOrderMark.removeAllFromLatin1(line).strip().split("\\s*=\\s*", 2);
+            if (nameAndValue[0].startsWith("[")) {
+                isInProfile = nameAndValue[0].equals("[" + profile + "]");
+            } else if (isInProfile && nameAndValue.length == 2) {
                 // In upper case, `aws_access_key_id` and the other settings have the names of the environment
                 // variables.
-                values.put(sides[0].toUpperCase(Locale.ROOT), sides[1]);
+                values.put(nameAndValue[0].toUpperCase(Locale.ROOT), nameAndValue[1]);
             }
         }
         return values;
     }
 
-    private static S3Credentials of(Map<String, String> values, String source) throws IOException {
-        String keyId = values.getOrDefault(KEY_ID, "").strip();
-        String secret = values.getOrDefault(SECRET, "").strip();
-        String token = values.getOrDefault(TOKEN, "").strip();
+    private static S3Credentials fromValues(Map<String, String> values, String source) throws IOException {
+        String keyId = values.getOrDefault(KEY_ID_VARIABLE, "").strip();
+        String secret = values.getOrDefault(SECRET_VARIABLE, "").strip();
+        String token = values.getOrDefault(TOKEN_VARIABLE, "").strip();
         if (keyId.isEmpty() || secret.isEmpty()) {
-            throw new IOException("there are no S3 credentials in " + source + "; set " + KEY_ID + " and " + SECRET
+            throw new IOException("there are no S3 credentials in " + source + "; set " + KEY_ID_VARIABLE + " and " + SECRET_VARIABLE
                     + ", or name a file that has both with --s3-credentials-file");
         }
         if (!PRINTABLE.matcher(keyId + token).matches()) {

@@ -35,21 +35,21 @@ record S3Document(Element element) {
         }
     }
 
-    boolean is(String tag) {
+    boolean hasTag(String tag) {
         return element.getTagName().equals(tag);
     }
 
     /// Returns the descendants with this tag, at any depth.
-    List<S3Document> all(String tag) {
-        NodeList found = element.getElementsByTagName(tag);
-        return IntStream.range(0, found.getLength())
-                .mapToObj(at -> new S3Document((Element) found.item(at)))
+    List<S3Document> findAll(String tag) {
+        NodeList nodes = element.getElementsByTagName(tag);
+        return IntStream.range(0, nodes.getLength())
+                .mapToObj(index -> new S3Document((Element) nodes.item(index)))
                 .toList();
     }
 
     /// Returns the text of the first element with this tag, or an empty string if there is no such element.
     String text(String tag) {
-        return all(tag).stream()
+        return findAll(tag).stream()
                 .findFirst()
                 .map(first -> first.element.getTextContent())
                 .orElse("");

@@ -24,7 +24,7 @@ import javax.crypto.spec.SecretKeySpec;
 record S3Signature(S3Credentials credentials, String region) {
 
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /// Returns the headers that authorize a request.
@@ -32,12 +32,12 @@ record S3Signature(S3Credentials credentials, String region) {
     /// @param uri the URL of the request. Its path and query must be escaped with [#escape], its query must be
     ///     sorted by name, and it must not contain a default port.
     Map<String, String> headers(String method, URI uri, byte[] body, Instant now) {
-        String time = TIME.format(now);
-        String bodyHash = sha256(body);
+        String timestamp = TIMESTAMP_FORMAT.format(now);
+        String bodyHash = sha256Hex(body);
         SortedMap<String, String> headers = new TreeMap<>();
         headers.put("host", uri.getRawAuthority());
         headers.put("x-amz-content-sha256", bodyHash);
-        headers.put("x-amz-date", time);
+        headers.put("x-amz-date", timestamp);
         if (method.equals("PUT")) {
             // A bucket with Object Lock rejects uploads that lack this header.
             headers.put("content-md5", Base64.getEncoder().encodeToString(digest("MD5", body)));
@@ -45,24 +45,24 @@ record S3Signature(S3Credentials credentials, String region) {
         if (credentials.sessionToken() != null) {
             headers.put("x-amz-security-token", credentials.sessionToken());
         }
-        String names = String.join(";", headers.keySet());
-        StringBuilder lines = new StringBuilder();
+        String signedHeaders = String.join(";", headers.keySet());
+        StringBuilder canonicalHeaders = new StringBuilder();
         headers.forEach(
-                (name, value) -> lines.append(name).append(':').append(value).append('\n'));
+                (name, value) -> canonicalHeaders.append(name).append(':').append(value).append('\n'));
         String query = Objects.requireNonNullElse(uri.getRawQuery(), "");
-        String request = String.join("\n", method, uri.getRawPath(), query, lines, names, bodyHash);
+        String canonicalRequest = String.join("\n", method, uri.getRawPath(), query, canonicalHeaders, signedHeaders, bodyHash);
 
-        List<String> steps = List.of(time.substring(0, time.indexOf('T')), region, "s3", "aws4_request");
-        String scope = String.join("/", steps);
+        List<String> scopeParts = List.of(timestamp.substring(0, timestamp.indexOf('T')), region, "s3", "aws4_request");
+        String scope = String.join("/", scopeParts);
         // Derive the signing key from the secret, with one HMAC for each part of the scope.
         byte[] key = utf8("AWS4" + credentials.secret());
-        for (String step : steps) {
-            key = hmac(key, step);
+        for (String scopePart : scopeParts) {
+            key = hmac(key, scopePart);
         }
-        byte[] signature = hmac(key, String.join("\n", ALGORITHM, time, scope, sha256(utf8(request))));
+        byte[] signature = hmac(key, String.join("\n", ALGORITHM, timestamp, scope, sha256Hex(utf8(canonicalRequest))));
         headers.put(
                 "authorization",
-                ALGORITHM + " Credential=" + credentials.keyId() + "/" + scope + ", SignedHeaders=" + names
+                ALGORITHM + " Credential=" + credentials.keyId() + "/" + scope + ", SignedHeaders=" + signedHeaders
                         + ", Signature=" + HexFormat.of().formatHex(signature));
         // The HTTP client adds this header itself.
         headers.remove("host");
@@ -82,7 +82,7 @@ record S3Signature(S3Credentials credentials, String region) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String sha256(byte[] bytes) {
+    private static String sha256Hex(byte[] bytes) {
         return HexFormat.of().formatHex(digest("SHA-256", bytes));
     }
 

@@ -46,8 +46,8 @@ public final class S3Store implements Store {
     }
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final int PAGE_FILES = 1000;
-    private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
+    private static final int FILES_PER_PAGE = 1000;
+    private static final Set<Integer> TRANSIENT_STATUS_CODES = Set.of(408, 429, 500, 502, 503, 504);
     private static final int NOT_FOUND = 404;
 
     private final S3Location location;
@@ -69,20 +69,20 @@ public final class S3Store implements Store {
 
     @Override
     public byte @Nullable [] read(String name) throws IOException {
-        HttpResponse<byte[]> reply = send("GET", location.file(name), new byte[0]);
-        return isMissing(reply) ? null : bodyOf(reply, "read", name);
+        HttpResponse<byte[]> reply = sendWithRetries("GET", location.fileUri(name), new byte[0]);
+        return isMissing(reply) ? null : requireSuccess(reply, "read", name);
     }
 
     @Override
     public void write(String name, byte[] content) throws IOException {
-        bodyOf(send("PUT", location.file(name), content), "write", name);
+        requireSuccess(sendWithRetries("PUT", location.fileUri(name), content), "write", name);
     }
 
     @Override
     public void delete(String name) throws IOException {
-        HttpResponse<byte[]> reply = send("DELETE", location.file(name), new byte[0]);
+        HttpResponse<byte[]> reply = sendWithRetries("DELETE", location.fileUri(name), new byte[0]);
         if (!isMissing(reply)) {
-            bodyOf(reply, "delete", name);
+            requireSuccess(reply, "delete", name);
         }
         // A bucket with versioning keeps the object, and only adds a delete marker.
         if (reply.headers().allValues("x-amz-delete-marker").contains("true")) {
@@ -106,27 +106,27 @@ public final class S3Store implements Store {
     /// Visits the files on one page of a listing. Returns the token of the next page, or an empty string after the
     /// last page.
     private String listPage(String directory, String token, Consumer<FileInfo> visitor) throws IOException {
-        URI uri = location.listing(directory, token, PAGE_FILES);
-        S3Document page = S3Document.parse(bodyOf(send("GET", uri, new byte[0]), "list", directory));
-        if (page == null || !page.is("ListBucketResult")) {
+        URI uri = location.listingUri(directory, token, FILES_PER_PAGE);
+        S3Document page = S3Document.parse(requireSuccess(sendWithRetries("GET", uri, new byte[0]), "list", directory));
+        if (page == null || !page.hasTag("ListBucketResult")) {
             throw invalidListing();
         }
-        for (S3Document file : page.all("Contents")) {
+        for (S3Document file : page.findAll("Contents")) {
             // Web consoles create empty objects that represent directories.
             if (!file.text("Key").endsWith("/")) {
-                visitor.accept(listed(file));
+                visitor.accept(toFileInfo(file));
             }
         }
         boolean hasMore = page.text("IsTruncated").equals("true");
-        String next = page.text("NextContinuationToken");
+        String nextToken = page.text("NextContinuationToken");
         // Without a new token, the listing would be incomplete or never end.
-        if (hasMore && (next.isEmpty() || next.equals(token))) {
+        if (hasMore && (nextToken.isEmpty() || nextToken.equals(token))) {
             throw invalidListing();
         }
-        return hasMore ? next : "";
+        return hasMore ? nextToken : "";
     }
 
-    private FileInfo listed(S3Document file) throws IOException {
+    private FileInfo toFileInfo(S3Document file) throws IOException {
         String key = file.text("Key");
         if (!key.startsWith(location.prefix())) {
             throw invalidListing();
@@ -148,9 +148,9 @@ public final class S3Store implements Store {
 
     @Override
     public boolean isEmpty() throws IOException {
-        List<FileInfo> found = new ArrayList<>();
+        List<FileInfo> files = new ArrayList<>();
         // The first page must have no files, and no further page may follow it.
-        return listPage("", "", found::add).isEmpty() && found.isEmpty();
+        return listPage("", "", files::add).isEmpty() && files.isEmpty();
     }
 
     @Override
@@ -163,7 +163,7 @@ public final class S3Store implements Store {
         http.shutdownNow();
     }
 
-    private HttpResponse<byte[]> send(String method, URI uri, byte[] body) throws IOException {
+    private HttpResponse<byte[]> sendWithRetries(String method, URI uri, byte[] body) throws IOException {
         try {
             for (int attempt = 1; attempt < retries.attempts(); attempt++) {
                 HttpResponse<byte[]> reply = tryRequest(method, uri, body);
@@ -185,12 +185,12 @@ public final class S3Store implements Store {
             throws IOException, InterruptedException {
         try {
             HttpResponse<byte[]> reply = sendOnce(method, uri, body);
-            return TRANSIENT.contains(reply.statusCode())
-                            || errorOf(reply, "Code").equals("RequestTimeout")
+            return TRANSIENT_STATUS_CODES.contains(reply.statusCode())
+                            || errorField(reply, "Code").equals("RequestTimeout")
                     ? null
                     : reply;
         } catch (IOException failure) {
-            if (isUntrusted(failure)) {
+            if (isCertificateError(failure)) {
                 throw failure;
             }
             return null;
@@ -209,7 +209,7 @@ public final class S3Store implements Store {
         } catch (TimeoutException timedOut) {
             throw unreachable("no reply within " + retries.timeout().toSeconds() + " s", timedOut);
         } catch (ExecutionException failed) {
-            throw unreachable(reasonOf(Objects.requireNonNullElse(failed.getCause(), failed)), failed);
+            throw unreachable(describeFailure(Objects.requireNonNullElse(failed.getCause(), failed)), failed);
         } finally {
             // Abort the request if it is still running. This has no effect on a completed request.
             reply.cancel(true);
@@ -220,8 +220,8 @@ public final class S3Store implements Store {
         return new IOException("the S3 store at " + location.bucketUrl() + " cannot be reached: " + reason, cause);
     }
 
-    private static String reasonOf(Throwable failure) {
-        if (isUntrusted(failure)) {
+    private static String describeFailure(Throwable failure) {
+        if (isCertificateError(failure)) {
             return "its certificate is not accepted (" + failure.getMessage()
                     + "); name its authority with --s3-authorities";
         } else if (failure instanceof ConnectException) {
@@ -232,36 +232,36 @@ public final class S3Store implements Store {
         return FileErrors.describe(failure);
     }
 
-    private static boolean isUntrusted(@Nullable Throwable failure) {
-        return failure != null && (failure instanceof CertificateException || isUntrusted(failure.getCause()));
+    private static boolean isCertificateError(@Nullable Throwable failure) {
+        return failure != null && (failure instanceof CertificateException || isCertificateError(failure.getCause()));
     }
 
     private static boolean isMissing(HttpResponse<byte[]> reply) {
-        return reply.statusCode() == NOT_FOUND && !errorOf(reply, "Code").equals("NoSuchBucket");
+        return reply.statusCode() == NOT_FOUND && !errorField(reply, "Code").equals("NoSuchBucket");
     }
 
     private static boolean isSuccess(HttpResponse<byte[]> reply) {
         return reply.statusCode() / 100 == 2;
     }
 
-    private static String errorOf(HttpResponse<byte[]> reply, String field) {
+    private static String errorField(HttpResponse<byte[]> reply, String field) {
         S3Document error = isSuccess(reply) ? null : S3Document.parse(reply.body());
         return error == null ? "" : error.text(field);
     }
 
     /// Returns the body of a successful reply, and throws for any other reply.
-    private byte[] bodyOf(HttpResponse<byte[]> reply, String action, String name) throws IOException {
+    private byte[] requireSuccess(HttpResponse<byte[]> reply, String action, String name) throws IOException {
         if (isSuccess(reply)) {
             return reply.body();
         }
-        String code = errorOf(reply, "Code");
-        String details = ("HTTP " + reply.statusCode() + " " + code + " " + errorOf(reply, "Message")).strip();
-        throw new IOException("the S3 store refuses to " + action + " " + locate(name) + ": " + causeOf(reply, code)
+        String code = errorField(reply, "Code");
+        String details = ("HTTP " + reply.statusCode() + " " + code + " " + errorField(reply, "Message")).strip();
+        throw new IOException("the S3 store refuses to " + action + " " + locate(name) + ": " + explainError(reply, code)
                 + " (" + details + ")");
     }
 
-    private String causeOf(HttpResponse<byte[]> reply, String code) {
-        String region = reply.headers().firstValue("x-amz-bucket-region").orElse(errorOf(reply, "Region"));
+    private String explainError(HttpResponse<byte[]> reply, String code) {
+        String region = reply.headers().firstValue("x-amz-bucket-region").orElse(errorField(reply, "Region"));
         if (!region.isEmpty() && !region.equals(signature.region())) {
             return "the bucket is in another region; add --s3-region " + region;
         }

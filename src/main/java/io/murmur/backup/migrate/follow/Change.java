@@ -13,13 +13,13 @@ import java.util.stream.IntStream;
 /// @param isSupported whether Murmur supports the command
 record Change(String name, int database, Request request, List<Key> keys, boolean isSupported) {
 
-    private static final Set<String> DELETES = Set.of("DEL", "UNLINK");
-    private static final Set<String> EXPIRY_OF_FIELDS =
+    private static final Set<String> DELETE_COMMANDS = Set.of("DEL", "UNLINK");
+    private static final Set<String> FIELD_EXPIRY_COMMANDS =
             Set.of("HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT", "HPERSIST", "HSETEX", "HGETEX");
-    private static final Set<String> RELATIVE_EXPIRY = Set.of("SETEX", "PSETEX", "EXPIRE", "PEXPIRE", "GETEX");
+    private static final Set<String> RELATIVE_EXPIRY_COMMANDS = Set.of("SETEX", "PSETEX", "EXPIRE", "PEXPIRE", "GETEX");
     /// The commands that use keys or databases besides their key arguments, or that may carry a relative expiry
     /// time.
-    private static final Set<String> INDIRECT = Set.of("SORT", "MOVE", "COPY", "RESTORE");
+    private static final Set<String> INDIRECT_COMMANDS = Set.of("SORT", "MOVE", "COPY", "RESTORE");
 
     /// Returns whether the command can be replayed: whether executing it later in Murmur has the same effect as in
     /// Redis, provided that its keys have the same values.
@@ -28,17 +28,17 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
     /// before its renewal arrives, and the reply would not reveal that.
     boolean isReplayable() {
         return isSupported
-                && !EXPIRY_OF_FIELDS.contains(name)
-                && !RELATIVE_EXPIRY.contains(name)
-                && !INDIRECT.contains(name)
+                && !FIELD_EXPIRY_COMMANDS.contains(name)
+                && !RELATIVE_EXPIRY_COMMANDS.contains(name)
+                && !INDIRECT_COMMANDS.contains(name)
                 && !(name.equals("SET") && (hasOption("EX") || hasOption("PX")));
     }
 
     /// Returns whether the effect of the command is independent of the previous values of its keys.
-    boolean overwrites() {
+    boolean overwritesKeys() {
         // SET qualifies only as `SET key value` or `SET key value PXAT time`. Options such as NX depend on the old
         // value.
-        return DELETES.contains(name)
+        return DELETE_COMMANDS.contains(name)
                 || name.equals("MSET")
                 || (name.equals("SET") && (request.size() == 3 || (request.size() == 5 && request.is(3, "PXAT"))));
     }
@@ -49,8 +49,8 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
     }
 
     /// Returns whether Redis may have generated the command itself, because a key or a field expired.
-    boolean mayBeExpiry() {
-        return DELETES.contains(name) || name.equals("HDEL");
+    boolean mayBeCausedByExpiry() {
+        return DELETE_COMMANDS.contains(name) || name.equals("HDEL");
     }
 
     private boolean hasOption(String option) {

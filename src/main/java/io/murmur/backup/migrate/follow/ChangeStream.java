@@ -11,7 +11,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 final class ChangeStream {
 
     private final ReplicationLink link;
-    private final CommandTable table;
+    private final CommandTable commandTable;
     private final Destination destination;
     private int database;
 
-    ChangeStream(ReplicationLink link, int database, CommandTable table, Destination destination) {
+    ChangeStream(ReplicationLink link, int database, CommandTable commandTable, Destination destination) {
         this.link = link;
         this.database = database;
-        this.table = table;
+        this.commandTable = commandTable;
         this.destination = destination;
     }
 
@@ -52,11 +52,11 @@ final class ChangeStream {
                 return new Change(name, database, request, List.of(), true);
             }
             // Redis Cluster sends these commands when it moves a slot to another server.
-            case "RESTORE-ASKING", "TRIMSLOTS" -> throw link.server().slotsMoved();
+            case "RESTORE-ASKING", "TRIMSLOTS" -> throw link.server().slotsMovedError();
             // With `lua-replicate-commands no`, Redis 6 replicates scripts instead of their effects.
             case "SWAPDB", "EVAL", "EVALSHA", "SFLUSH" -> throw cannotFollow(name);
             default -> {
-                return changeOf(name, request);
+                return toChange(name, request);
             }
         }
         return null;
@@ -68,53 +68,53 @@ final class ChangeStream {
                 link.server() + " has executed " + name + ", which this import cannot follow; start it again");
     }
 
-    private @Nullable Change changeOf(String name, Request request) throws CommandFailed, InterruptedException {
-        CommandFacts facts = table.find(name);
-        if (facts != null && table.isContainer(facts)) {
+    private @Nullable Change toChange(String name, Request request) throws CommandFailed, InterruptedException {
+        CommandFacts facts = commandTable.find(name);
+        if (facts != null && commandTable.isContainer(facts)) {
             // The command has subcommands, as in `XGROUP CREATE`.
-            facts = table.findSubcommand(request);
+            facts = commandTable.findSubcommand(request);
         }
         boolean isSupported = facts != null
                 && (facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
-                && facts.accepts(request.size());
-        List<byte[]> names = facts != null && isSupported
-                ? facts.keys().in(request).stream().map(request::at).toList()
+                && facts.acceptsArgumentCount(request.size());
+        List<byte[]> keyNames = facts != null && isSupported
+                ? facts.keys().positionsIn(request).stream().map(request::bytesAt).toList()
                 : fetchKeysFromRedis(request);
-        if (names.isEmpty()) {
-            destination.leaveOut(name, "a command without keys that Murmur does not have");
+        if (keyNames.isEmpty()) {
+            destination.skipOrFail(name, "a command without keys that Murmur does not have");
         }
-        List<Key> keys = new ArrayList<>(names.size());
-        for (byte[] key : names) {
+        List<Key> keys = new ArrayList<>(keyNames.size());
+        for (byte[] key : keyNames) {
             addKey(database, key, keys);
         }
         // `MOVE key db` and `COPY source destination DB db` also write a key in another database.
         if (name.equals("MOVE")) {
-            addKey((int) request.number(2), request.at(1), keys);
+            addKey((int) request.number(2), request.bytesAt(1), keys);
         }
         for (int i = 3; name.equals("COPY") && i + 1 < request.size(); i++) {
             if (request.is(i, "DB")) {
-                addKey((int) request.number(i + 1), request.at(2), keys);
+                addKey((int) request.number(i + 1), request.bytesAt(2), keys);
             }
         }
         // If a key was left out or added, the change counts as unsupported. Its keys are then copied from Redis.
         return keys.isEmpty()
                 ? null
-                : new Change(name, database, request, keys, isSupported && keys.size() == names.size());
+                : new Change(name, database, request, keys, isSupported && keys.size() == keyNames.size());
     }
 
     private void addKey(int keyDatabase, byte[] name, List<Key> keys) throws CommandFailed {
-        RdbEntry.Foreign foreign = SourceKeys.foreignName(keyDatabase, name);
+        RdbEntry.Foreign foreign = SourceKeys.checkName(keyDatabase, name);
         if (foreign == null) {
-            keys.add(Key.in(keyDatabase, name));
+            keys.add(Key.inDatabase(keyDatabase, name));
         } else {
-            destination.leaveOut(foreign.name(), foreign.reason());
+            destination.skipOrFail(foreign.name(), foreign.reason());
         }
     }
 
     private List<byte[]> fetchKeysFromRedis(Request request) throws CommandFailed, InterruptedException {
-        List<Object> words = new ArrayList<>(List.of("COMMAND", "GETKEYS"));
-        IntStream.range(0, request.size()).forEach(i -> words.add(request.at(i)));
-        return Words.elements(link.server().ask(words.toArray())).stream()
+        List<Object> arguments = new ArrayList<>(List.of("COMMAND", "GETKEYS"));
+        IntStream.range(0, request.size()).forEach(i -> arguments.add(request.bytesAt(i)));
+        return Resp.elements(link.server().call(arguments.toArray())).stream()
                 .map(key -> ((Reply.Bulk) key).bytes())
                 .toList();
     }

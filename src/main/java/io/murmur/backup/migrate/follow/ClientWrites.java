@@ -4,7 +4,7 @@ import io.murmur.backup.load.TargetCluster;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.tool.redis.RedisConnection;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,11 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// This class uses `CLIENT TRACKING ... BCAST`, whose notifications name keys without their database.
 public final class ClientWrites implements AutoCloseable {
 
-    private final KeyFilter names = new KeyFilter();
+    private final KeyFilter changedKeys = new KeyFilter();
     private final List<RedisConnection> connections = new CopyOnWriteArrayList<>();
     private volatile boolean isListening;
     private volatile boolean isRecording;
-    private volatile boolean hasGap;
+    private volatile boolean hasMissedChanges;
 
     /// Subscribes to the notifications. If that fails, [#isComplete] returns false.
     public void listen(TargetCluster cluster) {
@@ -29,9 +29,9 @@ public final class ClientWrites implements AutoCloseable {
             connections.add(cluster.connect());
             connections.add(cluster.connect());
             RedisConnection subscriber = connections.getFirst();
-            String id = Words.text(subscriber.ask("CLIENT", "ID"));
-            subscriber.ask("SUBSCRIBE", "__redis__:invalidate");
-            isListening = connections.getLast().ask("CLIENT", "TRACKING", "ON", "REDIRECT", id, "BCAST")
+            String id = Resp.text(subscriber.call("CLIENT", "ID"));
+            subscriber.call("SUBSCRIBE", "__redis__:invalidate");
+            isListening = connections.getLast().call("CLIENT", "TRACKING", "ON", "REDIRECT", id, "BCAST")
                     instanceof Reply.Simple;
             Thread.startVirtualThread(() -> receive(subscriber));
         } catch (IOException _) {
@@ -47,9 +47,9 @@ public final class ClientWrites implements AutoCloseable {
     private void receive(RedisConnection subscriber) {
         try {
             while (isListening) {
-                Reply keys = Words.elements(subscriber.receive()).getLast();
+                Reply keys = Resp.elements(subscriber.receive()).getLast();
                 if (isRecording) {
-                    recordKeys(Words.elements(keys));
+                    recordKeys(Resp.elements(keys));
                 }
             }
         } catch (IOException _) {
@@ -59,19 +59,19 @@ public final class ClientWrites implements AutoCloseable {
 
     /// Records the keys of one notification. A notification without keys means that any key may have changed.
     private void recordKeys(List<Reply> keys) {
-        keys.forEach(name -> names.add(Key.ofOwned(((Reply.Bulk) name).bytes())));
+        keys.forEach(name -> changedKeys.add(Key.ofOwned(((Reply.Bulk) name).bytes())));
         if (keys.isEmpty()) {
-            hasGap = true;
+            hasMissedChanges = true;
         }
     }
 
     boolean mayHaveChanged(Key key) {
-        return names.mayContain(Key.ofOwned(key.name()));
+        return changedKeys.mayContain(Key.ofOwned(key.name()));
     }
 
     /// Returns whether every change was recorded.
     boolean isComplete() {
-        return isListening && !hasGap;
+        return isListening && !hasMissedChanges;
     }
 
     @Override

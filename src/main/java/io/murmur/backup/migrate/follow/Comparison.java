@@ -17,7 +17,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class Comparison {
     private final List<DumpedKey> batch = new ArrayList<>();
     private final Map<Key, String> suspects = new LinkedHashMap<>();
     private final Findings differences = new Findings();
-    private final KeyFilter seen = new KeyFilter();
+    private final KeyFilter keysInRedis = new KeyFilter();
     private long batchBytes;
     private long expiryToleranceMillis;
     private long equal;
@@ -95,9 +95,9 @@ public final class Comparison {
 
     private void add(RdbEntry entry) throws CommandFailed, InterruptedException {
         if (entry instanceof RdbEntry.Stored(var key) && destination.fit().nameMisfitReason(key.key()) == null) {
-            seen.add(key.key());
+            keysInRedis.add(key.key());
             batch.add(key);
-            batchBytes += Payloads.unpackedBytes(key.payload().bytes());
+            batchBytes += Payloads.estimateUncompressedBytes(key.payload().bytes());
         } else if (entry instanceof RdbEntry.Stored(var key) && !isExpiring(key)) {
             reportUnfit(key.key().toString());
         } else if (entry instanceof RdbEntry.Foreign(var name, _)) {
@@ -111,8 +111,8 @@ public final class Comparison {
     private void compareBatch() throws CommandFailed, InterruptedException {
         List<TargetCommand> commands = new ArrayList<>();
         for (DumpedKey key : batch) {
-            commands.add(TargetCommand.on(key.key(), "DUMP"));
-            commands.add(TargetCommand.on(key.key(), "PEXPIRETIME"));
+            commands.add(TargetCommand.forKey(key.key(), "DUMP"));
+            commands.add(TargetCommand.forKey(key.key(), "PEXPIRETIME"));
         }
         List<TargetSession.Result> results = destination.session().sendAll(commands);
         for (int i = 0; i < batch.size(); i++) {
@@ -120,18 +120,18 @@ public final class Comparison {
             compare(
                     batch.get(i),
                     results.get(2 * i).reply(),
-                    Words.number(results.get(2 * i + 1).reply(), -1));
+                    Resp.number(results.get(2 * i + 1).reply(), -1));
         }
         batch.clear();
         batchBytes = 0;
         progress.show(() -> String.format(Locale.ROOT, "Comparing: %,d keys", equal + changedSince));
     }
 
-    private void compare(DumpedKey key, Reply dump, long expiry) throws CommandFailed, InterruptedException {
-        String difference = differenceOf(key, dump);
+    private void compare(DumpedKey key, Reply dump, long storedExpiry) throws CommandFailed, InterruptedException {
+        String difference = describeDifference(key, dump);
         // PEXPIRETIME replies with -1 for a key that never expires, and with -2 for a missing key.
-        long expiresAt = expiry == -1 ? DumpedKey.NEVER : expiry;
-        if (difference == null && (expiry < -1 || Math.abs(expiresAt - key.expiresAt()) > expiryToleranceMillis)) {
+        long expiresAt = storedExpiry == -1 ? DumpedKey.NEVER : storedExpiry;
+        if (difference == null && (storedExpiry < -1 || Math.abs(expiresAt - key.expiresAt()) > expiryToleranceMillis)) {
             difference = "another expiry time";
         }
         if (difference == null) {
@@ -139,8 +139,8 @@ public final class Comparison {
             equalInLength += dump instanceof Reply.Bulk ? 0 : 1;
         } else if (isExpiring(key)) {
             changedSince++;
-        } else if (!destination.skipsUnfit() || destination.fit().misfitReason(key, Fit.REDIS) == null) {
-            suspect(key.key(), difference);
+        } else if (!destination.skipsUnfit() || destination.fit().misfitReason(key, Fit.SOURCE_REDIS) == null) {
+            addSuspect(key.key(), difference);
         }
     }
 
@@ -153,21 +153,21 @@ public final class Comparison {
     }
 
     private static boolean isExpiring(DumpedKey key) {
-        long soon = System.currentTimeMillis() + EXPIRY_TOLERANCE_MILLIS;
-        return key.expiresAt() <= soon
-                || (Payloads.contentOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(_, var ends)
-                        && ends.values().stream().anyMatch(end -> end <= soon));
+        long soonMillis = System.currentTimeMillis() + EXPIRY_TOLERANCE_MILLIS;
+        return key.expiresAt() <= soonMillis
+                || (Payloads.decodeOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(_, var fieldExpiries)
+                        && fieldExpiries.values().stream().anyMatch(fieldExpiry -> fieldExpiry <= soonMillis));
     }
 
     /// Describes how the cluster's value differs from the value in Redis. Returns null if no difference is found.
-    private @Nullable String differenceOf(DumpedKey key, Reply dump) throws CommandFailed, InterruptedException {
-        if (dump instanceof Reply.Bulk found) {
-            return Payloads.haveSameContent(found.bytes(), key.payload().bytes()) ? null : "another value";
+    private @Nullable String describeDifference(DumpedKey key, Reply dump) throws CommandFailed, InterruptedException {
+        if (dump instanceof Reply.Bulk stored) {
+            return Payloads.haveSameContent(stored.bytes(), key.payload().bytes()) ? null : "another value";
         } else if (!(dump instanceof Reply.Failure)) {
             return "missing in the cluster";
         }
         // DUMP has failed, usually because the value is too large. Compare only the lengths.
-        Content content = Payloads.contentOrNull(key.payload().bytes());
+        Content content = Payloads.decodeOrNull(key.payload().bytes());
         boolean hasSameLength = content != null
                 && new LargeValues(destination.session())
                                 .missingLength(key.key(), content)
@@ -179,25 +179,25 @@ public final class Comparison {
     /// Checks the cluster's keys that the scan of Redis did not return. If the cluster was empty before the import,
     /// such a key is a difference unless it is about to expire.
     private void checkExtraKeys(List<Key> keys) throws CommandFailed, InterruptedException {
-        List<Key> unseen = keys.stream().filter(key -> !seen.mayContain(key)).toList();
+        List<Key> extraKeys = keys.stream().filter(key -> !keysInRedis.mayContain(key)).toList();
         if (!destination.wasEmpty()) {
-            onlyInCluster += unseen.size();
+            onlyInCluster += extraKeys.size();
             return;
         }
         List<TargetSession.Result> results = destination
                 .session()
-                .sendAll(unseen.stream()
-                        .map(key -> TargetCommand.on(key, "PTTL"))
+                .sendAll(extraKeys.stream()
+                        .map(key -> TargetCommand.forKey(key, "PTTL"))
                         .toList());
-        for (int i = 0; i < unseen.size(); i++) {
-            long millisLeft = Words.number(results.get(i).reply(), -1);
-            if (millisLeft == -1 || millisLeft > EXPIRY_TOLERANCE_MILLIS) {
-                suspect(unseen.get(i), "missing in Redis");
+        for (int i = 0; i < extraKeys.size(); i++) {
+            long ttlMillis = Resp.number(results.get(i).reply(), -1);
+            if (ttlMillis == -1 || ttlMillis > EXPIRY_TOLERANCE_MILLIS) {
+                addSuspect(extraKeys.get(i), "missing in Redis");
             }
         }
     }
 
-    private void suspect(Key key, String difference) throws InterruptedException {
+    private void addSuspect(Key key, String difference) throws InterruptedException {
         if (clientWrites.mayHaveChanged(key)) {
             changedSince++;
         } else {

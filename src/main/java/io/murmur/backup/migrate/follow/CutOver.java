@@ -25,17 +25,17 @@ public final class CutOver {
     /// The number of stale keys up to which the cluster counts as caught up. A stale key must still be copied from
     /// Redis.
     private static final int CAUGHT_UP_STALE_KEYS = 1_000;
-    private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long TREND_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long IDLE_MILLIS = 2;
+    private static final long QUIET_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TREND_CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long IDLE_PAUSE_MILLIS = 2;
 
     private final List<Follower> followers;
     private final ProgressLine progress;
     private final Consumer<String> printLine;
     private final Lag lag;
     private long lagMillis;
-    private long trendNanos = System.nanoTime();
-    private long trendBytes;
+    private long lastTrendCheckNanos = System.nanoTime();
+    private long bytesBehindAtLastCheck;
 
     /// @param sinceNanos the time at which the snapshots were requested
     /// @param printLine prints one line for the user
@@ -43,8 +43,8 @@ public final class CutOver {
         this.followers = List.copyOf(followers);
         this.progress = progress;
         this.printLine = printLine;
-        this.lag = new Lag(sinceNanos, sum(Follower::received));
-        this.trendBytes = bytesBehind();
+        this.lag = new Lag(sinceNanos, sum(Follower::receivedOffset));
+        this.bytesBehindAtLastCheck = bytesBehind();
     }
 
     private long sum(ToLongFunction<Follower> metric) {
@@ -52,26 +52,26 @@ public final class CutOver {
     }
 
     private long bytesBehind() {
-        return sum(Follower::received) - sum(Follower::position);
+        return sum(Follower::receivedOffset) - sum(Follower::position);
     }
 
     /// Applies changes until the cluster has nearly caught up with Redis and `shouldStop` returns true at the same
     /// time.
     public void followUntil(BooleanSupplier shouldStop) throws CommandFailed, InterruptedException {
         do {
-            step();
+            advanceFollowers();
         } while (lagMillis > CAUGHT_UP_LAG_MILLIS
                 || sum(Follower::staleKeys) > CAUGHT_UP_STALE_KEYS
                 || !shouldStop.getAsBoolean());
     }
 
-    private void step() throws CommandFailed, InterruptedException {
+    private void advanceFollowers() throws CommandFailed, InterruptedException {
         boolean hasWorked = false;
         for (Follower follower : followers) {
             hasWorked |= follower.step();
         }
         long now = System.nanoTime();
-        lagMillis = lag.millis(now, sum(Follower::received), sum(Follower::position));
+        lagMillis = lag.updateAndGetMillis(now, sum(Follower::receivedOffset), sum(Follower::position));
         progress.show(() -> String.format(
                 Locale.ROOT,
                 "Following: %,d changes applied, lag %,d ms (%,d bytes, %,d keys to copy)",
@@ -79,57 +79,57 @@ public final class CutOver {
                 lagMillis,
                 bytesBehind(),
                 sum(Follower::staleKeys)));
-        if (now - trendNanos > TREND_NANOS) {
+        if (now - lastTrendCheckNanos > TREND_CHECK_INTERVAL_NANOS) {
             // Warn if the lag is long, and the backlog has grown since the last check.
-            if (lagMillis > TimeUnit.NANOSECONDS.toMillis(TREND_NANOS) / 2 && bytesBehind() > trendBytes) {
+            if (lagMillis > TimeUnit.NANOSECONDS.toMillis(TREND_CHECK_INTERVAL_NANOS) / 2 && bytesBehind() > bytesBehindAtLastCheck) {
                 printLine.accept(
                         "Redis writes faster than the cluster follows. The import cannot catch up unless that ends.");
             }
-            trendNanos = now;
-            trendBytes = bytesBehind();
+            lastTrendCheckNanos = now;
+            bytesBehindAtLastCheck = bytesBehind();
         }
         if (!hasWorked) {
-            Pause.millis(IDLE_MILLIS);
+            Pause.millis(IDLE_PAUSE_MILLIS);
         }
     }
 
     /// Applies the last writes of Redis.
     ///
-    /// @param stop the means to make Redis reject writes; null to wait until the clients have stopped writing
-    public void finish(@Nullable WriteStop stop, FailoverCheck failovers) throws CommandFailed, InterruptedException {
-        if (stop == null) {
-            awaitQuiet();
-            failovers.requireNone();
+    /// @param writeStop the means to make Redis reject writes; null to wait until the clients have stopped writing
+    public void finish(@Nullable WriteStop writeStop, FailoverCheck failoverCheck) throws CommandFailed, InterruptedException {
+        if (writeStop == null) {
+            awaitNoMoreWrites();
+            failoverCheck.requireNoFailover();
             return;
         }
         try {
-            stop.begin();
+            writeStop.stopWrites();
             drain();
-            failovers.requireNone();
-            stop.requireInForce();
+            failoverCheck.requireNoFailover();
+            writeStop.requireInForce();
         } catch (CommandFailed failed) {
-            String state = stop.undo() ? "accepts writes again" : "may refuse writes until " + stop.undoCommand();
+            String state = writeStop.undo() ? "accepts writes again" : "may refuse writes until " + writeStop.undoCommand();
             throw new CommandFailed(
                     ExitCode.FAILURE, "the cut-over has failed, and Redis " + state + ": " + failed.getMessage());
         }
-        printLine.accept("Redis refuses writes now. To undo that, send each primary " + stop.undoCommand());
+        printLine.accept("Redis refuses writes now. To undo that, send each primary " + writeStop.undoCommand());
     }
 
-    /// Applies changes until no client has written for [#QUIET_NANOS], and until all changes are applied.
-    private void awaitQuiet() throws CommandFailed, InterruptedException {
+    /// Applies changes until no client has written for [#QUIET_PERIOD_NANOS], and until all changes are applied.
+    private void awaitNoMoreWrites() throws CommandFailed, InterruptedException {
         printLine.accept("Waiting until no client writes to Redis.");
-        long writes;
+        long writesBefore;
         do {
-            writes = sum(Follower::writes);
-            long since = System.nanoTime();
-            while (writes == sum(Follower::writes) && System.nanoTime() - since < QUIET_NANOS) {
-                step();
+            writesBefore = sum(Follower::clientWriteCount);
+            long waitStartNanos = System.nanoTime();
+            while (writesBefore == sum(Follower::clientWriteCount) && System.nanoTime() - waitStartNanos < QUIET_PERIOD_NANOS) {
+                advanceFollowers();
             }
-            if (writes == sum(Follower::writes)) {
+            if (writesBefore == sum(Follower::clientWriteCount)) {
                 drain();
             }
         // Draining can reveal writes that had not arrived yet. In that case, wait again.
-        } while (writes != sum(Follower::writes));
+        } while (writesBefore != sum(Follower::clientWriteCount));
     }
 
     /// Applies all changes that each server has made up to now.
@@ -137,23 +137,23 @@ public final class CutOver {
         for (Follower follower : followers) {
             long offset = follower.currentOffset();
             while (follower.position() < offset || follower.staleKeys() > 0) {
-                step();
+                advanceFollowers();
             }
         }
     }
 
     /// Returns the number of changes that were applied.
     public long changes() {
-        return sum(Follower::changes);
+        return sum(Follower::changeCount);
     }
 
     /// Returns the number of writes that Redis has accepted since [#finish]. Deletes are not counted, because they
     /// cannot be distinguished from expiry.
     public long lateWrites() throws CommandFailed, InterruptedException {
-        long late = 0;
+        long total = 0;
         for (Follower follower : followers) {
-            late += follower.countLateWrites();
+            total += follower.countLateWrites();
         }
-        return late;
+        return total;
     }
 }

@@ -17,7 +17,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,7 +38,7 @@ public final class Destination implements AutoCloseable {
     private final Fit fit;
     private final boolean skipsUnfit;
     private final KeyLoader loader;
-    private final KeyFilter mayBeMissing = new KeyFilter();
+    private final KeyFilter possiblyMissingKeys = new KeyFilter();
     private final KeyFilter preexistingKeys = new KeyFilter();
     private final Findings skipped = new Findings();
     private boolean wasEmpty = true;
@@ -60,19 +60,19 @@ public final class Destination implements AutoCloseable {
         scan(keys -> keys.forEach(preexistingKeys::add));
     }
 
-    /// Adds a key of Redis to [#mayBeMissing] if it is not loaded, or if it or one of its fields can expire.
+    /// Adds a key of Redis to [#possiblyMissingKeys] if it is not loaded, or if it or one of its fields can expire.
     public void trackKey(DumpedKey key, boolean isLoaded) {
         if (!isLoaded
                 || key.expiresAt() != DumpedKey.NEVER
                 || DumpWriter.mayHaveExpiringFields(key.payload().bytes())) {
-            mayBeMissing.add(key.key());
+            possiblyMissingKeys.add(key.key());
         }
     }
 
     /// Returns the keys that may exist in Redis but not in the cluster, because they have an expiry time or were
     /// left out.
-    KeyFilter mayBeMissing() {
-        return mayBeMissing;
+    KeyFilter possiblyMissingKeys() {
+        return possiblyMissingKeys;
     }
 
     boolean skipsUnfit() {
@@ -114,24 +114,24 @@ public final class Destination implements AutoCloseable {
             DumpedKey value = copy.value();
             // If no value is loaded, delete the old value. A key whose name does not fit cannot have one.
             if ((value == null || !load(value)) && fit.nameMisfitReason(copy.key()) == null) {
-                deletes.add(TargetCommand.on(copy.key(), "DEL"));
+                deletes.add(TargetCommand.forKey(copy.key(), "DEL"));
             }
         }
         session.sendAll(deletes);
         LoadResult result = loader.finish();
         if (result.refused() > refusedBefore) {
             LoadResult.Refusal refusal = result.refusals().getLast();
-            throw unfit(refusal.key(), refusal.reason());
+            throw unfitError(refusal.key(), refusal.reason());
         }
     }
 
     /// Queues a value for loading, and returns whether it will replace the key's old value. Returns false if the
     /// value does not fit, or if it has expired and the loader therefore skips it.
     private boolean load(DumpedKey value) throws CommandFailed, InterruptedException {
-        String reason = fit.misfitReason(value, Fit.REDIS);
+        String reason = fit.misfitReason(value, Fit.SOURCE_REDIS);
         trackKey(value, reason == null);
         if (reason != null) {
-            leaveOut(value.key().toString(), reason);
+            skipOrFail(value.key().toString(), reason);
             return false;
         }
         loader.add(value);
@@ -140,14 +140,14 @@ public final class Destination implements AutoCloseable {
 
     /// Handles new data in Redis that does not fit: records it as skipped if that is allowed, and otherwise fails
     /// the import.
-    void leaveOut(String name, String reason) throws CommandFailed {
+    void skipOrFail(String name, String reason) throws CommandFailed {
         if (!skipsUnfit) {
-            throw unfit(name, reason + "; --skip-unfit leaves it out");
+            throw unfitError(name, reason + "; --skip-unfit leaves it out");
         }
         skipped.add(reason, name);
     }
 
-    private static CommandFailed unfit(String name, String reason) {
+    private static CommandFailed unfitError(String name, String reason) {
         return new CommandFailed(
                 ExitCode.FAILURE,
                 "a change in Redis does not fit into the cluster: " + KeyNames.printable(name) + ": " + reason);
@@ -158,17 +158,17 @@ public final class Destination implements AutoCloseable {
         return skipped.all();
     }
 
-    /// Passes all keys of the cluster to `pages`.
-    void scan(PageConsumer pages) throws CommandFailed, InterruptedException {
+    /// Passes all keys of the cluster to `pageConsumer`.
+    void scan(PageConsumer pageConsumer) throws CommandFailed, InterruptedException {
         for (int database = 0; database < cluster.databases(); database++) {
             int currentDatabase = database;
             String cursor = "0";
             do {
                 List<Reply> page =
-                        Words.elements(session.require(currentDatabase, "SCAN", cursor, "COUNT", SCAN_COUNT));
-                cursor = Words.text(page.getFirst());
-                pages.accept(Words.elements(page.getLast()).stream()
-                        .map(name -> Key.in(currentDatabase, ((Reply.Bulk) name).bytes()))
+                        Resp.elements(session.sendOrThrow(currentDatabase, "SCAN", cursor, "COUNT", SCAN_COUNT));
+                cursor = Resp.text(page.getFirst());
+                pageConsumer.accept(Resp.elements(page.getLast()).stream()
+                        .map(name -> Key.inDatabase(currentDatabase, ((Reply.Bulk) name).bytes()))
                         .toList());
             } while (!cursor.equals("0"));
         }

@@ -9,7 +9,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,24 +36,24 @@ public final class Follower {
     private static final int BATCH_CHANGES = 1_000;
     private static final int BATCH_BYTES = 1 << 20;
     private static final int COPY_BATCH_KEYS = 1_000;
-    /// An upper bound on the heap space that a key of up to 100 bytes takes in [#stale] and [#copiedAt].
+    /// An upper bound on the heap space that a key of up to 100 bytes takes in [#staleKeySet] and [#copyOffsets].
     private static final int STALE_KEY_HEAP_BYTES = 512;
 
     /// A change that waits to be replayed.
     ///
-    /// @param guarded the keys that must exist in the cluster for the replay to be valid
-    private record Replay(Change change, List<Key> guarded) {}
+    /// @param requiredKeys the keys that must exist in the cluster for the replay to be valid
+    private record Replay(Change change, List<Key> requiredKeys) {}
 
     private final ReplicationLink link;
     private final ChangeStream stream;
     private final SourceKeys source;
     private final Destination destination;
     private final boolean isOnlySource;
-    private final SequencedSet<Key> stale = new LinkedHashSet<>();
-    private final Map<Key, SourceKeys.Offsets> copiedAt = new HashMap<>();
-    private final Map<TargetNamespace, List<Replay>> batch = new LinkedHashMap<>();
-    private long changes;
-    private long writes;
+    private final SequencedSet<Key> staleKeySet = new LinkedHashSet<>();
+    private final Map<Key, SourceKeys.Offsets> copyOffsets = new HashMap<>();
+    private final Map<TargetNamespace, List<Replay>> pendingReplays = new LinkedHashMap<>();
+    private long changeCount;
+    private long clientWriteCount;
 
     /// @param database the database that is selected at the start of the stream
     /// @param isOnlySource whether this is the only server whose keys are imported
@@ -69,23 +69,23 @@ public final class Follower {
     /// Applies a limited number of changes and copies. Returns whether there was any work to do.
     boolean step() throws CommandFailed, InterruptedException {
         link.requireAlive();
-        long from = link.position();
-        long until = Math.min(link.received(), from + BATCH_BYTES);
-        for (int i = 0; i < BATCH_CHANGES && link.position() < until; i++) {
+        long startOffset = link.position();
+        long endOffset = Math.min(link.receivedOffset(), startOffset + BATCH_BYTES);
+        for (int i = 0; i < BATCH_CHANGES && link.position() < endOffset; i++) {
             Change change = stream.next();
             if (change != null) {
                 handle(change);
             }
         }
         replayBatch();
-        boolean hasWorked = link.position() > from || !stale.isEmpty();
+        boolean hasWorked = link.position() > startOffset || !staleKeySet.isEmpty();
         // Postpone copying while the follower is far behind. The offsets of each copy must be kept until the stream
         // reaches them.
-        if (link.received() - link.position() < BATCH_BYTES) {
-            copiedAt.values().removeIf(offsets -> offsets.after() <= link.position());
+        if (link.receivedOffset() - link.position() < BATCH_BYTES) {
+            copyOffsets.values().removeIf(offsets -> offsets.after() <= link.position());
             copyStale();
         }
-        if (stale.size() + copiedAt.size() > Runtime.getRuntime().maxMemory() / STALE_KEY_HEAP_BYTES) {
+        if (staleKeySet.size() + copyOffsets.size() > Runtime.getRuntime().maxMemory() / STALE_KEY_HEAP_BYTES) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     link.server() + " changes more keys than this import can remember; reduce its writes, or raise"
@@ -96,39 +96,39 @@ public final class Follower {
 
     /// Queues a change for replay, or marks its keys as stale.
     private void handle(Change change) throws CommandFailed, InterruptedException {
-        changes++;
-        writes += change.mayBeExpiry() ? 0 : 1;
+        changeCount++;
+        clientWriteCount += change.mayBeCausedByExpiry() ? 0 : 1;
         if (change.keys().isEmpty()) {
-            flush(change);
+            replayFlush(change);
             return;
         }
         if (change.keys().stream().anyMatch(this::mayBeInCopy) || !canReplay(change)) {
             // Copy the keys instead, except those whose last copy certainly includes this change.
-            stale.addAll(change.keys().stream().filter(key -> !isInCopy(key)).toList());
+            staleKeySet.addAll(change.keys().stream().filter(key -> !isInCopy(key)).toList());
             return;
         }
-        KeyFilter mayBeMissing = destination.mayBeMissing();
-        List<Key> guarded = change.overwrites()
+        KeyFilter possiblyMissingKeys = destination.possiblyMissingKeys();
+        List<Key> requiredKeys = change.overwritesKeys()
                 ? List.of()
-                : change.keys().stream().filter(mayBeMissing::mayContain).toList();
+                : change.keys().stream().filter(possiblyMissingKeys::mayContain).toList();
         // Track all keys of the command, because RENAME transfers an expiry time to another key.
-        if (change.maySetExpiry() || !guarded.isEmpty()) {
-            change.keys().forEach(mayBeMissing::add);
+        if (change.maySetExpiry() || !requiredKeys.isEmpty()) {
+            change.keys().forEach(possiblyMissingKeys::add);
         }
-        batch.computeIfAbsent(namespaceOf(change.keys().getFirst()), _ -> new ArrayList<>())
-                .add(new Replay(change, guarded));
+        pendingReplays.computeIfAbsent(namespaceOf(change.keys().getFirst()), _ -> new ArrayList<>())
+                .add(new Replay(change, requiredKeys));
     }
 
     /// Returns whether the last copy of the key includes the change that was just read.
     private boolean isInCopy(Key key) {
-        SourceKeys.Offsets copy = copiedAt.get(key);
+        SourceKeys.Offsets copy = copyOffsets.get(key);
         return copy != null && link.position() <= copy.before();
     }
 
     /// Returns whether the last copy of the key may include the change that was just read. The copy was read at
     /// some unknown point between its two offsets.
     private boolean mayBeInCopy(Key key) {
-        SourceKeys.Offsets copy = copiedAt.get(key);
+        SourceKeys.Offsets copy = copyOffsets.get(key);
         return copy != null && link.position() <= copy.after();
     }
 
@@ -139,7 +139,7 @@ public final class Follower {
     private boolean canReplay(Change change) throws CommandFailed, InterruptedException {
         TargetNamespace namespace = namespaceOf(change.keys().getFirst());
         for (Key key : change.keys()) {
-            if (stale.contains(key) || !namespaceOf(key).equals(namespace) || !destination.allowsReplay(key)) {
+            if (staleKeySet.contains(key) || !namespaceOf(key).equals(namespace) || !destination.allowsReplay(key)) {
                 return false;
             }
         }
@@ -149,63 +149,63 @@ public final class Follower {
 
     /// Replays `FLUSHDB` or `FLUSHALL`. Fails the import if the cluster may have keys from elsewhere, which the
     /// flush must not delete.
-    private void flush(Change change) throws CommandFailed, InterruptedException {
+    private void replayFlush(Change change) throws CommandFailed, InterruptedException {
         if (!isOnlySource || !destination.wasEmpty()) {
             throw stream.cannotFollow(change.name());
         }
         replayBatch();
-        boolean isAll = change.name().equals("FLUSHALL");
-        if (isAll || change.database() < destination.cluster().databases()) {
-            destination.session().require(isAll ? 0 : change.database(), change.name());
+        boolean isFlushAll = change.name().equals("FLUSHALL");
+        if (isFlushAll || change.database() < destination.cluster().databases()) {
+            destination.session().sendOrThrow(isFlushAll ? 0 : change.database(), change.name());
         }
         // The flush may have deleted copies that Redis made after it. Copy those keys again.
-        stale.addAll(copiedAt.keySet());
-        copiedAt.clear();
+        staleKeySet.addAll(copyOffsets.keySet());
+        copyOffsets.clear();
     }
 
     private void replayBatch() throws CommandFailed, InterruptedException {
-        for (List<Replay> replays : batch.values()) {
+        for (List<Replay> replays : pendingReplays.values()) {
             List<TargetCommand> commands = new ArrayList<>();
             for (Replay step : replays) {
-                step.guarded().forEach(key -> commands.add(TargetCommand.on(key, "EXISTS")));
+                step.requiredKeys().forEach(key -> commands.add(TargetCommand.forKey(key, "EXISTS")));
                 commands.add(new TargetCommand(
                         step.change().database(), step.change().request()));
             }
-            checkReplies(replays, Words.elements(destination.session().transaction(commands)));
+            checkReplies(replays, Resp.elements(destination.session().sendTransaction(commands)));
         }
-        batch.clear();
+        pendingReplays.clear();
     }
 
     /// Checks the replies of a replayed batch, and marks the keys of each failed or invalid replay as stale.
     ///
     /// @param replies the replies of the transaction; empty if the transaction failed
     private void checkReplies(List<Replay> replays, List<Reply> replies) {
-        int at = 0;
+        int firstReplyIndex = 0;
         for (Replay step : replays) {
             // Each replay has one EXISTS reply for each required key, followed by the reply to the command itself.
-            int replyIndex = at + step.guarded().size();
+            int replyIndex = firstReplyIndex + step.requiredKeys().size();
             boolean isValid = !replies.isEmpty()
                     && !(replies.get(replyIndex) instanceof Reply.Failure)
-                    && replies.subList(at, replyIndex).stream().allMatch(exists -> Words.number(exists, 0) == 1)
-                    && step.change().keys().stream().noneMatch(stale::contains);
+                    && replies.subList(firstReplyIndex, replyIndex).stream().allMatch(exists -> Resp.number(exists, 0) == 1)
+                    && step.change().keys().stream().noneMatch(staleKeySet::contains);
             if (!isValid) {
-                stale.addAll(step.change().keys());
+                staleKeySet.addAll(step.change().keys());
             }
-            at = replyIndex + 1;
+            firstReplyIndex = replyIndex + 1;
         }
     }
 
     private void copyStale() throws CommandFailed, InterruptedException {
-        if (stale.isEmpty()) {
+        if (staleKeySet.isEmpty()) {
             return;
         }
-        List<Key> keys = stale.stream().limit(COPY_BATCH_KEYS).toList();
-        keys.forEach(stale::remove);
-        long received = link.received();
+        List<Key> keys = staleKeySet.stream().limit(COPY_BATCH_KEYS).toList();
+        keys.forEach(staleKeySet::remove);
+        long receivedOffset = link.receivedOffset();
         source.read(keys, true, copies -> {
-            link.requireContinuous(copies.getFirst().offsets().before(), received);
+            link.requireContinuous(copies.getFirst().offsets().before(), receivedOffset);
             destination.store(copies);
-            copies.forEach(copy -> copiedAt.put(copy.key(), copy.offsets()));
+            copies.forEach(copy -> copyOffsets.put(copy.key(), copy.offsets()));
         });
     }
 
@@ -215,8 +215,8 @@ public final class Follower {
     }
 
     /// Returns the replication offset up to which changes have arrived from Redis.
-    long received() {
-        return link.received();
+    long receivedOffset() {
+        return link.receivedOffset();
     }
 
     /// Returns the replication offset up to which each change was applied or had its keys marked as stale.
@@ -225,27 +225,27 @@ public final class Follower {
     }
 
     int staleKeys() {
-        return stale.size();
+        return staleKeySet.size();
     }
 
     /// Returns the number of changes read.
-    long changes() {
-        return changes;
+    long changeCount() {
+        return changeCount;
     }
 
     /// Returns the number of changes that must have come from clients, as opposed to expiry.
-    long writes() {
-        return writes;
+    long clientWriteCount() {
+        return clientWriteCount;
     }
 
     /// Reads the changes up to the current offset of Redis without applying them. Returns how many of them must
     /// have come from clients.
     long countLateWrites() throws CommandFailed, InterruptedException {
-        long late = 0;
-        for (long until = currentOffset(); link.position() < until; ) {
+        long lateWrites = 0;
+        for (long endOffset = currentOffset(); link.position() < endOffset; ) {
             Change change = stream.next();
-            late += change == null || change.mayBeExpiry() ? 0 : 1;
+            lateWrites += change == null || change.mayBeCausedByExpiry() ? 0 : 1;
         }
-        return late;
+        return lateWrites;
     }
 }

@@ -8,26 +8,26 @@ import java.util.concurrent.TimeUnit;
 /// thread-safe.
 final class Lag {
 
-    private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long SAMPLE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /// The replication offset that had arrived at a given time.
-    private record Sample(long nanos, long received) {}
+    private record Sample(long nanos, long receivedOffset) {}
 
     private final Deque<Sample> samples = new ArrayDeque<>();
 
     /// @param sinceNanos the earliest time at which a change may have arrived
-    /// @param received the replication offset that has arrived so far
-    Lag(long sinceNanos, long received) {
-        samples.add(new Sample(sinceNanos, received));
+    /// @param receivedOffset the replication offset that has arrived so far
+    Lag(long sinceNanos, long receivedOffset) {
+        samples.add(new Sample(sinceNanos, receivedOffset));
     }
 
     /// Records the replication offsets that are received and applied so far, and returns the lag in milliseconds.
-    long millis(long nowNanos, long received, long applied) {
-        if (samples.isEmpty() || nowNanos - samples.getLast().nanos() >= SAMPLE_NANOS) {
-            samples.add(new Sample(nowNanos, received));
+    long updateAndGetMillis(long nowNanos, long receivedOffset, long appliedOffset) {
+        if (samples.isEmpty() || nowNanos - samples.getLast().nanos() >= SAMPLE_INTERVAL_NANOS) {
+            samples.add(new Sample(nowNanos, receivedOffset));
         }
         // Drop the samples that are fully applied. The oldest remaining sample dates the oldest pending change.
-        while (!samples.isEmpty() && samples.getFirst().received() <= applied) {
+        while (!samples.isEmpty() && samples.getFirst().receivedOffset() <= appliedOffset) {
             samples.removeFirst();
         }
         return samples.isEmpty()

@@ -4,7 +4,7 @@ import io.murmur.backup.migrate.source.SourceServer;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.Map;
 /// neither problem, and it also works in Redis Cluster.
 public final class WriteStop {
 
-    private static final String SETTING = "min-replicas-to-write";
+    private static final String MIN_REPLICAS_SETTING = "min-replicas-to-write";
     private static final int UNATTAINABLE_REPLICAS = 1_000_000;
 
     private final Map<SourceServer, String> originalValues = new LinkedHashMap<>();
@@ -25,18 +25,18 @@ public final class WriteStop {
     /// setting.
     public WriteStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
         for (SourceServer server : servers) {
-            if (!SourceServer.isPrimary(server.require("ROLE"))) {
+            if (!SourceServer.isPrimary(server.callOrThrow("ROLE"))) {
                 throw cannotStopWrites(server + " is a replica; name its primary");
-            } else if (server.ask("CONFIG", "GET", SETTING) instanceof Reply.Failure refusal) {
+            } else if (server.call("CONFIG", "GET", MIN_REPLICAS_SETTING) instanceof Reply.Failure refusal) {
                 throw cannotStopWrites(server + " refuses CONFIG; allow it (+config), or stop the clients yourself: "
                         + refusal.text());
-            } else if (setting(server, "min-replicas-max-lag").equals("0")) {
+            } else if (readSetting(server, "min-replicas-max-lag").equals("0")) {
                 // With a lag of 0, Redis ignores `min-replicas-to-write`.
                 throw cannotStopWrites("min-replicas-max-lag of " + server + " is 0");
             }
-            String value = setting(server, SETTING);
+            String value = readSetting(server, MIN_REPLICAS_SETTING);
             // Setting the current value changes nothing, but proves that CONFIG SET is permitted.
-            server.require("CONFIG", "SET", SETTING, value);
+            server.callOrThrow("CONFIG", "SET", MIN_REPLICAS_SETTING, value);
             originalValues.put(server, value);
         }
     }
@@ -47,7 +47,7 @@ public final class WriteStop {
 
     /// Fails if an earlier import has stopped the writes of a server, because the cluster may have newer data than
     /// Redis by now.
-    public static void refuseEarlierStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
+    public static void requireNoEarlierStop(List<SourceServer> servers) throws CommandFailed, InterruptedException {
         for (SourceServer server : servers) {
             if (isStopped(server)) {
                 throw new CommandFailed(
@@ -55,18 +55,18 @@ public final class WriteStop {
                         "an earlier import has stopped the writes of " + server
                                 + ". Another one would overwrite what clients have written to Murmur since. If you"
                                 + " want that, first send each primary CONFIG SET "
-                                + SETTING + " 0");
+                                + MIN_REPLICAS_SETTING + " 0");
             }
         }
     }
 
-    private static String setting(SourceServer server, String name) throws CommandFailed, InterruptedException {
-        return Words.text(Words.field(server.require("CONFIG", "GET", name), name));
+    private static String readSetting(SourceServer server, String name) throws CommandFailed, InterruptedException {
+        return Resp.text(Resp.field(server.callOrThrow("CONFIG", "GET", name), name));
     }
 
-    void begin() throws CommandFailed, InterruptedException {
+    void stopWrites() throws CommandFailed, InterruptedException {
         for (SourceServer server : originalValues.keySet()) {
-            server.require("CONFIG", "SET", SETTING, UNATTAINABLE_REPLICAS);
+            server.callOrThrow("CONFIG", "SET", MIN_REPLICAS_SETTING, UNATTAINABLE_REPLICAS);
         }
     }
 
@@ -74,7 +74,7 @@ public final class WriteStop {
     /// loses the setting in a restart.
     public void requireInForce() throws CommandFailed, InterruptedException {
         for (SourceServer server : originalValues.keySet()) {
-            if (!SourceServer.isPrimary(server.require("ROLE")) || !isStopped(server)) {
+            if (!SourceServer.isPrimary(server.callOrThrow("ROLE")) || !isStopped(server)) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         server
@@ -85,7 +85,7 @@ public final class WriteStop {
     }
 
     private static boolean isStopped(SourceServer server) throws CommandFailed, InterruptedException {
-        return Words.number(Words.field(server.ask("CONFIG", "GET", SETTING), SETTING), 0) == UNATTAINABLE_REPLICAS;
+        return Resp.number(Resp.field(server.call("CONFIG", "GET", MIN_REPLICAS_SETTING), MIN_REPLICAS_SETTING), 0) == UNATTAINABLE_REPLICAS;
     }
 
     /// Restores the original setting on every server, and returns whether that succeeded everywhere.
@@ -93,7 +93,7 @@ public final class WriteStop {
         boolean isUndone = true;
         for (Map.Entry<SourceServer, String> server : originalValues.entrySet()) {
             try {
-                server.getKey().require("CONFIG", "SET", SETTING, server.getValue());
+                server.getKey().callOrThrow("CONFIG", "SET", MIN_REPLICAS_SETTING, server.getValue());
             } catch (CommandFailed _) {
                 isUndone = false;
             }
@@ -103,7 +103,7 @@ public final class WriteStop {
 
     /// Returns the command with which the user can make Redis accept writes again.
     String undoCommand() {
-        return "CONFIG SET " + SETTING + " "
+        return "CONFIG SET " + MIN_REPLICAS_SETTING + " "
                 + originalValues.values().iterator().next();
     }
 }

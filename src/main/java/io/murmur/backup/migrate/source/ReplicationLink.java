@@ -7,7 +7,7 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RespReader;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -31,8 +31,8 @@ public final class ReplicationLink implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int END_MARKER_BYTES = 40;
-    private static final long ACKNOWLEDGE_MILLIS = 500;
-    private static final int RECONNECT_ATTEMPTS = 60;
+    private static final long ACK_INTERVAL_MILLIS = 500;
+    private static final int RECONNECT_ATTEMPTS_MAX = 60;
     private static final long PAUSE_MILLIS = 500;
 
     private final SourceServer server;
@@ -40,12 +40,12 @@ public final class ReplicationLink implements AutoCloseable {
     private final FileChannel snapshotFile;
     /// The queue on disk that holds the changes until they are applied.
     private final Spool spool;
-    private final RespReader changes;
+    private final RespReader changeReader;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private String replicationId = "?";
     private long firstOffset;
     private volatile @Nullable RedisConnection connection;
-    private volatile @Nullable String failure;
+    private volatile @Nullable String failureReason;
     private volatile long snapshotBytes;
     private volatile boolean hasSnapshot;
     private volatile boolean isStreaming;
@@ -56,9 +56,9 @@ public final class ReplicationLink implements AutoCloseable {
     public ReplicationLink(SourceServer server, Path directory) throws IOException {
         this.server = server;
         this.directory = directory;
-        this.snapshotFile = Spool.temporaryFile(directory);
+        this.snapshotFile = Spool.openTemporaryFile(directory);
         this.spool = new Spool(directory);
-        this.changes = new RespReader(spool);
+        this.changeReader = new RespReader(spool);
     }
 
     /// Requests a snapshot, and starts the thread that receives it.
@@ -67,13 +67,13 @@ public final class ReplicationLink implements AutoCloseable {
     public @Nullable String start() throws InterruptedException {
         try {
             // `PSYNC ? -1` asks for a snapshot. The expected reply is `+FULLRESYNC <replication id> <offset>`.
-            String reply = synchronize(-1);
-            String[] words = reply.split(" ", -1);
-            if (words.length != 3 || !words[0].equals("+FULLRESYNC")) {
+            String reply = requestSync(-1);
+            String[] parts = reply.split(" ", -1);
+            if (parts.length != 3 || !parts[0].equals("+FULLRESYNC")) {
                 return reply.substring(1);
             }
-            replicationId = words[1];
-            firstOffset = Long.parseLong(words[2]);
+            replicationId = parts[1];
+            firstOffset = Long.parseLong(parts[2]);
         } catch (IOException closed) {
             // Some proxies close the connection when they receive an unknown command.
             return String.valueOf(closed.getMessage());
@@ -82,7 +82,7 @@ public final class ReplicationLink implements AutoCloseable {
         return null;
     }
 
-    private String synchronize(long offset) throws IOException, InterruptedException {
+    private String requestSync(long offset) throws IOException, InterruptedException {
         String reply = sendPsync(offset);
         for (int attempt = 1; !isClosed && server.waitIfRetryable(reply.substring(1), attempt); attempt++) {
             disconnect();
@@ -92,13 +92,13 @@ public final class ReplicationLink implements AutoCloseable {
     }
 
     private String sendPsync(long offset) throws IOException {
-        RedisConnection open = server.connect();
-        connection = open;
-        open.ask("REPLCONF", "capa", "eof", "capa", "psync2");
+        RedisConnection currentConnection = server.connect();
+        connection = currentConnection;
+        currentConnection.call("REPLCONF", "capa", "eof", "capa", "psync2");
         // Valkey 9 sends its new data types only to replicas that announce a matching version.
-        open.ask("REPLCONF", "version", "9.0.0");
-        open.send(List.of("PSYNC", replicationId, Long.toString(offset)));
-        return nextLine(open.input());
+        currentConnection.call("REPLCONF", "version", "9.0.0");
+        currentConnection.send(List.of("PSYNC", replicationId, Long.toString(offset)));
+        return nextLine(currentConnection.input());
     }
 
     /// Returns the next line that is not empty. The server sends empty lines while it prepares a snapshot.
@@ -115,7 +115,7 @@ public final class ReplicationLink implements AutoCloseable {
             receiveSnapshot(input());
             isStreaming = true;
             hasSnapshot = true;
-            Thread.startVirtualThread(this::acknowledge);
+            Thread.startVirtualThread(this::acknowledgePeriodically);
             Thread.startVirtualThread(this::watchForShutdown);
             while (!isClosed) {
                 receiveChanges();
@@ -133,17 +133,17 @@ public final class ReplicationLink implements AutoCloseable {
     }
 
     private void fail(String reason) {
-        failure = reason;
+        failureReason = reason;
         spool.fail(new IOException(reason));
         disconnect();
     }
 
     private RespReader input() throws IOException {
-        RedisConnection open = connection;
-        if (open == null) {
+        RedisConnection currentConnection = connection;
+        if (currentConnection == null) {
             throw new IOException("the connection is closed");
         }
-        return open.input();
+        return currentConnection.input();
     }
 
     /// Receives the snapshot into [#snapshotFile]. The server either announces the length first, or streams the
@@ -154,22 +154,22 @@ public final class ReplicationLink implements AutoCloseable {
             throw new IOException("the server sent this instead of a snapshot: " + header);
         } else if (!header.startsWith("$EOF:")) {
             for (long length = Long.parseLong(header.substring(1)); snapshotBytes < length; ) {
-                store(in.read(buffer, 0, (int) Math.min(BUFFER_BYTES, length - snapshotBytes)));
+                writeToSnapshot(in.read(buffer, 0, (int) Math.min(BUFFER_BYTES, length - snapshotBytes)));
             }
             return;
         }
         byte[] endMarker = header.substring("$EOF:".length()).getBytes(StandardCharsets.US_ASCII);
         // Keep the last bytes in the buffer until it is clear that they are not the marker. Nothing follows the
         // marker, because the server sends changes only after an acknowledgement.
-        for (int held = 0; !Arrays.equals(buffer, 0, held, endMarker, 0, endMarker.length); ) {
-            int filled = held + in.read(buffer, held, BUFFER_BYTES - held);
-            held = Math.min(filled, END_MARKER_BYTES);
-            store(filled - held);
-            System.arraycopy(buffer, filled - held, buffer, 0, held);
+        for (int heldBackBytes = 0; !Arrays.equals(buffer, 0, heldBackBytes, endMarker, 0, endMarker.length); ) {
+            int filled = heldBackBytes + in.read(buffer, heldBackBytes, BUFFER_BYTES - heldBackBytes);
+            heldBackBytes = Math.min(filled, END_MARKER_BYTES);
+            writeToSnapshot(filled - heldBackBytes);
+            System.arraycopy(buffer, filled - heldBackBytes, buffer, 0, heldBackBytes);
         }
     }
 
-    private void store(int count) {
+    private void writeToSnapshot(int count) {
         try {
             for (ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, count); bytes.hasRemaining(); ) {
                 snapshotFile.write(bytes);
@@ -184,14 +184,14 @@ public final class ReplicationLink implements AutoCloseable {
     private void receiveChanges() {
         try {
             for (RespReader in = input(); !isClosed; ) {
-                append(in.read(buffer, 0, BUFFER_BYTES));
+                appendToSpool(in.read(buffer, 0, BUFFER_BYTES));
             }
         } catch (IOException _) {
             disconnect();
         }
     }
 
-    private void append(int count) {
+    private void appendToSpool(int count) {
         try {
             spool.append(buffer, 0, count);
         } catch (IOException full) {
@@ -203,7 +203,7 @@ public final class ReplicationLink implements AutoCloseable {
         for (int attempt = 1; !isClosed; attempt++) {
             String reply;
             try {
-                reply = synchronize(received() + 1);
+                reply = requestSync(receivedOffset() + 1);
             } catch (IOException unreachable) {
                 reply = "-" + unreachable.getMessage();
             }
@@ -216,7 +216,7 @@ public final class ReplicationLink implements AutoCloseable {
                 // The reply is `+FULLRESYNC`: the server cannot continue at the requested offset.
                 throw new IOException("the connection was lost, and the changes since then are gone; Redis has"
                         + " restarted, or repl-backlog-size is too small");
-            } else if (attempt == RECONNECT_ATTEMPTS) {
+            } else if (attempt == RECONNECT_ATTEMPTS_MAX) {
                 throw new IOException("the connection was lost: " + reply.substring(1));
             }
             disconnect();
@@ -224,11 +224,11 @@ public final class ReplicationLink implements AutoCloseable {
         }
     }
 
-    private void acknowledge() {
+    private void acknowledgePeriodically() {
         try {
-            while (!isClosed && failure == null) {
+            while (!isClosed && failureReason == null) {
                 sendAcknowledgement();
-                Pause.millis(ACKNOWLEDGE_MILLIS);
+                Pause.millis(ACK_INTERVAL_MILLIS);
             }
         } catch (InterruptedException _) {
             // Without acknowledgements, the server drops the connection, and the receiving thread handles that.
@@ -237,11 +237,11 @@ public final class ReplicationLink implements AutoCloseable {
 
     private void watchForShutdown() {
         try (ShutdownProbe probe = new ShutdownProbe(server)) {
-            while (!isClosed && failure == null) {
+            while (!isClosed && failureReason == null) {
                 isServerStopping = probe.isShuttingDown();
-                RedisConnection open = connection;
-                if (isServerStopping && open != null) {
-                    open.close();
+                RedisConnection currentConnection = connection;
+                if (isServerStopping && currentConnection != null) {
+                    currentConnection.close();
                 }
                 Pause.millis(PAUSE_MILLIS);
             }
@@ -251,10 +251,10 @@ public final class ReplicationLink implements AutoCloseable {
     }
 
     private void sendAcknowledgement() {
-        RedisConnection open = connection;
+        RedisConnection currentConnection = connection;
         try {
-            if (open != null && isStreaming) {
-                open.send(List.of("REPLCONF", "ACK", "0"));
+            if (currentConnection != null && isStreaming) {
+                currentConnection.send(List.of("REPLCONF", "ACK", "0"));
             }
         } catch (IOException _) {
             // The receiving thread gets an error too, and reconnects.
@@ -262,17 +262,17 @@ public final class ReplicationLink implements AutoCloseable {
     }
 
     private void disconnect() {
-        RedisConnection open = connection;
+        RedisConnection currentConnection = connection;
         isStreaming = false;
         connection = null;
-        if (open != null) {
-            open.close();
+        if (currentConnection != null) {
+            currentConnection.close();
         }
     }
 
     /// Throws if the link has failed permanently.
     public void requireAlive() throws CommandFailed {
-        String reason = failure;
+        String reason = failureReason;
         if (reason != null) {
             throw replicationFailure(reason);
         }
@@ -280,18 +280,18 @@ public final class ReplicationLink implements AutoCloseable {
 
     /// Returns the replication offset after the last change that the server has made.
     public long currentOffset() throws CommandFailed, InterruptedException {
-        long received = received();
+        long receivedOffset = receivedOffset();
         long offset = server.offset();
-        requireContinuous(offset, received);
+        requireContinuous(offset, receivedOffset);
         return offset;
     }
 
     /// Throws if an offset that the server has reported shows that the server has restarted. Another connection can
     /// see such an offset before this link notices the restart.
     ///
-    /// @param received the result of [#received] from before the offset was requested
-    public void requireContinuous(long offset, long received) throws CommandFailed {
-        if (offset < received) {
+    /// @param receivedOffset the result of [#receivedOffset] from before the offset was requested
+    public void requireContinuous(long offset, long receivedOffset) throws CommandFailed {
+        if (offset < receivedOffset) {
             throw replicationFailure("Redis has restarted, and has lost changes");
         }
     }
@@ -324,24 +324,24 @@ public final class ReplicationLink implements AutoCloseable {
     }
 
     /// Returns the replication offset up to which changes have arrived.
-    public long received() {
-        return firstOffset + spool.written();
+    public long receivedOffset() {
+        return firstOffset + spool.bytesWritten();
     }
 
     /// Returns the replication offset after the command that [#next] returned last.
     public long position() {
-        return firstOffset + changes.position();
+        return firstOffset + changeReader.position();
     }
 
     /// Returns the next command of the stream. Blocks until the whole command has arrived.
     public Request next() throws CommandFailed {
         try {
-            List<Reply> words = Words.elements(changes.reply());
-            if (words.isEmpty() || !words.stream().allMatch(Reply.Bulk.class::isInstance)) {
+            List<Reply> parts = Resp.elements(changeReader.readReply());
+            if (parts.isEmpty() || !parts.stream().allMatch(Reply.Bulk.class::isInstance)) {
                 throw replicationFailure("it has sent something that is not a command");
             }
             return Request.ofBytes(
-                    words.stream().map(word -> ((Reply.Bulk) word).bytes()).toArray(byte[][]::new));
+                    parts.stream().map(word -> ((Reply.Bulk) word).bytes()).toArray(byte[][]::new));
         } catch (IOException lost) {
             throw replicationFailure(String.valueOf(lost.getMessage()));
         }

@@ -1,7 +1,7 @@
 package io.murmur.backup.migrate.source;
 
 import io.murmur.tool.redis.RedisConnection;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +20,10 @@ final class ShutdownProbe implements AutoCloseable {
     /// reply.
     boolean isShuttingDown() {
         try {
-            RedisConnection open = connection == null ? server.connect() : connection;
-            connection = open;
+            RedisConnection currentConnection = connection == null ? server.connect() : connection;
+            connection = currentConnection;
             // INFO has this field only during a shutdown.
-            return Words.text(open.ask("INFO", "server")).contains("shutdown_in_milliseconds:");
+            return Resp.text(currentConnection.call("INFO", "server")).contains("shutdown_in_milliseconds:");
         } catch (IOException _) {
             close();
             return false;

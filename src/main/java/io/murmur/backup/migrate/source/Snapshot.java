@@ -45,8 +45,8 @@ public final class Snapshot implements KeySource {
             String database = Objects.requireNonNullElse(reader.property("repl-stream-db"), "");
             streamDatabase = database.matches("[0-9]{1,9}") ? Integer.parseInt(database) : 0;
             hasChecksum = reader.hasChecksum();
-        } catch (MalformedBytes | UncheckedIOException unusable) {
-            throw new CommandFailed(ExitCode.FAILURE, name + " cannot be imported: " + unusable.getMessage());
+        } catch (MalformedBytes | UncheckedIOException failure) {
+            throw new CommandFailed(ExitCode.FAILURE, name + " cannot be imported: " + failure.getMessage());
         }
     }
 

@@ -8,7 +8,7 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class SourceKeys implements KeySource {
 
     private static final int SCAN_COUNT = 250;
     private static final int BATCH_BYTES = 4 << 20;
-    private static final int BATCH_KEYS_FIRST = 16;
+    private static final int BATCH_KEYS_INITIAL = 16;
     private static final int BATCH_KEYS_MAX = 1_000;
 
     /// The server's replication offsets just before and just after a key was read. The copy includes all changes up
@@ -41,12 +41,12 @@ public final class SourceKeys implements KeySource {
 
     private final SourceServer server;
     private final boolean hasExactExpiry;
-    private int batchKeys = BATCH_KEYS_FIRST;
+    private int batchKeyLimit = BATCH_KEYS_INITIAL;
 
     public SourceKeys(SourceServer server) throws CommandFailed, InterruptedException {
         this.server = server;
         // Redis 6 rejects PEXPIRETIME as an unknown command. The key name does not matter.
-        this.hasExactExpiry = !(server.ask("PEXPIRETIME", "murmur") instanceof Reply.Failure refusal
+        this.hasExactExpiry = !(server.call("PEXPIRETIME", "murmur") instanceof Reply.Failure refusal
                 && refusal.code().equals("ERR"));
     }
 
@@ -58,18 +58,18 @@ public final class SourceKeys implements KeySource {
     @Override
     public void forEach(Sink sink) throws CommandFailed, InterruptedException {
         // Function libraries cannot be imported, so they are reported as foreign data.
-        for (Reply library : Words.elements(server.ask("FUNCTION", "LIST"))) {
-            sink.accept(Foreign.library(Words.text(Words.field(library, "library_name"))));
+        for (Reply library : Resp.elements(server.call("FUNCTION", "LIST"))) {
+            sink.accept(Foreign.library(Resp.text(Resp.field(library, "library_name"))));
         }
-        for (int database : Databases.of(server)) {
+        for (int database : Databases.find(server)) {
             String cursor = "0";
             do {
-                List<Reply> replies = server.exchange(
-                        List.of(Words.request("SELECT", database), Words.request("SCAN", cursor, "COUNT", SCAN_COUNT)));
-                server.required("SELECT", replies.getFirst());
-                List<Reply> page = Words.elements(server.required("SCAN", replies.getLast()));
-                cursor = Words.text(page.getFirst());
-                readPage(database, Words.elements(page.getLast()), sink);
+                List<Reply> replies = server.sendPipeline(
+                        List.of(Resp.request("SELECT", database), Resp.request("SCAN", cursor, "COUNT", SCAN_COUNT)));
+                server.throwIfError("SELECT", replies.getFirst());
+                List<Reply> page = Resp.elements(server.throwIfError("SCAN", replies.getLast()));
+                cursor = Resp.text(page.getFirst());
+                readPage(database, Resp.elements(page.getLast()), sink);
             } while (!cursor.equals("0"));
         }
     }
@@ -78,9 +78,9 @@ public final class SourceKeys implements KeySource {
         List<Key> keys = new ArrayList<>();
         for (Reply reply : names) {
             byte[] name = ((Reply.Bulk) reply).bytes();
-            Foreign foreign = foreignName(database, name);
+            Foreign foreign = checkName(database, name);
             if (foreign == null) {
-                keys.add(Key.in(database, name));
+                keys.add(Key.inDatabase(database, name));
             } else {
                 sink.accept(foreign);
             }
@@ -95,7 +95,7 @@ public final class SourceKeys implements KeySource {
     }
 
     /// Returns the reason why Murmur cannot store a key with this name and database, or null if it can.
-    public static @Nullable Foreign foreignName(int database, byte[] name) {
+    public static @Nullable Foreign checkName(int database, byte[] name) {
         if (database < Key.DATABASES && (database > 0 || !Key.isReserved(name))) {
             return null;
         }
@@ -110,42 +110,42 @@ public final class SourceKeys implements KeySource {
     /// The batches are sized with `MEMORY USAGE`, which also limits the replies that Redis must buffer. That
     /// command only gives an estimate, and the server may reject it. If a batch turns out to be too large, its
     /// remaining replies are dropped, and those keys are read again in smaller batches.
-    public void read(List<Key> keys, boolean withOffsets, BatchConsumer batches)
+    public void read(List<Key> keys, boolean withOffsets, BatchConsumer batchConsumer)
             throws CommandFailed, InterruptedException {
-        List<Long> sizes = sendForEach(keys, key -> List.of(Words.request("MEMORY", "USAGE", key.name()))).stream()
-                .map(replies -> Words.number(replies.getFirst(), 0))
+        List<Long> sizes = sendForEach(keys, key -> List.of(Resp.request("MEMORY", "USAGE", key.name()))).stream()
+                .map(replies -> Resp.number(replies.getFirst(), 0))
                 .toList();
         for (int from = 0; from < keys.size(); ) {
             int count = 0;
-            for (long bytes = 0; bytes < BATCH_BYTES && count < batchKeys && from + count < keys.size(); count++) {
+            for (long bytes = 0; bytes < BATCH_BYTES && count < batchKeyLimit && from + count < keys.size(); count++) {
                 bytes += sizes.get(from + count);
             }
-            List<Copy> copies = readFirst(keys.subList(from, from + count), withOffsets);
+            List<Copy> copies = readBatch(keys.subList(from, from + count), withOffsets);
             // If the batch was too large, shrink the limit to what did fit. Otherwise double the limit.
-            batchKeys = copies.size() < count ? copies.size() : Math.min(BATCH_KEYS_MAX, 2 * batchKeys);
+            batchKeyLimit = copies.size() < count ? copies.size() : Math.min(BATCH_KEYS_MAX, 2 * batchKeyLimit);
             from += copies.size();
-            batches.accept(copies);
+            batchConsumer.accept(copies);
         }
     }
 
     /// Reads as many of the keys as fit into a batch, and at least the first key. It uses no transaction, because
     /// Redis rejects transactions when it is above `maxmemory`.
-    private List<Copy> readFirst(List<Key> keys, boolean withOffsets) throws CommandFailed, InterruptedException {
+    private List<Copy> readBatch(List<Key> keys, boolean withOffsets) throws CommandFailed, InterruptedException {
         List<Copy> copies = new ArrayList<>();
         for (List<Reply> replies : sendForEach(keys, key -> commandsFor(key, withOffsets))) {
             Key key = keys.get(copies.size());
-            int at = withOffsets ? 1 : 0;
+            int dumpIndex = withOffsets ? 1 : 0;
             Offsets offsets = withOffsets
                     ? new Offsets(offsetIn(replies.getFirst()), offsetIn(replies.getLast()))
                     : new Offsets(0, 0);
-            copies.add(new Copy(key, valueOf(key, replies.get(at), replies.get(at + 1)), offsets));
+            copies.add(new Copy(key, toDumpedKey(key, replies.get(dumpIndex), replies.get(dumpIndex + 1)), offsets));
         }
         return copies;
     }
 
     private List<Request> commandsFor(Key key, boolean withOffsets) {
-        Request dump = Words.request("DUMP", key.name());
-        Request expiry = Words.request(expiryCommand(), key.name());
+        Request dump = Resp.request("DUMP", key.name());
+        Request expiry = Resp.request(expiryCommand(), key.name());
         // ROLE reports the replication offset. Sending it before and after tells which changes the copy includes.
         return withOffsets ? List.of(Request.of("ROLE"), dump, expiry, Request.of("ROLE")) : List.of(dump, expiry);
     }
@@ -155,7 +155,7 @@ public final class SourceKeys implements KeySource {
     }
 
     private long offsetIn(Reply role) throws CommandFailed {
-        return SourceServer.offsetIn(server.required("ROLE", role));
+        return SourceServer.offsetIn(server.throwIfError("ROLE", role));
     }
 
     /// Sends the commands for all keys in one pipeline. Returns the replies grouped by key, for as many keys as fit
@@ -163,32 +163,32 @@ public final class SourceKeys implements KeySource {
     private List<List<Reply>> sendForEach(List<Key> keys, Function<Key, List<Request>> commands)
             throws CommandFailed, InterruptedException {
         List<Request> requests = new ArrayList<>();
-        List<Integer> ends = new ArrayList<>();
+        List<Integer> requestEndByKey = new ArrayList<>();
         int database = -1;
         for (Key key : keys) {
             if (key.database() != database) {
                 database = key.database();
-                requests.add(Words.request("SELECT", database));
+                requests.add(Resp.request("SELECT", database));
             }
             requests.addAll(commands.apply(key));
-            ends.add(requests.size());
+            requestEndByKey.add(requests.size());
         }
-        List<Reply> replies = server.exchange(requests, 2L * BATCH_BYTES);
-        List<List<Reply>> byKey = new ArrayList<>();
+        List<Reply> replies = server.sendPipeline(requests, 2L * BATCH_BYTES);
+        List<List<Reply>> repliesByKey = new ArrayList<>();
         int from = 0;
-        for (int i = 0; i < keys.size() && ends.get(i) <= replies.size(); i++) {
+        for (int i = 0; i < keys.size() && requestEndByKey.get(i) <= replies.size(); i++) {
             if (requests.get(from).is(0, "SELECT")) {
-                server.required("SELECT", replies.get(from++));
+                server.throwIfError("SELECT", replies.get(from++));
             }
-            byKey.add(replies.subList(from, ends.get(i)));
-            from = ends.get(i);
+            repliesByKey.add(replies.subList(from, requestEndByKey.get(i)));
+            from = requestEndByKey.get(i);
         }
-        return byKey;
+        return repliesByKey;
     }
 
-    private @Nullable DumpedKey valueOf(Key key, Reply dump, Reply time) throws CommandFailed {
-        server.required("DUMP", dump);
-        long expiry = Words.number(server.required(expiryCommand(), time), -1);
+    private @Nullable DumpedKey toDumpedKey(Key key, Reply dump, Reply expiryReply) throws CommandFailed {
+        server.throwIfError("DUMP", dump);
+        long expiry = Resp.number(server.throwIfError(expiryCommand(), expiryReply), -1);
         // The expiry reply is -2 for a missing key, and -1 for a key that never expires.
         if (!(dump instanceof Reply.Bulk payload) || expiry < -1) {
             return null;

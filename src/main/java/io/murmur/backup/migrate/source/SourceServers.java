@@ -5,7 +5,7 @@ import io.murmur.resp.Reply;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Words;
+import io.murmur.tool.redis.Resp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -31,18 +31,18 @@ public final class SourceServers implements AutoCloseable {
     /// @param printLine prints one line for the user
     public static SourceServers find(SourceUrl url, Consumer<String> printLine)
             throws CommandFailed, InterruptedException {
-        SourceServers found = new SourceServers(url, printLine);
+        SourceServers sourceServers = new SourceServers(url, printLine);
         try {
-            found.discover();
-            return found;
+            sourceServers.discover();
+            return sourceServers;
         } catch (CommandFailed failed) {
-            found.close();
+            sourceServers.close();
             throw failed;
         }
     }
 
     private void discover() throws CommandFailed, InterruptedException {
-        String serverInfo = Words.text(seed.require("INFO", "server"));
+        String serverInfo = Resp.text(seed.callOrThrow("INFO", "server"));
         // The field is `redis_mode` in Redis, and `server_mode` in Valkey.
         if (serverInfo.contains("_mode:sentinel")) {
             throw new CommandFailed(
@@ -53,7 +53,7 @@ public final class SourceServers implements AutoCloseable {
                     url.address() + " is a node of Murmur; bin/murmur backup and restore copy keys between clusters");
         } else if (isCluster(serverInfo)) {
             slotOwners = fetchSlotOwners();
-            slotOwners.forEach(owner -> servers.computeIfAbsent(owner, seed::at));
+            slotOwners.forEach(owner -> servers.computeIfAbsent(owner, seed::withAddress));
         } else {
             servers.put(url.address(), seed);
         }
@@ -65,7 +65,7 @@ public final class SourceServers implements AutoCloseable {
     private boolean isCluster(String serverInfo) throws CommandFailed, InterruptedException {
         return serverInfo.contains("_mode:")
                 ? serverInfo.contains("_mode:cluster")
-                : !Words.elements(seed.ask("CLUSTER", "SLOTS")).isEmpty();
+                : !Resp.elements(seed.call("CLUSTER", "SLOTS")).isEmpty();
     }
 
     /// Checks that no server is a replica that has lost its primary.
@@ -83,27 +83,27 @@ public final class SourceServers implements AutoCloseable {
 
     /// Returns the address of the primary of each slot.
     private List<Address> fetchSlotOwners() throws CommandFailed, InterruptedException {
-        Address[] bySlot = new Address[SlotHash.SLOTS];
-        for (Reply range : Words.elements(seed.require("CLUSTER", "SLOTS"))) {
+        Address[] ownerBySlot = new Address[SlotHash.SLOTS];
+        for (Reply range : Resp.elements(seed.callOrThrow("CLUSTER", "SLOTS"))) {
             // The fields are the first slot, the last slot (inclusive), and the primary as host and port.
-            List<Reply> fields = Words.elements(range);
-            List<Reply> primary = Words.elements(fields.get(2));
-            String host = Words.text(primary.getFirst());
+            List<Reply> fields = Resp.elements(range);
+            List<Reply> primary = Resp.elements(fields.get(2));
+            String host = Resp.text(primary.getFirst());
             Address owner =
-                    new Address(host.isEmpty() ? url.address().host() : host, (int) Words.number(primary.get(1), 0));
-            Arrays.fill(bySlot, (int) Words.number(fields.get(0), 0), (int) Words.number(fields.get(1), 0) + 1, owner);
+                    new Address(host.isEmpty() ? url.address().host() : host, (int) Resp.number(primary.get(1), 0));
+            Arrays.fill(ownerBySlot, (int) Resp.number(fields.get(0), 0), (int) Resp.number(fields.get(1), 0) + 1, owner);
         }
-        if (Arrays.asList(bySlot).contains(null)) {
+        if (Arrays.asList(ownerBySlot).contains(null)) {
             throw new CommandFailed(
                     ExitCode.FAILURE, seed + " belongs to a cluster in which some slots have no primary");
         }
-        return List.of(bySlot);
+        return List.of(ownerBySlot);
     }
 
     /// Checks that each slot still has the primary that it had at the start.
     public void requireSameSlots() throws CommandFailed, InterruptedException {
         if (!slotOwners.isEmpty() && !slotOwners.equals(fetchSlotOwners())) {
-            throw seed.slotsMoved();
+            throw seed.slotsMovedError();
         }
     }
 

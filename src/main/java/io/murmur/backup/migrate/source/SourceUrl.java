@@ -37,8 +37,8 @@ public record SourceUrl(Address address, RedisLogin login) {
     /// Parses a URL. Error messages do not quote the URL, because it can contain a password.
     ///
     /// @param password the password to use if the URL has none
-    /// @param authorities the CA certificates for the server; null for those that the JVM trusts
-    public static SourceUrl parse(String text, @Nullable String password, @Nullable Path authorities)
+    /// @param caFile the CA certificates for the server; null for those that the JVM trusts
+    public static SourceUrl parse(String text, @Nullable String password, @Nullable Path caFile)
             throws CommandFailed {
         Matcher url = URL.matcher(text);
         // A URL that does not match gets port 0, so that the check below rejects it too.
@@ -48,19 +48,19 @@ public record SourceUrl(Address address, RedisLogin login) {
                     "it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
                             + " because all databases are imported");
         }
-        String user = url.group("user") == null || url.group("user").isEmpty() ? null : decoded(url.group("user"));
-        String secret = url.group("password") == null ? password : decoded(url.group("password"));
-        if (user != null && secret == null) {
+        String user = url.group("user") == null || url.group("user").isEmpty() ? null : percentDecode(url.group("user"));
+        String effectivePassword = url.group("password") == null ? password : percentDecode(url.group("password"));
+        if (user != null && effectivePassword == null) {
             throw invalidUrl(
                     "it names a user but no password; write USER:PASSWORD@, :PASSWORD@, or set " + PASSWORD_VARIABLE);
-        } else if (url.group("tls") == null && authorities != null) {
+        } else if (url.group("tls") == null && caFile != null) {
             throw invalidUrl("--source-authorities needs rediss://");
         }
-        SSLContext tls = url.group("tls") == null ? null : contextOf(authorities);
-        return new SourceUrl(new Address(url.group("host"), port), new RedisLogin(tls, user, secret));
+        SSLContext tls = url.group("tls") == null ? null : tlsContextOf(caFile);
+        return new SourceUrl(new Address(url.group("host"), port), new RedisLogin(tls, user, effectivePassword));
     }
 
-    private static String decoded(String text) throws CommandFailed {
+    private static String percentDecode(String text) throws CommandFailed {
         try {
             // URLDecoder would turn `+` into a space, but in a password it stands for itself.
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -69,11 +69,11 @@ public record SourceUrl(Address address, RedisLogin login) {
         }
     }
 
-    private static SSLContext contextOf(@Nullable Path authorities) throws CommandFailed {
+    private static SSLContext tlsContextOf(@Nullable Path caFile) throws CommandFailed {
         try {
-            return authorities == null
+            return caFile == null
                     ? SSLContext.getDefault()
-                    : Certificates.read(new TlsFiles(null, null, authorities)).context();
+                    : Certificates.read(new TlsFiles(null, null, caFile)).context();
         } catch (IOException | NoSuchAlgorithmException failed) {
             throw invalidUrl(String.valueOf(failed.getMessage()));
         }

@@ -20,8 +20,8 @@ final class Spool extends InputStream {
 
     private final Path directory;
     private final Deque<FileChannel> segments = new ArrayDeque<>();
-    private long written;
-    private long consumed;
+    private long bytesWritten;
+    private long bytesConsumed;
     private @Nullable IOException failure;
 
     Spool(Path directory) {
@@ -30,7 +30,7 @@ final class Spool extends InputStream {
 
     /// Opens a temporary file that only the current user can read. The file is deleted when it is closed or the
     /// process exits.
-    static FileChannel temporaryFile(Path directory) throws IOException {
+    static FileChannel openTemporaryFile(Path directory) throws IOException {
         return FileChannel.open(
                 Files.createTempFile(directory, "murmur-import", ""),
                 StandardOpenOption.READ,
@@ -39,23 +39,23 @@ final class Spool extends InputStream {
     }
 
     synchronized void append(byte[] bytes, int offset, int length) throws IOException {
-        for (int done = 0; done < length && failure == null; ) {
-            int segmentOffset = (int) (written % SEGMENT_BYTES);
+        for (int copied = 0; copied < length && failure == null; ) {
+            int segmentOffset = (int) (bytesWritten % SEGMENT_BYTES);
             // Either there is no segment yet, or the last segment is full.
             if (segmentOffset == 0) {
-                segments.add(temporaryFile(directory));
+                segments.add(openTemporaryFile(directory));
             }
-            int writable = Math.min(length - done, SEGMENT_BYTES - segmentOffset);
-            int count = segments.getLast().write(ByteBuffer.wrap(bytes, offset + done, writable), segmentOffset);
-            done += count;
-            written += count;
+            int writable = Math.min(length - copied, SEGMENT_BYTES - segmentOffset);
+            int count = segments.getLast().write(ByteBuffer.wrap(bytes, offset + copied, writable), segmentOffset);
+            copied += count;
+            bytesWritten += count;
         }
         notifyAll();
     }
 
     /// Returns the total number of bytes appended.
-    synchronized long written() {
-        return written;
+    synchronized long bytesWritten() {
+        return bytesWritten;
     }
 
     /// Ends the queue. After the reader has consumed the remaining bytes, it gets `cause` instead of waiting for
@@ -67,14 +67,14 @@ final class Spool extends InputStream {
 
     @Override
     public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        byte[] singleByte = new byte[1];
+        return read(singleByte, 0, 1) < 0 ? -1 : singleByte[0] & 0xFF;
     }
 
     /// Reads from the queue. Blocks until at least one byte is available.
     @Override
-    public synchronized int read(byte[] into, int offset, int length) throws IOException {
-        while (consumed == written) {
+    public synchronized int read(byte[] target, int offset, int length) throws IOException {
+        while (bytesConsumed == bytesWritten) {
             if (failure != null) {
                 throw failure;
             }
@@ -85,10 +85,10 @@ final class Spool extends InputStream {
                 throw new InterruptedIOException("the import was interrupted");
             }
         }
-        int segmentOffset = (int) (consumed % SEGMENT_BYTES);
-        int readable = (int) Math.min(Math.min(length, SEGMENT_BYTES - segmentOffset), written - consumed);
-        int count = segments.getFirst().read(ByteBuffer.wrap(into, offset, readable), segmentOffset);
-        consumed += count;
+        int segmentOffset = (int) (bytesConsumed % SEGMENT_BYTES);
+        int readable = (int) Math.min(Math.min(length, SEGMENT_BYTES - segmentOffset), bytesWritten - bytesConsumed);
+        int count = segments.getFirst().read(ByteBuffer.wrap(target, offset, readable), segmentOffset);
+        bytesConsumed += count;
         if (segmentOffset + count == SEGMENT_BYTES) {
             segments.removeFirst().close();
         }
@@ -99,7 +99,7 @@ final class Spool extends InputStream {
     public synchronized void close() throws IOException {
         fail(new IOException("the import has ended"));
         // Discard the unread bytes, so that the reader gets the failure instead of reading a closed file.
-        consumed = written;
+        bytesConsumed = bytesWritten;
         while (!segments.isEmpty()) {
             segments.removeFirst().close();
         }

@@ -21,8 +21,8 @@ public record BootstrapRecord(String name, NodeId node, BootstrapPhase phase) {
         return new BootstrapRecord(name, node, new BootstrapPhase.Blank());
     }
 
-    public BootstrapRecord with(BootstrapPhase next) {
-        return new BootstrapRecord(name, node, next);
+    public BootstrapRecord withPhase(BootstrapPhase newPhase) {
+        return new BootstrapRecord(name, node, newPhase);
     }
 
     public byte[] encode() {

@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 final class ClusterFormat {
 
-    private static final int LIST_MAX = 1 << 16;
+    private static final int LIST_SIZE_MAX = 1 << 16;
     /// The states of a member. A state is stored as its index in this list, so the order must not change.
     private static final List<State> STATES = List.of(State.WAITING, State.ACTIVE, State.LEAVING);
 
@@ -28,12 +28,12 @@ final class ClusterFormat {
     static void write(FormedCluster formed, BytesWriter out) {
         formed.cluster().writeTo(out);
         formed.terms().writeTo(out);
-        writeAll(formed.members(), ClusterFormat::writeName, out);
+        writeAll(formed.members(), ClusterFormat::writeIdentity, out);
         out.bytes(formed.partitionMap().encode()).varint(formed.epoch());
         if (formed.epoch() == 1) {
             return;
         }
-        formed.members().forEach(member -> writeRest(member, out));
+        formed.members().forEach(member -> writeAttributes(member, out));
         write(formed.rules(), out);
         writeNodes(formed.stewards().nodes(), out);
         out.i64(formed.stewards().mark()).varint(formed.stewards().recovery());
@@ -44,17 +44,17 @@ final class ClusterFormat {
     static FormedCluster read(BytesReader in) {
         ClusterId cluster = ClusterId.readFrom(in);
         ClusterTerms terms = ClusterTerms.readFrom(in);
-        List<Member> names = readAll(in, ClusterFormat::readName);
+        List<Member> identities = readAll(in, ClusterFormat::readIdentity);
         PartitionMap map = PartitionMap.decode(in.bytes());
         if (in.varint() != map.epoch()) {
             throw new MalformedBytes("a cluster and its partition map are of different epochs");
         }
         try {
             if (map.epoch() == 1) {
-                return new FormedCluster(cluster, terms, names, map);
+                return new FormedCluster(cluster, terms, identities, map);
             }
             List<Member> members = new ArrayList<>();
-            names.forEach(member -> members.add(readRest(member, in)));
+            identities.forEach(member -> members.add(readAttributes(member, in)));
             // Java evaluates arguments from left to right, which is the order of the stored fields.
             return new FormedCluster(
                     cluster,
@@ -63,39 +63,39 @@ final class ClusterFormat {
                     map,
                     readRules(in),
                     new FormedCluster.Stewards(readNodes(in), in.i64(), in.varint()),
-                    readAll(in, _ -> new FormedCluster.Lost(readRest(readName(in), in), Texts.read(in))),
+                    readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in))),
                     readPlanning(in));
-        } catch (InvariantViolation impossible) {
-            throw new MalformedBytes(String.valueOf(impossible.getMessage()));
+        } catch (InvariantViolation violation) {
+            throw new MalformedBytes(String.valueOf(violation.getMessage()));
         }
     }
 
-    private static void writeName(Member member, BytesWriter out) {
+    private static void writeIdentity(Member member, BytesWriter out) {
         Texts.write(out, member.name());
         out.i64(member.node().bits());
     }
 
-    private static Member readName(BytesReader in) {
+    private static Member readIdentity(BytesReader in) {
         return new Member(Texts.read(in), new NodeId(in.i64()));
     }
 
     /// Writes the fields of a member that the first epoch does not have.
-    private static void writeRest(Member member, BytesWriter out) {
+    private static void writeAttributes(Member member, BytesWriter out) {
         Texts.write(out, member.address());
         Texts.write(out.u8(member.isAddressFixed() ? 1 : 0), member.zone());
         out.varint(member.weight()).u8(STATES.indexOf(member.state()));
     }
 
-    private static Member readRest(Member named, BytesReader in) {
+    private static Member readAttributes(Member identity, BytesReader in) {
         // `count(max)` reads a number from 0 to `max`, so `count(1)` reads a flag.
-        return named.at(Texts.read(in), in.count(1) == 1)
-                .placed(Texts.read(in), in.count(Integer.MAX_VALUE))
-                .in(STATES.get(in.count(STATES.size() - 1)));
+        return identity.at(Texts.read(in), in.count(1) == 1)
+                .withPlacement(Texts.read(in), in.count(Integer.MAX_VALUE))
+                .withState(STATES.get(in.count(STATES.size() - 1)));
     }
 
     private static void write(FormedCluster.Lost lost, BytesWriter out) {
-        writeName(lost.was(), out);
-        writeRest(lost.was(), out);
+        writeIdentity(lost.member(), out);
+        writeAttributes(lost.member(), out);
         Texts.write(out, lost.replacement());
     }
 
@@ -137,7 +137,7 @@ final class ClusterFormat {
     }
 
     private static void write(Planning.Change change, BytesWriter out) {
-        Texts.write(out, change.kind().word());
+        Texts.write(out, change.kind().lowercaseName());
         Texts.write(out, change.name());
         Texts.write(out, change.value());
         FormedCluster.Rules rules = change.rules();
@@ -148,7 +148,7 @@ final class ClusterFormat {
     }
 
     private static Planning.Change readChange(BytesReader in) {
-        Planning.Kind kind = Planning.Kind.of(Texts.read(in));
+        Planning.Kind kind = Planning.Kind.fromLowercaseName(Texts.read(in));
         if (kind == null) {
             throw new MalformedBytes("a plan has a change that is not known to this version");
         }
@@ -163,16 +163,16 @@ final class ClusterFormat {
         return readAll(in, _ -> new NodeId(in.i64()));
     }
 
-    private static <T> void writeAll(List<T> all, BiConsumer<T, BytesWriter> writer, BytesWriter out) {
-        out.varint(all.size());
-        all.forEach(one -> writer.accept(one, out));
+    private static <T> void writeAll(List<T> elements, BiConsumer<T, BytesWriter> writer, BytesWriter out) {
+        out.varint(elements.size());
+        elements.forEach(element -> writer.accept(element, out));
     }
 
     private static <T> List<T> readAll(BytesReader in, Function<BytesReader, T> reader) {
-        List<T> all = new ArrayList<>();
-        for (int left = in.count(LIST_MAX); left > 0; left--) {
-            all.add(reader.apply(in));
+        List<T> elements = new ArrayList<>();
+        for (int remaining = in.count(LIST_SIZE_MAX); remaining > 0; remaining--) {
+            elements.add(reader.apply(in));
         }
-        return all;
+        return elements;
     }
 }

@@ -25,9 +25,9 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
     public static final int NODES_MAX = 1024;
 
     /// Maximum length of the settings, in characters.
-    public static final int SETTINGS_MAX = 16_384;
+    public static final int SETTINGS_LENGTH_MAX = 16_384;
 
-    private static final int NAME_MAX = 255;
+    private static final int NAME_LENGTH_MAX = 255;
     private static final int REPLICAS_MAX = 64;
     private static final int PARTITIONS_MAX = 16_384;
 
@@ -46,11 +46,11 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
 
     private static @Nullable String validationError(
             List<String> nodes, List<String> leftOut, int replicas, int partitions, String settings) {
-        String list = listError("murmur.cluster.nodes", nodes);
-        list = list == null ? listError("murmur.cluster.dangerously-form-without", leftOut) : list;
+        String listProblem = listError("murmur.cluster.nodes", nodes);
+        listProblem = listProblem == null ? listError("murmur.cluster.dangerously-form-without", leftOut) : listProblem;
         int members = nodes.size() - leftOut.size();
-        if (list != null) {
-            return list;
+        if (listProblem != null) {
+            return listProblem;
         } else if (!nodes.containsAll(leftOut)) {
             return "murmur.cluster.dangerously-form-without is " + leftOut
                     + "; it may name only nodes of murmur.cluster.nodes, which is " + nodes;
@@ -63,8 +63,8 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
         } else if (partitions < 1 || partitions > PARTITIONS_MAX || Integer.bitCount(partitions) != 1) {
             return "murmur.cluster.partitions is " + partitions + "; it must be a power of two from 1 to "
                     + PARTITIONS_MAX;
-        } else if (settings.length() > SETTINGS_MAX) {
-            return "murmur.namespaces takes " + settings.length() + " characters; at most " + SETTINGS_MAX
+        } else if (settings.length() > SETTINGS_LENGTH_MAX) {
+            return "murmur.namespaces takes " + settings.length() + " characters; at most " + SETTINGS_LENGTH_MAX
                     + " are allowed";
         }
         return null;
@@ -74,12 +74,12 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
         if (names.size() > NODES_MAX) {
             return key + " has " + names.size() + " names; at most " + NODES_MAX + " are allowed";
         }
-        for (int at = 0; at < names.size(); at++) {
-            String name = names.get(at);
-            if (name.isBlank() || name.length() > NAME_MAX) {
-                return key + " has the name \"" + name + "\"; names have 1 to " + NAME_MAX + " characters";
+        for (int index = 0; index < names.size(); index++) {
+            String name = names.get(index);
+            if (name.isBlank() || name.length() > NAME_LENGTH_MAX) {
+                return key + " has the name \"" + name + "\"; names have 1 to " + NAME_LENGTH_MAX + " characters";
             // The names are sorted, so duplicates are neighbours.
-            } else if (at > 0 && name.equals(names.get(at - 1))) {
+            } else if (index > 0 && name.equals(names.get(index - 1))) {
                 return key + " is " + names + "; it names " + name + " twice, but each name must be unique";
             }
         }
@@ -103,14 +103,14 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
 
     /// Returns a substitute id for the node `name`: its position in [#nodes]. Messages are addressed this way while
     /// the real ids are unknown.
-    public NodeId placeOf(String name) {
+    public NodeId placeholderIdOf(String name) {
         int place = nodes.indexOf(name);
         Invariant.check(place >= 0, () -> name + " is not declared");
         return new NodeId(place);
     }
 
-    /// Returns the node name for a substitute id from [#placeOf].
-    public String nameAt(NodeId place) {
+    /// Returns the node name for a substitute id from [#placeholderIdOf].
+    public String nameOfPlaceholder(NodeId place) {
         return nodes.get((int) place.bits());
     }
 
@@ -118,10 +118,10 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
     ///
     /// @param where the location of the other terms as the end of a sentence, such as "on node b"
     public @Nullable String differenceTo(ClusterTerms other, String where) {
-        List<TermsDifference> found = TermsDifference.all(this, other);
-        return found.isEmpty()
+        List<TermsDifference> differences = TermsDifference.between(this, other);
+        return differences.isEmpty()
                 ? null
-                : found.stream()
+                : differences.stream()
                                 .map(difference -> difference.key() + " is " + difference.here() + " here, but "
                                         + difference.there() + " " + where)
                                 .collect(Collectors.joining(", "))

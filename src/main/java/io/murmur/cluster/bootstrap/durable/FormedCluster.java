@@ -52,7 +52,7 @@ public record FormedCluster(
             this(name, node, "", false, "", DEFAULT_WEIGHT, State.ACTIVE);
         }
 
-        public Member in(State next) {
+        public Member withState(State next) {
             return new Member(name, node, address, isAddressFixed, zone, weight, next);
         }
 
@@ -60,8 +60,8 @@ public record FormedCluster(
             return new Member(name, node, next, isFixed, zone, weight, state);
         }
 
-        public Member placed(String nextZone, int nextWeight) {
-            return new Member(name, node, address, isAddressFixed, nextZone, nextWeight, state);
+        public Member withPlacement(String newZone, int newWeight) {
+            return new Member(name, node, address, isAddressFixed, newZone, newWeight, state);
         }
     }
 
@@ -76,10 +76,10 @@ public record FormedCluster(
 
     /// A node that an operator has declared permanently gone.
     ///
-    /// @param was the node's last entry as a member
+    /// @param member the node's last entry as a member
     /// @param replacement the name of the node that takes over its replicas; empty if all nodes share them, or if
     ///     they have been reassigned
-    public record Lost(Member was, String replacement) {}
+    public record Lost(Member member, String replacement) {}
 
     /// The replication settings, which must be the same on all nodes.
     ///
@@ -88,7 +88,7 @@ public record FormedCluster(
     public record Rules(int replicas, String settings) {
 
         /// Returns whether a namespace of this name exists.
-        public boolean has(String namespace) {
+        public boolean hasNamespace(String namespace) {
             return SettingsText.namesIn(settings).contains(namespace);
         }
 
@@ -109,7 +109,7 @@ public record FormedCluster(
         }
 
         /// Returns the number of stewards for a cluster of `nodes` nodes: 5 from five nodes on, otherwise at most 3.
-        public static int countAmong(int nodes) {
+        public static int countFor(int nodes) {
             return nodes >= 5 ? 5 : Math.min(nodes, 3);
         }
     }
@@ -134,7 +134,7 @@ public record FormedCluster(
                 new Stewards(
                         members.stream()
                                 .map(Member::node)
-                                .limit(Stewards.countAmong(members.size()))
+                                .limit(Stewards.countFor(members.size()))
                                 .toList(),
                         0,
                         0),
@@ -150,7 +150,7 @@ public record FormedCluster(
             }
             ids.add(members.get(at).node());
         }
-        lost.forEach(one -> ids.add(one.was().node()));
+        lost.forEach(lostNode -> ids.add(lostNode.member().node()));
         if (ids.size() != members.size() + lost.size()) {
             return "the members of a cluster have different ids";
         }
@@ -158,17 +158,17 @@ public record FormedCluster(
     }
 
     /// Returns a new cluster of `members`, with its initial partition map.
-    public static FormedCluster first(ClusterId cluster, ClusterTerms terms, List<Member> members) {
+    public static FormedCluster firstEpoch(ClusterId cluster, ClusterTerms terms, List<Member> members) {
         List<Member> sorted =
                 members.stream().sorted(Comparator.comparing(Member::name)).toList();
         List<NodeId> ids = sorted.stream().map(Member::node).toList();
-        PartitionMap partitionMap = Planner.first(ids, new Partitions(terms.partitions()), terms.replicas());
+        PartitionMap partitionMap = Planner.firstMap(ids, new Partitions(terms.partitions()), terms.replicas());
         return new FormedCluster(cluster, terms, sorted, partitionMap);
     }
 
     /// Returns the same epoch with other stewards.
-    public FormedCluster with(Stewards others) {
-        return new FormedCluster(cluster, terms, members, partitionMap, rules, others, lost, planning);
+    public FormedCluster withStewards(Stewards newStewards) {
+        return new FormedCluster(cluster, terms, members, partitionMap, rules, newStewards, lost, planning);
     }
 
     /// Returns the number of the epoch. It is the common version of the members, the placement and the settings.
@@ -214,7 +214,7 @@ public record FormedCluster(
     /// Returns the ids of all lost nodes.
     public Set<NodeId> lostNodes() {
         Set<NodeId> nodes = new TreeSet<>();
-        lost.forEach(one -> nodes.add(one.was().node()));
+        lost.forEach(lostNode -> nodes.add(lostNode.member().node()));
         return nodes;
     }
 
@@ -242,9 +242,9 @@ public record FormedCluster(
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a cluster
     public static FormedCluster decode(byte[] bytes) {
-        BytesReader in = new BytesReader(bytes);
-        FormedCluster formed = ClusterFormat.read(in);
-        in.expectEnd();
+        BytesReader withState = new BytesReader(bytes);
+        FormedCluster formed = ClusterFormat.read(withState);
+        withState.expectEnd();
         return formed;
     }
 }

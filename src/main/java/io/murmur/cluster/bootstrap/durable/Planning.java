@@ -34,13 +34,13 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
         /// Returns the change as it is typed after `murmur plan`.
         @Override
         public String toString() {
-            String words = switch (kind) {
+            String text = switch (kind) {
                 case LOSE -> "leave " + name + " --lost";
                 case JOIN -> "join " + name + (value.isEmpty() ? "" : "=" + value);
                 case LEAVE, REPLACE, WEIGHT, ZONE, ADDRESS, REPLICAS, NAMESPACE, BALANCE ->
-                    kind.word() + (name.isEmpty() ? "" : " " + name) + " " + value;
+                    kind.lowercaseName() + (name.isEmpty() ? "" : " " + name) + " " + value;
             };
-            return words.strip();
+            return text.strip();
         }
     }
 
@@ -59,14 +59,14 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
         /// Only rebalances the replicas, so that each node holds its share.
         BALANCE;
 
-        public String word() {
+        public String lowercaseName() {
             return name().toLowerCase(Locale.ROOT);
         }
 
         /// Returns the kind with this lowercase name, or null if there is none.
-        public static @Nullable Kind of(String word) {
+        public static @Nullable Kind fromLowercaseName(String lowercaseName) {
             return Stream.of(values())
-                    .filter(kind -> kind.word().equals(word))
+                    .filter(kind -> kind.lowercaseName().equals(lowercaseName))
                     .findFirst()
                     .orElse(null);
         }
@@ -94,11 +94,11 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
             awaited = List.copyOf(awaited);
         }
 
-        public Plan paused(boolean pauses) {
-            return new Plan(changes, target, rules, awaited, moves, begunMillis, pauses);
+        public Plan withPaused(boolean shouldPause) {
+            return new Plan(changes, target, rules, awaited, moves, begunMillis, shouldPause);
         }
 
-        public Plan awaiting(List<NodeId> nodes) {
+        public Plan withAwaited(List<NodeId> nodes) {
             return new Plan(changes, target, rules, nodes, moves, begunMillis, isPaused);
         }
     }

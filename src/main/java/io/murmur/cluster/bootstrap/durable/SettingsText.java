@@ -41,11 +41,11 @@ public final class SettingsText {
 
     /// Returns the configuration key for a key in the text. The text keeps the former names, because nodes of earlier
     /// versions also compare it.
-    private static String keyOf(String stored) {
-        return switch (stored) {
+    private static String configurationKeyOf(String storedKey) {
+        return switch (storedKey) {
             case "write-owners" -> "write-quorum";
             case "read-owners" -> "read-quorum";
-            default -> stored;
+            default -> storedKey;
         };
     }
 
@@ -57,7 +57,7 @@ public final class SettingsText {
     /// partitions of `raft` namespaces are numbered in this order.
     public static List<String> namesIn(String text) {
         return Stream.of(text.split(" ", -1))
-                .map(one -> one.substring(0, Math.max(0, one.indexOf('{'))))
+                .map(entry -> entry.substring(0, Math.max(0, entry.indexOf('{'))))
                 // The entry named ":" is the suffix for databases, and not a namespace.
                 .filter(name -> !name.isEmpty() && !name.equals(":"))
                 .toList();
@@ -66,46 +66,46 @@ public final class SettingsText {
     /// Returns the first namespace that `after` adds, or that has another [kind][ReplicationProtocol#kind] of storage
     /// than in `before`. Returns null if there is none.
     static @Nullable String firstStoredDifferently(String before, String after) {
-        var old = parse(before);
-        var next = parse(after);
+        var namespacesBefore = parse(before);
+        var namespacesAfter = parse(after);
         return namesIn(after).stream()
-                .filter(name -> !storageOf(old.get(name)).equals(storageOf(next.get(name))))
+                .filter(name -> !storageKindOf(namespacesBefore.get(name)).equals(storageKindOf(namespacesAfter.get(name))))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static String storageOf(@Nullable SortedMap<String, String> values) {
+    private static String storageKindOf(@Nullable SortedMap<String, String> values) {
         if (values == null) {
             return "none";
         }
-        String word = values.get("protocol");
-        ReplicationProtocol protocol = ReplicationProtocol.named(word);
+        String protocolName = values.get("protocol");
+        ReplicationProtocol protocol = ReplicationProtocol.fromSettingName(protocolName);
         // A protocol of a later version is known by its name only.
         return protocol == null
-                ? String.valueOf(word)
+                ? String.valueOf(protocolName)
                 : protocol.kind(!"off".equals(values.get("together"))).toString();
     }
 
     /// Returns the values by namespace and key, or an empty map if `text` has another format.
     public static SortedMap<String, SortedMap<String, String>> parse(String text) {
-        SortedMap<String, SortedMap<String, String>> all = new TreeMap<>();
+        SortedMap<String, SortedMap<String, String>> namespaces = new TreeMap<>();
         int end = hasDatabases(text) ? text.length() - WITH_DATABASES.length() : text.length();
-        for (String one : text.substring(0, end).split(" ", -1)) {
-            int open = one.indexOf('{');
-            if (open < 1 || !one.endsWith("}")) {
+        for (String entry : text.substring(0, end).split(" ", -1)) {
+            int braceIndex = entry.indexOf('{');
+            if (braceIndex < 1 || !entry.endsWith("}")) {
                 return Collections.emptySortedMap();
             }
             SortedMap<String, String> values = new TreeMap<>(DEFAULTS);
-            for (String pair : one.substring(open + 1, one.length() - 1).split(",", -1)) {
-                int equals = pair.indexOf('=');
-                if (equals < 1) {
+            for (String pair : entry.substring(braceIndex + 1, entry.length() - 1).split(",", -1)) {
+                int equalsIndex = pair.indexOf('=');
+                if (equalsIndex < 1) {
                     return Collections.emptySortedMap();
                 }
-                String stored = pair.substring(0, equals);
-                values.put(keyOf(stored), pair.substring(equals + 1));
+                String storedKey = pair.substring(0, equalsIndex);
+                values.put(configurationKeyOf(storedKey), pair.substring(equalsIndex + 1));
             }
-            all.put(one.substring(0, open), values);
+            namespaces.put(entry.substring(0, braceIndex), values);
         }
-        return all;
+        return namespaces;
     }
 }

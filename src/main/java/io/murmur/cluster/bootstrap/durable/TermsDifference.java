@@ -17,20 +17,20 @@ public record TermsDifference(String key, String here, String there) {
     public static final String NOT_SET = "not set";
 
     private static final String SET = "set";
-    private static final int SHOWN_MAX = 60;
+    private static final int EXCERPT_LENGTH_MAX = 60;
 
     /// Returns all differences between the two terms.
-    static List<TermsDifference> all(ClusterTerms here, ClusterTerms there) {
-        List<TermsDifference> found = new ArrayList<>();
-        compare("murmur.cluster.nodes", here.nodes(), there.nodes(), found);
-        compare("murmur.cluster.dangerously-form-without", here.leftOut(), there.leftOut(), found);
-        found.addAll(inSettings(here, there));
+    static List<TermsDifference> between(ClusterTerms here, ClusterTerms there) {
+        List<TermsDifference> differences = new ArrayList<>();
+        compare("murmur.cluster.nodes", here.nodes(), there.nodes(), differences);
+        compare("murmur.cluster.dangerously-form-without", here.leftOut(), there.leftOut(), differences);
+        differences.addAll(inSettings(here, there));
         compare(
                 "the number of databases, which depends on the version of Murmur,",
-                databases(here),
-                databases(there),
-                found);
-        return found;
+                databaseCount(here),
+                databaseCount(there),
+                differences);
+        return differences;
     }
 
     /// Returns the differences between a configuration and the cluster's current rules.
@@ -44,44 +44,44 @@ public record TermsDifference(String key, String here, String there) {
     }
 
     private static List<TermsDifference> inSettings(ClusterTerms here, FormedCluster.Rules there, int partitions) {
-        List<TermsDifference> found = new ArrayList<>();
-        compare("murmur.cluster.replicas", here.replicas(), there.replicas(), found);
-        compare("murmur.cluster.partitions", here.partitions(), partitions, found);
+        List<TermsDifference> differences = new ArrayList<>();
+        compare("murmur.cluster.replicas", here.replicas(), there.replicas(), differences);
+        compare("murmur.cluster.partitions", here.partitions(), partitions, differences);
         if (!here.settings().equals(there.settings())) {
-            compareNamespaces(here.settings(), there.settings(), found);
+            compareNamespaces(here.settings(), there.settings(), differences);
         }
-        return found;
+        return differences;
     }
 
-    private static int databases(ClusterTerms terms) {
+    private static int databaseCount(ClusterTerms terms) {
         return terms.hasDatabases() ? Key.DATABASES : 1;
     }
 
-    private static void compare(String key, Object here, Object there, List<TermsDifference> found) {
+    private static void compare(String key, Object here, Object there, List<TermsDifference> differences) {
         if (!here.equals(there)) {
-            found.add(new TermsDifference(key, here.toString(), there.toString()));
+            differences.add(new TermsDifference(key, here.toString(), there.toString()));
         }
     }
 
-    private static void compareNamespaces(String here, String there, List<TermsDifference> found) {
+    private static void compareNamespaces(String here, String there, List<TermsDifference> differences) {
         var ours = SettingsText.parse(here);
         var theirs = SettingsText.parse(there);
         // A text that cannot be parsed may be a hash. Show both texts around their first difference.
         if (ours.isEmpty() || theirs.isEmpty()) {
-            int at = commonLength(here, there);
-            found.add(new TermsDifference("murmur.namespaces", shown(here, at), shown(there, at)));
+            int position = commonPrefixLength(here, there);
+            differences.add(new TermsDifference("murmur.namespaces", excerpt(here, position), excerpt(there, position)));
             return;
         }
         TreeSet<String> names = new TreeSet<>(ours.keySet());
         names.addAll(theirs.keySet());
         for (String name : names) {
             String path = "murmur.namespaces." + name;
-            SortedMap<String, String> our = ours.get(name);
-            SortedMap<String, String> their = theirs.get(name);
-            if (our == null || their == null) {
-                found.add(new TermsDifference(path, our == null ? NOT_SET : SET, their == null ? NOT_SET : SET));
+            SortedMap<String, String> ourValues = ours.get(name);
+            SortedMap<String, String> theirValues = theirs.get(name);
+            if (ourValues == null || theirValues == null) {
+                differences.add(new TermsDifference(path, ourValues == null ? NOT_SET : SET, theirValues == null ? NOT_SET : SET));
             } else {
-                compareValues(path, our, their, found);
+                compareValues(path, ourValues, theirValues, differences);
             }
         }
     }
@@ -90,26 +90,26 @@ public record TermsDifference(String key, String here, String there) {
             String path,
             SortedMap<String, String> ours,
             SortedMap<String, String> theirs,
-            List<TermsDifference> found) {
+            List<TermsDifference> differences) {
         TreeSet<String> keys = new TreeSet<>(ours.keySet());
         keys.addAll(theirs.keySet());
         for (String key : keys) {
-            compare(path + "." + key, ours.getOrDefault(key, NOT_SET), theirs.getOrDefault(key, NOT_SET), found);
+            compare(path + "." + key, ours.getOrDefault(key, NOT_SET), theirs.getOrDefault(key, NOT_SET), differences);
         }
     }
 
-    private static int commonLength(String left, String right) {
-        int at = 0;
-        while (at < Math.min(left.length(), right.length()) && left.charAt(at) == right.charAt(at)) {
-            at++;
+    private static int commonPrefixLength(String left, String right) {
+        int position = 0;
+        while (position < Math.min(left.length(), right.length()) && left.charAt(position) == right.charAt(position)) {
+            position++;
         }
-        return at;
+        return position;
     }
 
-    /// Returns an excerpt of `settings` around the position `at`.
-    private static String shown(String settings, int at) {
-        int from = Math.max(0, at - SHOWN_MAX / 2);
-        int to = Math.min(settings.length(), from + SHOWN_MAX);
+    /// Returns an excerpt of `settings` around the position `position`.
+    private static String excerpt(String settings, int position) {
+        int from = Math.max(0, position - EXCERPT_LENGTH_MAX / 2);
+        int to = Math.min(settings.length(), from + EXCERPT_LENGTH_MAX);
         return "\"" + (from > 0 ? "..." : "") + settings.substring(from, to) + (to < settings.length() ? "..." : "")
                 + "\"";
     }

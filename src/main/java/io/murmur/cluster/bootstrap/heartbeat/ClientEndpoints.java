@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param httpPort 1 to 65535
 public record ClientEndpoints(String host, int redisPort, int httpPort) {
 
-    private static final int HOST_MAX = 253;
+    private static final int HOST_LENGTH_MAX = 253;
     private static final int PORT_MAX = 65_535;
 
     /// Validates the addresses.
@@ -27,9 +27,9 @@ public record ClientEndpoints(String host, int redisPort, int httpPort) {
     }
 
     private static @Nullable String validationError(String host, int redisPort, int httpPort) {
-        if (host.isEmpty() || host.length() > HOST_MAX || !host.chars().allMatch(ClientEndpoints::isHostCharacter)) {
+        if (host.isEmpty() || host.length() > HOST_LENGTH_MAX || !host.chars().allMatch(ClientEndpoints::isHostCharacter)) {
             return "the advertised host is \"" + host.replaceAll("\\p{Cntrl}", "?") + "\"; it must have 1 to "
-                    + HOST_MAX + " printable ASCII characters without spaces";
+                    + HOST_LENGTH_MAX + " printable ASCII characters without spaces";
         } else if (!isPort(redisPort) || !isPort(httpPort)) {
             return "the advertised ports are " + redisPort + " and " + httpPort + "; ports are from 1 to " + PORT_MAX;
         }

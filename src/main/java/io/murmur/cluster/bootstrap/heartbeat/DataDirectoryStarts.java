@@ -26,27 +26,28 @@ public record DataDirectoryStarts(List<Start> all) {
     }
 
     /// Returns the history with `start` appended. The oldest start is dropped if the list is full.
-    public DataDirectoryStarts with(Start start) {
-        List<Start> longer = new ArrayList<>(all.subList(Math.max(0, all.size() - STARTS_MAX + 1), all.size()));
-        longer.add(start);
-        return new DataDirectoryStarts(longer);
+    public DataDirectoryStarts append(Start start) {
+        List<Start> extended = new ArrayList<>(all.subList(Math.max(0, all.size() - STARTS_MAX + 1), all.size()));
+        extended.add(start);
+        return new DataDirectoryStarts(extended);
     }
 
-    /// Returns whether the data directory lacks writes that the process `boot` made up to the progress `synced`. A
-    /// result of true is certain. Starts that are too old to be in the list are assumed to be part of the history.
-    boolean lacksWrites(long boot, long synced) {
+    /// Returns whether the data directory lacks writes that the process `boot` made up to the progress
+    /// `syncedProgress`. A result of true is certain. Starts that are too old to be in the list are assumed to be part
+    /// of the history.
+    boolean lacksWrites(long boot, long syncedProgress) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).boot() == boot) {
                 // The next start shows how much of that process's writes the directory has kept.
-                return i + 1 < all.size() && all.get(i + 1).progress() < synced;
+                return i + 1 < all.size() && all.get(i + 1).progress() < syncedProgress;
             }
         }
         // The process is not in the history. If it ran before the oldest start, that start must include its writes.
-        return !all.isEmpty() && all.getFirst().progress() < synced;
+        return !all.isEmpty() && all.getFirst().progress() < syncedProgress;
     }
 
     /// Returns whether the history contains the start of the process `boot`.
-    boolean has(long boot) {
+    boolean containsBoot(long boot) {
         return all.stream().anyMatch(start -> start.boot() == boot);
     }
 
@@ -62,10 +63,10 @@ public record DataDirectoryStarts(List<Start> all) {
     /// @throws io.murmur.bytes.MalformedBytes when the bytes end too early
     public static DataDirectoryStarts readFrom(BytesReader in) {
         int count = in.u8();
-        List<Start> read = new ArrayList<>(count);
+        List<Start> starts = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            read.add(new Start(in.i64(), in.varint()));
+            starts.add(new Start(in.i64(), in.varint()));
         }
-        return new DataDirectoryStarts(read);
+        return new DataDirectoryStarts(starts);
     }
 }

@@ -14,44 +14,44 @@ import io.murmur.machine.NodeId;
 public record DuplicateNodeDetector(ObservedAddress self) {
 
     /// The action to take for an announced address.
-    public sealed interface Step {
-        record Nothing() implements Step {}
+    public sealed interface Action {
+        record Nothing() implements Action {}
 
         /// The process runs at the expected address.
-        record Found() implements Step {}
+        record Found() implements Action {}
 
         /// Reply to another process of this node.
-        record Reply(String address, ObservedAddress announcement) implements Step {}
+        record Reply(String address, ObservedAddress announcement) implements Action {}
 
         /// Forward the announcement to `address`, where the node is expected. The announcing process is also
         /// notified.
-        record Forward(String address, ObservedAddress announcement) implements Step {}
+        record Forward(String address, ObservedAddress announcement) implements Action {}
 
         /// Stop this process, because it is the later of two processes with the same identity.
-        record Stop(ObservedAddress earlier) implements Step {}
+        record Stop(ObservedAddress earlier) implements Action {}
 
         /// This node is expected at another address.
-        record Misplaced(String expected) implements Step {}
+        record Misplaced(String expectedAddress) implements Action {}
     }
 
     /// Returns the action for the announcement of another node.
     ///
-    /// @param expected the address of that node in this node's configuration
-    public Step seen(ObservedAddress other, String expected) {
-        return other.address().equals(expected) ? new Step.Nothing() : new Step.Forward(expected, other);
+    /// @param expectedAddress the address of that node in this node's configuration
+    public Action onOtherNodeAnnounced(ObservedAddress other, String expectedAddress) {
+        return other.address().equals(expectedAddress) ? new Action.Nothing() : new Action.Forward(expectedAddress, other);
     }
 
     /// Returns the action for an announcement that carries this node's own id.
     ///
     /// @param starts the starts on this node's data directory, ending with the start of this process
-    public Step own(ObservedAddress other, DataDirectoryStarts starts) {
+    public Action onOwnIdAnnounced(ObservedAddress other, DataDirectoryStarts starts) {
         // This process's own announcement has come back, with the address at which another node expects it.
         if (other.boot() == self.boot()) {
-            return other.address().equals(self.address()) ? new Step.Found() : new Step.Misplaced(other.address());
-        } else if (other.met() == self.boot() && isLaterThan(other, starts)) {
-            return new Step.Stop(other);
+            return other.address().equals(self.address()) ? new Action.Found() : new Action.Misplaced(other.address());
+        } else if (other.repliedToBoot() == self.boot() && isLaterThan(other, starts)) {
+            return new Action.Stop(other);
         }
-        return new Step.Reply(other.address(), self.toDuplicate(other.boot(), starts));
+        return new Action.Reply(other.address(), self.asReplyTo(other.boot(), starts));
     }
 
     /// Returns whether this process is the later of the two, and so has to stop.
@@ -60,8 +60,8 @@ public record DuplicateNodeDetector(ObservedAddress self) {
     /// history contains the other process, the start times decide. Exactly one of the processes stops, but with
     /// wrong clocks it may be either.
     private boolean isLaterThan(ObservedAddress other, DataDirectoryStarts starts) {
-        if (starts.has(other.boot()) || other.starts().has(self.boot())) {
-            return starts.has(other.boot());
+        if (starts.containsBoot(other.boot()) || other.starts().containsBoot(self.boot())) {
+            return starts.containsBoot(other.boot());
         }
         return self.startedMillis() != other.startedMillis()
                 ? self.startedMillis() > other.startedMillis()

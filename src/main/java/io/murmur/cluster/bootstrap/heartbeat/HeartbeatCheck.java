@@ -21,71 +21,71 @@ public final class HeartbeatCheck {
     ///
     /// @param last the identity in the last accepted heartbeat
     /// @param connected whether a heartbeat of that process arrived recently
-    public record Known(Introduction last, boolean connected) {}
+    public record KnownProcess(Introduction last, boolean connected) {}
 
     /// Checks `heartbeat`, and returns whether to accept it.
     ///
-    /// @param known the last known process on the sender's data directory; null if none was accepted yet
-    /// @param remembered the known progress of that data directory, possibly stored by an earlier process of this
-    ///     node
-    public HeartbeatVerdict judge(Heartbeat heartbeat, @Nullable Known known, PeerProgress remembered) {
+    /// @param knownProcess the last known process on the sender's data directory; null if none was accepted yet
+    /// @param rememberedProgress the known progress of that data directory, possibly stored by an earlier process of
+    ///     this node
+    public HeartbeatVerdict check(Heartbeat heartbeat, @Nullable KnownProcess knownProcess, PeerProgress rememberedProgress) {
         Introduction peer = heartbeat.self();
-        NodeId expected = formed.idOf(peer.name());
-        String member = formed.nameOf(peer.node());
+        NodeId expectedId = formed.idOf(peer.name());
+        String memberName = formed.nameOf(peer.node());
         if (!heartbeat.cluster().equals(formed.cluster())) {
             return refused(
                     HeartbeatVerdict.Reason.FOREIGN_CLUSTER,
                     peer,
                     "belongs to cluster " + heartbeat.cluster() + ", this node to cluster " + formed.cluster()
                             + "; correct murmur.cluster.nodes on one of them");
-        } else if (expected != null && formed.lostNodes().contains(peer.node())) {
+        } else if (expectedId != null && formed.lostNodes().contains(peer.node())) {
             return refused(
                     HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
                     peer,
                     "has the data directory that was replaced (murmur plan); stop it");
-        } else if (member == null) {
+        } else if (memberName == null) {
             return refused(
-                    expected == null ? HeartbeatVerdict.Reason.NOT_A_MEMBER : HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
+                    expectedId == null ? HeartbeatVerdict.Reason.NOT_A_MEMBER : HeartbeatVerdict.Reason.UNKNOWN_VOLUME,
                     peer,
-                    expected == null
+                    expectedId == null
                             ? "is not in cluster " + formed.cluster() + ", or has left it;"
                                     + " murmur plan lists the members"
-                            : "is in cluster " + formed.cluster() + " with the id " + expected
+                            : "is in cluster " + formed.cluster() + " with the id " + expectedId
                                     + "; restore that data directory, or a copy of it, or name the nodes that are left"
                                     + " in murmur recover");
-        } else if (!member.equals(peer.name())) {
+        } else if (!memberName.equals(peer.name())) {
             return refused(
                     HeartbeatVerdict.Reason.WRONG_NAME,
                     peer,
-                    "has the data directory of node " + member
+                    "has the data directory of node " + memberName
                             + "; use that directory only for its own node, or correct murmur.node.name");
-        } else if (isCopy(peer, known)) {
+        } else if (isCopy(peer, knownProcess)) {
             return refused(
                     HeartbeatVerdict.Reason.COPIED_VOLUME,
                     peer,
                     "runs twice, or a copy of its data directory does; stop one of the two processes");
-        } else if (remembered.contradicts(peer, heartbeat.dataDirectory())) {
+        } else if (rememberedProgress.contradicts(peer, heartbeat.dataDirectory())) {
             return refused(
                     HeartbeatVerdict.Reason.PUT_BACK_VOLUME,
                     peer,
-                    "lacks writes up to " + remembered.synced()
+                    "lacks writes up to " + rememberedProgress.synced()
                             + " that its data directory had: it was rolled back; restore the newer one, or start"
                             + " it with --accept-loss");
         }
         return new HeartbeatVerdict.Accepted(
-                known != null && known.last().boot() != peer.boot(),
-                known != null && known.last().incarnation() != peer.incarnation());
+                knownProcess != null && knownProcess.last().boot() != peer.boot(),
+                knownProcess != null && knownProcess.last().incarnation() != peer.incarnation());
     }
 
     /// Returns whether the sender uses the data directory of another running process: this process, or one whose
     /// heartbeats still arrive. A new boot number after a silence is only a restart.
-    private boolean isCopy(Introduction peer, @Nullable Known known) {
+    private boolean isCopy(Introduction peer, @Nullable KnownProcess knownProcess) {
         boolean claimsOwnId = peer.node().equals(self.node()) && peer.boot() != self.boot();
         return claimsOwnId
-                || (known != null && known.connected() && known.last().boot() != peer.boot());
+                || (knownProcess != null && knownProcess.connected() && knownProcess.last().boot() != peer.boot());
     }
 
-    private static HeartbeatVerdict refused(HeartbeatVerdict.Reason reason, Introduction peer, String what) {
-        return new HeartbeatVerdict.Refused(reason, "node " + peer.name() + " with id " + peer.node() + " " + what);
+    private static HeartbeatVerdict refused(HeartbeatVerdict.Reason reason, Introduction peer, String problem) {
+        return new HeartbeatVerdict.Refused(reason, "node " + peer.name() + " with id " + peer.node() + " " + problem);
     }
 }

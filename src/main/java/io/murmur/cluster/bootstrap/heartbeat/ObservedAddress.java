@@ -14,22 +14,22 @@ import io.murmur.machine.NodeId;
 /// @param boot the boot number of the process
 /// @param address the node-to-node host and port
 /// @param startedMillis the wall time at which the process started
-/// @param starts the starts on the process's data directory; empty unless `met` is set
-/// @param met the boot number of another process of the same node to which this is a reply, or [Contact#NOBODY]. Boot
-///     numbers are random, so the reply was sent after that other process had started. This proves that both
-///     processes run at the same time
+/// @param starts the starts on the process's data directory; empty unless `repliedToBoot` is set
+/// @param repliedToBoot the boot number of another process of the same node to which this is a reply, or
+///     [Contact#NO_BOOT]. Boot numbers are random, so the reply was sent after that other process had started. This
+///     proves that both processes run at the same time
 public record ObservedAddress(
-        NodeId node, long boot, String address, long startedMillis, DataDirectoryStarts starts, long met)
+        NodeId node, long boot, String address, long startedMillis, DataDirectoryStarts starts, long repliedToBoot)
         implements Message {
 
-    /// Returns this announcement as a reply to `other`, another process of the same node.
-    ObservedAddress toDuplicate(long other, DataDirectoryStarts all) {
-        return new ObservedAddress(node, boot, address, startedMillis, all, other);
+    /// Returns this announcement as a reply to `otherBoot`, another process of the same node.
+    ObservedAddress asReplyTo(long otherBoot, DataDirectoryStarts allStarts) {
+        return new ObservedAddress(node, boot, address, startedMillis, allStarts, otherBoot);
     }
 
     /// Returns this announcement with the address at which the process is expected.
-    public ObservedAddress at(String expected) {
-        return new ObservedAddress(node, boot, expected, startedMillis, starts, met);
+    public ObservedAddress withAddress(String expectedAddress) {
+        return new ObservedAddress(node, boot, expectedAddress, startedMillis, starts, repliedToBoot);
     }
 
     public void writeTo(BytesWriter out) {
@@ -37,7 +37,7 @@ public record ObservedAddress(
         Texts.write(out, address);
         out.i64(startedMillis);
         starts.writeTo(out);
-        out.i64(met);
+        out.i64(repliedToBoot);
     }
 
     /// Decodes an announcement.

@@ -14,7 +14,7 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 public record PeerProgress(long incarnation, long boot, long synced) {
 
     /// The value for a node whose progress is unknown.
-    public static final PeerProgress NOTHING = new PeerProgress(0, Contact.NOBODY, 0);
+    public static final PeerProgress NOTHING = new PeerProgress(0, Contact.NO_BOOT, 0);
 
     /// Returns whether the data directory of `process` lacks writes that another process had synced to it.
     ///
@@ -28,9 +28,9 @@ public record PeerProgress(long incarnation, long boot, long synced) {
     }
 
     /// Returns the progress to remember after `report`. Must not be called if [#contradicts] is true for the report.
-    public PeerProgress after(Introduction process, OwnProgress report) {
-        boolean same = incarnation == process.incarnation() && boot == process.boot();
-        return same && synced >= report.synced()
+    public PeerProgress updatedWith(Introduction process, OwnProgress report) {
+        boolean isSameProcess = incarnation == process.incarnation() && boot == process.boot();
+        return isSameProcess && synced >= report.synced()
                 ? this
                 : new PeerProgress(process.incarnation(), process.boot(), report.synced());
     }

@@ -12,11 +12,11 @@ import io.murmur.machine.Message;
 /// @param hasSentinelClients whether a client has asked any node for the Sentinel master, as far as the sender knows
 public record PlainPortAnnouncement(int port, boolean isServing, boolean hasSentinelClients) implements Message {
 
-    private static final int SERVING = 1;
-    private static final int SENTINEL_CLIENTS = 2;
+    private static final int FLAG_SERVING = 1;
+    private static final int FLAG_SENTINEL_CLIENTS = 2;
 
     public void writeTo(BytesWriter out) {
-        out.u16(port).u8((isServing ? SERVING : 0) | (hasSentinelClients ? SENTINEL_CLIENTS : 0));
+        out.u16(port).u8((isServing ? FLAG_SERVING : 0) | (hasSentinelClients ? FLAG_SENTINEL_CLIENTS : 0));
     }
 
     /// Decodes the message. Unknown flags are ignored.
@@ -25,6 +25,6 @@ public record PlainPortAnnouncement(int port, boolean isServing, boolean hasSent
     public static PlainPortAnnouncement readFrom(BytesReader in) {
         int port = in.u16();
         int flags = in.u8();
-        return new PlainPortAnnouncement(port, (flags & SERVING) != 0, (flags & SENTINEL_CLIENTS) != 0);
+        return new PlainPortAnnouncement(port, (flags & FLAG_SERVING) != 0, (flags & FLAG_SENTINEL_CLIENTS) != 0);
     }
 }

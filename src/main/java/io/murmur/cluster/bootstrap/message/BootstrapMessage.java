@@ -19,18 +19,18 @@ public sealed interface BootstrapMessage extends Message {
     ///
     /// @param to the name of the intended receiver; a wrong address may lead to another node
     /// @param round a random number of the sender, which the reply echoes
-    /// @param news whether the sender's state has changed, so that the receiver should poll it at once and not in
+    /// @param hasNews whether the sender's state has changed, so that the receiver should poll it at once and not in
     ///     its next round
     /// @param replyTo the sender's node-to-node "host:port", because the receiver may not know the sender
-    record Request(String to, Introduction from, long round, boolean news, String replyTo) implements BootstrapMessage {
+    record Request(String to, Introduction from, long round, boolean hasNews, String replyTo) implements BootstrapMessage {
 
         /// The maximum length of `replyTo`. It exceeds the length of any host name with a port.
-        private static final int REPLY_TO_MAX = 300;
+        private static final int REPLY_TO_LENGTH_MAX = 300;
 
         public void writeTo(BytesWriter out) {
             from.writeTo(out.i64(round));
             Texts.write(out, to);
-            out.u8(news ? 1 : 0);
+            out.u8(hasNews ? 1 : 0);
             Texts.write(out, replyTo);
         }
 
@@ -41,29 +41,29 @@ public sealed interface BootstrapMessage extends Message {
             long round = in.i64();
             Introduction from = Introduction.readFrom(in);
             String to = Texts.read(in);
-            int news = in.u8();
+            int hasNews = in.u8();
             String replyTo = Texts.read(in);
-            if (news > 1 || replyTo.isEmpty() || replyTo.length() > REPLY_TO_MAX) {
-                throw new MalformedBytes("a request has the flag " + news + " and " + replyTo.length()
-                        + " characters in its reply address; they must be 0 or 1, and 1 to " + REPLY_TO_MAX);
+            if (hasNews > 1 || replyTo.isEmpty() || replyTo.length() > REPLY_TO_LENGTH_MAX) {
+                throw new MalformedBytes("a request has the flag " + hasNews + " and " + replyTo.length()
+                        + " characters in its reply address; they must be 0 or 1, and 1 to " + REPLY_TO_LENGTH_MAX);
             } else if (replyTo.chars().anyMatch(Character::isISOControl)) {
                 // The address is logged, so it must not contain line breaks.
                 throw new MalformedBytes("a request has control characters in its reply address");
             }
-            return new Request(to, from, round, news == 1, replyTo);
+            return new Request(to, from, round, hasNews == 1, replyTo);
         }
     }
 
     /// The reply, with the sender's identity, its configuration and its durable phase.
     ///
-    /// @param asked the request's [Request#to], even if the sender has another name
+    /// @param requestedName the request's [Request#to], even if the sender has another name
     /// @param round the request's [Request#round]
-    record Answer(String asked, Introduction from, ClusterTerms terms, BootstrapPhase phase, long round)
+    record Answer(String requestedName, Introduction from, ClusterTerms terms, BootstrapPhase phase, long round)
             implements BootstrapMessage {
 
         public void writeTo(BytesWriter out) {
             from.writeTo(out.i64(round));
-            Texts.write(out, asked);
+            Texts.write(out, requestedName);
             terms.writeTo(out);
             phase.writeTo(out);
         }

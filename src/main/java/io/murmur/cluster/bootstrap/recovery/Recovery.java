@@ -15,16 +15,16 @@ import java.util.TreeMap;
 ///
 /// @param number the sequence number of this recovery in the cluster; 0 if there was none
 /// @param mark a random number that distinguishes concurrent recoveries by two operators
-/// @param named the remaining nodes, each with the incarnation of its data directory
-/// @param seated the nodes that have since replaced a lost data directory with a new one, each with its first
+/// @param survivors the remaining nodes, each with the incarnation of its data directory
+/// @param replacements the nodes that have since replaced a lost data directory with a new one, each with its first
 ///     incarnation
 public record Recovery(
-        ClusterId cluster, long number, long mark, SortedMap<NodeId, Long> named, SortedMap<NodeId, Long> seated)
+        ClusterId cluster, long number, long mark, SortedMap<NodeId, Long> survivors, SortedMap<NodeId, Long> replacements)
         implements Message {
 
     public Recovery {
-        named = Collections.unmodifiableSortedMap(new TreeMap<>(named));
-        seated = Collections.unmodifiableSortedMap(new TreeMap<>(seated));
+        survivors = Collections.unmodifiableSortedMap(new TreeMap<>(survivors));
+        replacements = Collections.unmodifiableSortedMap(new TreeMap<>(replacements));
     }
 
     /// Returns the value for a cluster that has had no recovery.
@@ -41,26 +41,26 @@ public record Recovery(
     }
 
     /// Returns whether this recovery supersedes `other`.
-    boolean isAfter(Recovery other) {
+    boolean supersedes(Recovery other) {
         return number > other.number || (number == other.number && mark > other.mark);
     }
 
     /// Returns whether this incarnation of `node` remained, or has replaced a lost data directory.
-    public boolean has(NodeId node, long incarnation) {
-        return Long.valueOf(incarnation).equals(named.get(node))
-                || Long.valueOf(incarnation).equals(seated.get(node));
+    public boolean includes(NodeId node, long incarnation) {
+        return Long.valueOf(incarnation).equals(survivors.get(node))
+                || Long.valueOf(incarnation).equals(replacements.get(node));
     }
 
     /// Returns whether the data directory of `node` was declared lost and has not been replaced.
     public boolean isVacant(NodeId node) {
-        return !isNone() && !named.containsKey(node) && !seated.containsKey(node);
+        return !isNone() && !survivors.containsKey(node) && !replacements.containsKey(node);
     }
 
     /// Returns whether this recovery allows the data directory to be filled from the remaining nodes alone. That is
     /// not allowed if the node lost data after it had taken part in the recovery, because other nodes may have
     /// acknowledged writes since.
-    public boolean fills(NodeId node, long incarnation) {
-        return has(node, incarnation) || isVacant(node);
+    public boolean allowsRebuildOf(NodeId node, long incarnation) {
+        return includes(node, incarnation) || isVacant(node);
     }
 
     /// Returns whether the data directories of all `nodes` except `self` were declared lost and have not been
@@ -70,17 +70,17 @@ public record Recovery(
     }
 
     /// Returns this recovery with a replacement data directory for `node`.
-    public Recovery with(NodeId node, long incarnation) {
-        SortedMap<NodeId, Long> all = new TreeMap<>(seated);
-        all.put(node, incarnation);
-        return new Recovery(cluster, number, mark, named, all);
+    public Recovery withReplacement(NodeId node, long incarnation) {
+        SortedMap<NodeId, Long> updated = new TreeMap<>(replacements);
+        updated.put(node, incarnation);
+        return new Recovery(cluster, number, mark, survivors, updated);
     }
 
     public void writeTo(BytesWriter out) {
         cluster.writeTo(out);
         out.varint(number).i64(mark);
-        write(named, out);
-        write(seated, out);
+        write(survivors, out);
+        write(replacements, out);
     }
 
     private static void write(SortedMap<NodeId, Long> dataDirectories, BytesWriter out) {
@@ -97,7 +97,7 @@ public record Recovery(
 
     private static SortedMap<NodeId, Long> read(BytesReader in) {
         SortedMap<NodeId, Long> dataDirectories = new TreeMap<>();
-        for (int left = in.count(in.remaining()); left > 0; left--) {
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
             dataDirectories.put(new NodeId(in.i64()), in.i64());
         }
         return dataDirectories;

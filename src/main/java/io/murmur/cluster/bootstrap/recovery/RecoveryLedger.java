@@ -21,7 +21,7 @@ public final class RecoveryLedger {
         record Nothing() implements Finding {}
 
         /// The recovery is newer than the known one. The caller must store it, and then adopt it with [#adopt].
-        record News(Recovery recovery) implements Finding {}
+        record Newer(Recovery recovery) implements Finding {}
 
         /// This node's data directory was declared lost.
         record Lost(Recovery recovery) implements Finding {}
@@ -31,23 +31,23 @@ public final class RecoveryLedger {
     private final long incarnation;
     private final Safeguards safeguards;
     /// For each node, the incarnation that has last sent a recovery message.
-    private final TreeMap<NodeId, Long> heard = new TreeMap<>();
+    private final TreeMap<NodeId, Long> senderIncarnations = new TreeMap<>();
     /// For each node, the incarnation that is known to have stored the current recovery.
-    private final TreeMap<NodeId, Long> holders = new TreeMap<>();
-    private Recovery known;
+    private final TreeMap<NodeId, Long> informedIncarnations = new TreeMap<>();
+    private Recovery current;
 
     /// Creates a ledger.
     ///
-    /// @param known the recovery stored in this node's data directory
-    public RecoveryLedger(NodeId self, long incarnation, Recovery known, Safeguards safeguards) {
+    /// @param current the recovery stored in this node's data directory
+    public RecoveryLedger(NodeId self, long incarnation, Recovery current, Safeguards safeguards) {
         this.self = self;
         this.incarnation = incarnation;
-        this.known = known;
+        this.current = current;
         this.safeguards = safeguards;
     }
 
-    public Recovery known() {
-        return known;
+    public Recovery current() {
+        return current;
     }
 
     /// Handles the recovery that the node `from` has sent.
@@ -55,49 +55,49 @@ public final class RecoveryLedger {
     /// @param peerIncarnation the incarnation of the sender's data directory
     /// @param isRebuilding whether this node's data directory lost data, and is being filled by the other nodes
     public Finding receive(NodeId from, long peerIncarnation, Recovery received, boolean isRebuilding) {
-        if (!received.cluster().equals(known.cluster())) {
+        if (!received.cluster().equals(current.cluster())) {
             return new Finding.Nothing();
         }
-        heard.put(from, peerIncarnation);
-        if (received.isAfter(known)) {
-            return received.has(self, incarnation) || isRebuilding
-                    ? new Finding.News(received)
+        senderIncarnations.put(from, peerIncarnation);
+        if (received.supersedes(current)) {
+            return received.includes(self, incarnation) || isRebuilding
+                    ? new Finding.Newer(received)
                     : new Finding.Lost(received);
-        } else if (!received.isSameAs(known)) {
+        } else if (!received.isSameAs(current)) {
             return new Finding.Nothing();
         }
-        holders.put(from, peerIncarnation);
+        informedIncarnations.put(from, peerIncarnation);
         // Both nodes have the same recovery. Add the replacements that only the sender knows.
-        Recovery all = known;
-        for (var replacement : received.seated().entrySet()) {
-            all = all.isVacant(replacement.getKey()) ? all.with(replacement.getKey(), replacement.getValue()) : all;
+        Recovery merged = current;
+        for (var replacement : received.replacements().entrySet()) {
+            merged = merged.isVacant(replacement.getKey()) ? merged.withReplacement(replacement.getKey(), replacement.getValue()) : merged;
         }
         // A sender that has the recovery, although its former data directory was declared lost, is a replacement
         // itself.
-        all = all.isVacant(from) ? all.with(from, peerIncarnation) : all;
-        return all.equals(known) ? new Finding.Nothing() : new Finding.News(all);
+        merged = merged.isVacant(from) ? merged.withReplacement(from, peerIncarnation) : merged;
+        return merged.equals(current) ? new Finding.Nothing() : new Finding.Newer(merged);
     }
 
     /// Adopts `recovery`, which this node has stored.
     public void adopt(Recovery recovery) {
-        if (!recovery.isSameAs(known)) {
-            holders.clear();
+        if (!recovery.isSameAs(current)) {
+            informedIncarnations.clear();
         }
-        known = recovery;
+        current = recovery;
     }
 
     /// Returns whether the incarnation `peerIncarnation` of `node` is accepted. A data directory that was declared
     /// lost is not.
     public boolean admits(NodeId node, long peerIncarnation) {
-        return known.isNone()
-                || known.has(node, peerIncarnation)
-                || Long.valueOf(peerIncarnation).equals(holders.get(node))
+        return current.isNone()
+                || current.includes(node, peerIncarnation)
+                || Long.valueOf(peerIncarnation).equals(informedIncarnations.get(node))
                 || !safeguards.has(Safeguard.REFUSE_DECLARED_LOST);
     }
 
     /// Returns whether the incarnation `peerIncarnation` of `node` has sent a recovery message, and so runs a version
     /// that supports recoveries.
-    public boolean hasHeard(NodeId node, long peerIncarnation) {
-        return Long.valueOf(peerIncarnation).equals(heard.get(node));
+    public boolean hasReceivedFrom(NodeId node, long peerIncarnation) {
+        return Long.valueOf(peerIncarnation).equals(senderIncarnations.get(node));
     }
 }

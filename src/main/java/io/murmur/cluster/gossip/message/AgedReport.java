@@ -22,6 +22,6 @@ public record AgedReport(Report report, long ageMillis) {
     }
 
     static AgedReport readFrom(BytesReader in) {
-        return new AgedReport(Report.readFrom(in), NodeCondition.amount(in));
+        return new AgedReport(Report.readFrom(in), NodeCondition.readNonNegative(in));
     }
 }

@@ -22,10 +22,10 @@ public final class BucketHashes {
     }
 
     /// Shortens 64-bit hashes to 32 bits. Their number must be a power of two.
-    public static BucketHashes of(long[] wide) {
-        int[] hashes = new int[wide.length];
-        for (int bucket = 0; bucket < wide.length; bucket++) {
-            hashes[bucket] = (int) (wide[bucket] ^ (wide[bucket] >>> Integer.SIZE));
+    public static BucketHashes of(long[] wideHashes) {
+        int[] hashes = new int[wideHashes.length];
+        for (int bucket = 0; bucket < wideHashes.length; bucket++) {
+            hashes[bucket] = (int) (wideHashes[bucket] ^ (wideHashes[bucket] >>> Integer.SIZE));
         }
         return new BucketHashes(hashes);
     }

@@ -17,6 +17,6 @@ public record Delay(NodeId to, long micros) {
     }
 
     static Delay readFrom(BytesReader in) {
-        return new Delay(new NodeId(in.i64()), NodeCondition.amount(in));
+        return new Delay(new NodeId(in.i64()), NodeCondition.readNonNegative(in));
     }
 }

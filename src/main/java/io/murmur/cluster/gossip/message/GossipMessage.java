@@ -18,12 +18,12 @@ public sealed interface GossipMessage extends Message {
 
     /// Describes all reports that the sender knows.
     ///
-    /// @param hash the hash of all reports, including `fresh`
+    /// @param hash the hash of all reports, including `recentReports`
     /// @param buckets the bucket hashes in a reply; [BucketHashes#NONE] in the first message
-    /// @param fresh recent reports that the receiver probably lacks
-    record Summary(long correlation, long hash, BucketHashes buckets, List<AgedReport> fresh) implements GossipMessage {
+    /// @param recentReports recent reports that the receiver probably lacks
+    record Summary(long correlation, long hash, BucketHashes buckets, List<AgedReport> recentReports) implements GossipMessage {
         public Summary {
-            fresh = List.copyOf(fresh);
+            recentReports = List.copyOf(recentReports);
         }
 
         /// Returns whether this message opens an exchange.
@@ -33,8 +33,8 @@ public sealed interface GossipMessage extends Message {
 
         public void writeTo(BytesWriter out) {
             buckets.writeTo(out.i64(correlation).i64(hash));
-            out.varint(fresh.size());
-            fresh.forEach(report -> report.writeTo(out));
+            out.varint(recentReports.size());
+            recentReports.forEach(report -> report.writeTo(out));
         }
 
         /// Decodes a summary.
@@ -45,7 +45,7 @@ public sealed interface GossipMessage extends Message {
                     in.i64(),
                     in.i64(),
                     BucketHashes.readFrom(in),
-                    list(in, AgedReport.BYTES_MIN, AgedReport::readFrom));
+                    readList(in, AgedReport.BYTES_MIN, AgedReport::readFrom));
         }
     }
 
@@ -74,13 +74,13 @@ public sealed interface GossipMessage extends Message {
             long correlation = in.i64();
             int count = in.count(BucketHashes.BUCKETS_MAX);
             BucketHashes.checkCount(count);
-            List<Integer> buckets = list(in, 1, from -> from.count(BucketHashes.BUCKETS_MAX));
+            List<Integer> buckets = readList(in, 1, source -> source.count(BucketHashes.BUCKETS_MAX));
             for (int i = 0; i < buckets.size(); i++) {
                 if (buckets.get(i) >= count || (i > 0 && buckets.get(i) <= buckets.get(i - 1))) {
                     throw new MalformedBytes("the buckets of a digest are not ascending numbers below " + count);
                 }
             }
-            return new Digest(correlation, count, buckets, list(in, ReportVersion.BYTES_MIN, ReportVersion::readFrom));
+            return new Digest(correlation, count, buckets, readList(in, ReportVersion.BYTES_MIN, ReportVersion::readFrom));
         }
     }
 
@@ -103,18 +103,18 @@ public sealed interface GossipMessage extends Message {
         /// @throws MalformedBytes when the bytes are not a delta
         public static Delta readFrom(BytesReader in) {
             long correlation = in.i64();
-            List<AgedReport> reports = list(in, AgedReport.BYTES_MIN, AgedReport::readFrom);
-            return new Delta(correlation, reports, list(in, Long.BYTES, from -> new NodeId(from.i64())));
+            List<AgedReport> reports = readList(in, AgedReport.BYTES_MIN, AgedReport::readFrom);
+            return new Delta(correlation, reports, readList(in, Long.BYTES, source -> new NodeId(source.i64())));
         }
     }
 
-    private static <T> List<T> list(BytesReader in, int bytesMin, Function<BytesReader, T> reader) {
+    private static <T> List<T> readList(BytesReader in, int elementBytesMin, Function<BytesReader, T> reader) {
         // Limiting the count by the remaining bytes keeps a corrupt message from causing a huge allocation.
-        int count = in.count(in.remaining() / bytesMin);
-        List<T> all = new ArrayList<>(count);
+        int count = in.count(in.remaining() / elementBytesMin);
+        List<T> elements = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            all.add(reader.apply(in));
+            elements.add(reader.apply(in));
         }
-        return all;
+        return elements;
     }
 }

@@ -10,59 +10,59 @@ import io.murmur.bytes.MalformedBytes;
 /// @param settingsVersion the version of the cluster's settings on the node
 /// @param clocksDigest a digest of the partition clocks of the node's replicas; equal for equal clocks
 /// @param operationsPerSecond the recent rate of client operations
-/// @param waiting the number of client operations in flight
+/// @param operationsInFlight the number of client operations in flight
 /// @param freeDiskBytes the free space in the file system of the data directory
 public record NodeCondition(
         long partitionMapEpoch,
         long settingsVersion,
         long clocksDigest,
         long operationsPerSecond,
-        long waiting,
+        long operationsInFlight,
         long freeDiskBytes) {
 
     static final int BYTES_MAX = 58;
     static final int BYTES_MIN = 13;
 
     private static final int OPERATIONS_STEP = 5;
-    private static final int WAITING_STEP = 4;
-    private static final long DISK_STEP = 64 << 20;
+    private static final int IN_FLIGHT_STEP = 4;
+    private static final long DISK_STEP_BYTES = 64 << 20;
 
-    /// Returns this condition, with the values of `before` wherever they have hardly changed. Otherwise every round
+    /// Returns this condition, with the values of `previous` wherever they have hardly changed. Otherwise every round
     /// would cause a new report, even in an idle cluster.
-    public NodeCondition steadiedBy(NodeCondition before) {
+    public NodeCondition ignoringSmallChangesSince(NodeCondition previous) {
         return new NodeCondition(
                 partitionMapEpoch,
                 settingsVersion,
                 clocksDigest,
-                steady(before.operationsPerSecond, operationsPerSecond, OPERATIONS_STEP),
+                ignoreSmallChange(previous.operationsPerSecond, operationsPerSecond, OPERATIONS_STEP),
                 // Other nodes give priority to client operations, so they must learn when there are none.
-                waiting == 0 ? 0 : steady(before.waiting, waiting, WAITING_STEP),
-                steady(before.freeDiskBytes, freeDiskBytes, DISK_STEP));
+                operationsInFlight == 0 ? 0 : ignoreSmallChange(previous.operationsInFlight, operationsInFlight, IN_FLIGHT_STEP),
+                ignoreSmallChange(previous.freeDiskBytes, freeDiskBytes, DISK_STEP_BYTES));
     }
 
-    /// Returns whether the change since `before` must be reported without the usual pause.
-    public boolean isUrgentAfter(NodeCondition before) {
-        return partitionMapEpoch != before.partitionMapEpoch || settingsVersion != before.settingsVersion;
+    /// Returns whether the change since `previous` must be reported without the usual pause.
+    public boolean isUrgentAfter(NodeCondition previous) {
+        return partitionMapEpoch != previous.partitionMapEpoch || settingsVersion != previous.settingsVersion;
     }
 
-    /// Returns `before` if `now` differs from it by at most an eighth or at most `step`, and otherwise `now`.
-    static long steady(long before, long now, long step) {
-        return Math.abs(now - before) <= Math.max(step, before / 8) ? before : now;
+    /// Returns `previous` if `current` differs from it by at most an eighth or at most `step`, and otherwise `current`.
+    static long ignoreSmallChange(long previous, long current, long step) {
+        return Math.abs(current - previous) <= Math.max(step, previous / 8) ? previous : current;
     }
 
     void writeTo(BytesWriter out) {
         out.varint(partitionMapEpoch).varint(settingsVersion).i64(clocksDigest);
-        out.varint(operationsPerSecond).varint(waiting).varint(freeDiskBytes);
+        out.varint(operationsPerSecond).varint(operationsInFlight).varint(freeDiskBytes);
     }
 
     static NodeCondition readFrom(BytesReader in) {
-        long epoch = amount(in);
-        long settings = amount(in);
+        long epoch = readNonNegative(in);
+        long settings = readNonNegative(in);
         long clocks = in.i64();
-        return new NodeCondition(epoch, settings, clocks, amount(in), amount(in), amount(in));
+        return new NodeCondition(epoch, settings, clocks, readNonNegative(in), readNonNegative(in), readNonNegative(in));
     }
 
-    static long amount(BytesReader in) {
+    static long readNonNegative(BytesReader in) {
         long value = in.varint();
         if (value < 0) {
             throw new MalformedBytes("an amount is " + Long.toUnsignedString(value) + ", beyond 63 bits");

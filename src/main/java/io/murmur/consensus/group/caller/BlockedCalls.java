@@ -43,19 +43,19 @@ public final class BlockedCalls {
 
     /// Sends one attempt of a blocking command to the group.
     @FunctionalInterface
-    public interface Attempts {
-        void make(GroupRequest request, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
+    public interface AttemptSender {
+        void send(GroupRequest request, GroupMessage.Waiter waiter, int timeoutMillis, CallerStep step);
     }
 
     /// A blocking command whose client is waiting.
-    private static final class Waiting {
-        private final long sinceNanos;
+    private static final class BlockedCommand {
+        private final long startNanos;
         private final int attemptTimeoutMillis;
         private GroupRequest request;
         /// The timeout that the client asked for, as reported by the leader. It is 0 if there is none or it is not
         /// known yet.
         private long timeoutMillis;
-        private long retryNanos;
+        private long nextRetryNanos;
 
         /// The leader and the timing of the reply to the last attempt, or null while an attempt is in flight.
         private @Nullable Served served;
@@ -64,46 +64,46 @@ public final class BlockedCalls {
         /// attempt.
         private boolean isWoken;
 
-        private Waiting(GroupRequest request, int attemptTimeoutMillis, long sinceNanos) {
+        private BlockedCommand(GroupRequest request, int attemptTimeoutMillis, long startNanos) {
             this.request = request;
             this.attemptTimeoutMillis = attemptTimeoutMillis;
-            this.sinceNanos = sinceNanos;
+            this.startNanos = startNanos;
         }
     }
 
-    public final Attempts attempts;
+    public final AttemptSender attemptSender;
     private final Safeguards safeguards;
-    private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
+    private final Map<Long, BlockedCommand> commandsById = new LinkedHashMap<>();
     private long nextCheckNanos;
 
-    public BlockedCalls(Attempts attempts, Safeguards safeguards) {
+    public BlockedCalls(AttemptSender attemptSender, Safeguards safeguards) {
         this.safeguards = safeguards;
-        this.attempts = attempts;
+        this.attemptSender = attemptSender;
     }
 
     /// Builds the leader's reply to an attempt that found no data. The reply lists [#NOTHING_YET], the client's
     /// timeout, and the arguments of the command for the next attempt.
-    public static Reply replyTo(Blocked blocked) {
+    public static Reply noDataReply(Blocked blocked) {
         List<Reply> parts = new ArrayList<>(List.of(NOTHING_YET, Reply.number(blocked.timeoutMillis())));
-        for (int i = 0; i < blocked.again().size(); i++) {
-            parts.add(Reply.bulk(blocked.again().at(i)));
+        for (int i = 0; i < blocked.retryCommand().size(); i++) {
+            parts.add(Reply.bulk(blocked.retryCommand().bytesAt(i)));
         }
         return new Reply.Array(parts);
     }
 
     public boolean isEmpty() {
-        return waiting.isEmpty();
+        return commandsById.isEmpty();
     }
 
     /// Registers a blocking command and sends its first attempt.
     ///
     /// @param attemptTimeoutMillis the timeout of each single attempt
     public void begin(GroupRequest request, int attemptTimeoutMillis, CallerStep step) {
-        nextCheckNanos = waiting.isEmpty() ? step.now().nanos() : nextCheckNanos;
-        waiting.put(
+        nextCheckNanos = commandsById.isEmpty() ? step.now().nanos() : nextCheckNanos;
+        commandsById.put(
                 request.id(),
-                new Waiting(request, attemptTimeoutMillis, step.now().nanos()));
-        attempts.make(request, new GroupMessage.Waiter(request.id(), 0), attemptTimeoutMillis, step);
+                new BlockedCommand(request, attemptTimeoutMillis, step.now().nanos()));
+        attemptSender.send(request, new GroupMessage.Waiter(request.id(), 0), attemptTimeoutMillis, step);
     }
 
     /// Handles the reply to an attempt. Passes a real reply on to the client, and otherwise lets the command wait for
@@ -111,36 +111,36 @@ public final class BlockedCalls {
     ///
     /// @param wasResent whether the attempt was sent more than once. The reply may then come from the log, in which
     ///     case the leader has not registered the waiting client. The next attempt therefore starts immediately
-    public void answered(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
-        Waiting command = Objects.requireNonNull(waiting.get(id));
+    public void onReply(long id, Reply reply, Served served, boolean wasResent, CallerStep step) {
+        BlockedCommand command = Objects.requireNonNull(commandsById.get(id));
         if (!(reply instanceof Reply.Array(var parts))
                 || parts.isEmpty()
                 || !parts.getFirst().equals(NOTHING_YET)) {
-            end(id);
+            remove(id);
             step.answer(id, reply, served);
             return;
         }
-        // The elements are those that `replyTo` writes: the marker, the timeout, and then the next attempt's
+        // The elements are those that `noDataReply` writes: the marker, the timeout, and then the next attempt's
         // arguments.
         command.timeoutMillis = ((Reply.Int) parts.get(1)).value();
-        command.request = command.request.with(new GroupOperation.Command(Request.ofBytes(
+        command.request = command.request.withOperation(new GroupOperation.Command(Request.ofBytes(
                 parts.stream().skip(2).map(part -> ((Reply.Bulk) part).bytes()).toArray(byte[][]::new))));
         command.served = served;
         command.isWoken |= wasResent;
         // Spread the retries, so that clients that arrived together do not all retry at the same moment.
-        command.retryNanos = step.now()
+        command.nextRetryNanos = step.now()
                 .nanosAfterMillis(RETRY_MILLIS_MAX - Math.floorMod(id * CHECK_INTERVAL_MILLIS, RETRY_MILLIS_MAX / 2));
         advance(command, step);
     }
 
     /// Forgets a command without replying to its client.
-    public void end(long id) {
-        waiting.remove(id);
+    public void remove(long id) {
+        commandsById.remove(id);
     }
 
     /// Handles the leader's message that the command can now succeed.
     public void wake(long id, CallerStep step) {
-        Waiting command = waiting.get(id);
+        BlockedCommand command = commandsById.get(id);
         if (command != null) {
             command.isWoken = true;
             advance(command, step);
@@ -151,9 +151,9 @@ public final class BlockedCalls {
     ///
     /// @param leader the replica to which this node currently sends commands
     public void tick(NodeId leader, CallerStep step) {
-        if (!waiting.isEmpty() && step.now().hasReached(nextCheckNanos)) {
+        if (!commandsById.isEmpty() && step.now().hasReached(nextCheckNanos)) {
             nextCheckNanos = step.now().nanosAfterMillis(CHECK_INTERVAL_MILLIS);
-            for (Waiting command : List.copyOf(waiting.values())) {
+            for (BlockedCommand command : List.copyOf(commandsById.values())) {
                 // A new leader does not know the waiting clients, so they must register with another attempt.
                 command.isWoken |=
                         command.served != null && !command.served.leader().equals(leader);
@@ -163,24 +163,24 @@ public final class BlockedCalls {
     }
 
     /// Ends the command, starts its next attempt, or leaves it waiting.
-    private void advance(Waiting command, CallerStep step) {
+    private void advance(BlockedCommand command, CallerStep step) {
         Served served = command.served;
         long id = command.request.id();
-        long waitedMillis = (step.now().nanos() - command.sinceNanos) / NANOS_PER_MILLI;
+        long waitedMillis = (step.now().nanos() - command.startNanos) / NANOS_PER_MILLI;
         boolean hasTimedOut = command.timeoutMillis > 0 && waitedMillis >= command.timeoutMillis;
         if (served == null) {
             // An attempt is in flight, so the command must not time out now. Only tests switch this safeguard off.
             if (hasTimedOut && !safeguards.has(Safeguard.END_WAIT_BETWEEN_ATTEMPTS)) {
-                end(id);
+                remove(id);
                 step.answer(id, Replies.NULL_ARRAY, new Served(new NodeId(0), 0));
             }
         } else if (hasTimedOut || !step.isAwaited(id)) {
-            end(id);
+            remove(id);
             step.answer(id, Replies.NULL_ARRAY, served);
-        } else if (command.isWoken || step.now().hasReached(command.retryNanos)) {
+        } else if (command.isWoken || step.now().hasReached(command.nextRetryNanos)) {
             command.isWoken = false;
             command.served = null;
-            attempts.make(
+            attemptSender.send(
                     command.request, new GroupMessage.Waiter(id, waitedMillis), command.attemptTimeoutMillis, step);
         }
     }

@@ -20,7 +20,7 @@ public interface CallerStep {
     /// Returns an object that records when the messages of this step leave the node.
     default Departure departure() {
         Departure immediate = new Departure();
-        immediate.leave(now().nanos());
+        immediate.markSent(now().nanos());
         return immediate;
     }
 

@@ -4,17 +4,17 @@ package io.murmur.consensus.group.caller;
 /// caller needs this time to measure the network round trip. Not thread-safe.
 public final class Departure {
 
-    private boolean hasLeft;
-    private long leftNanos;
+    private boolean isSent;
+    private long sentNanos;
 
     /// Records that the messages are sent at this time.
-    public void leave(long nanos) {
-        hasLeft = true;
-        leftNanos = nanos;
+    public void markSent(long nanos) {
+        isSent = true;
+        sentNanos = nanos;
     }
 
-    /// Returns the time at which the messages were sent, or `now` if they have not been sent yet.
-    long leftNanos(long now) {
-        return hasLeft ? Math.min(leftNanos, now) : now;
+    /// Returns the time at which the messages were sent, or `nowNanos` if they have not been sent yet.
+    long sentNanos(long nowNanos) {
+        return isSent ? Math.min(sentNanos, nowNanos) : nowNanos;
     }
 }

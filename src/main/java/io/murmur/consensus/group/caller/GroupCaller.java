@@ -54,7 +54,7 @@ public final class GroupCaller implements Requester {
         private final GroupRequest request;
         private final GroupMessage.@Nullable Waiter waiter;
         private final long number;
-        private final long sinceNanos;
+        private final long submittedNanos;
         private final int timeoutMillis;
         private @Nullable OpenCommand previous;
         private @Nullable OpenCommand next;
@@ -74,12 +74,12 @@ public final class GroupCaller implements Requester {
                 GroupRequest request,
                 GroupMessage.@Nullable Waiter waiter,
                 long number,
-                long sinceNanos,
+                long submittedNanos,
                 int timeoutMillis) {
             this.waiter = waiter;
             this.request = request;
             this.number = number;
-            this.sinceNanos = sinceNanos;
+            this.submittedNanos = submittedNanos;
             this.timeoutMillis = timeoutMillis;
         }
     }
@@ -114,13 +114,13 @@ public final class GroupCaller implements Requester {
 
     private final CallerSettings settings;
     /// The open commands by number, in ascending order.
-    private final LinkedHashMap<Long, OpenCommand> open = new LinkedHashMap<>();
+    private final LinkedHashMap<Long, OpenCommand> openCommands = new LinkedHashMap<>();
 
     private final LookupTable<Long, OpenCommand> lastOfConnection = new LookupTable<>();
-    private final BlockedCalls blocked;
+    private final BlockedCalls blockedCalls;
 
     /// The most recent entries whose notices were delivered to subscribers.
-    private final TreeSet<EntryId> announced =
+    private final TreeSet<EntryId> announcedEntries =
             new TreeSet<>(Comparator.comparingLong(EntryId::term).thenComparingLong(EntryId::index));
 
     private List<NodeId> members;
@@ -129,7 +129,7 @@ public final class GroupCaller implements Requester {
     private long lastNumber;
 
     /// The number of the last command whose large reply the replicas may still keep, or 0 if there is none.
-    private long lastLargeReply;
+    private long lastLargeReplyNumber;
 
     /// Whether some commands wait to be resent at `retryNanos`.
     private boolean isResendPending;
@@ -141,14 +141,14 @@ public final class GroupCaller implements Requester {
     private long lastMessageNanos;
 
     /// The time at which the oldest open command last got a reply.
-    private long progressNanos;
+    private long lastProgressNanos;
 
-    /// The time at which the target was last known to be busy, or `progressNanos` if that is later.
-    private long busyNanos;
+    /// The time at which the target was last known to be busy, or `lastProgressNanos` if that is later.
+    private long lastBusyNanos;
 
     /// The highest number of a command that got a reply. A leader handles a node's commands in order, so an
     /// unanswered command with a lower number may be lost.
-    private long lastAnswered;
+    private long lastAnsweredNumber;
 
     /// The highest command number at the time of the last timeout. All commands must be logged until one with a
     /// higher number gets a reply. The field is then reset to 0.
@@ -162,11 +162,11 @@ public final class GroupCaller implements Requester {
         this.members = List.copyOf(members);
         this.settings = settings;
         this.target = members.getFirst();
-        this.blocked = new BlockedCalls(this::begin, settings.safeguards());
+        this.blockedCalls = new BlockedCalls(this::begin, settings.safeguards());
     }
 
     @Override
-    public void follow(List<NodeId> next, CallerStep step) {
+    public void updateVoters(List<NodeId> next, CallerStep step) {
         members = List.copyOf(next);
         if (!members.contains(target)) {
             switchTarget(members.getFirst(), step);
@@ -175,13 +175,13 @@ public final class GroupCaller implements Requester {
 
     @Override
     public boolean needsTicks() {
-        return !open.isEmpty() || !blocked.isEmpty() || lastLargeReply != 0;
+        return !openCommands.isEmpty() || !blockedCalls.isEmpty() || lastLargeReplyNumber != 0;
     }
 
     @Override
     public void submit(GroupRequest request, int timeoutMillis, CallerStep step) {
         if (request.mayBlock()) {
-            blocked.begin(request, timeoutMillis, step);
+            blockedCalls.begin(request, timeoutMillis, step);
         } else {
             begin(request, null, timeoutMillis, step);
         }
@@ -189,10 +189,10 @@ public final class GroupCaller implements Requester {
 
     /// Numbers a command, adds it to the list of its connection, and sends it.
     private void begin(GroupRequest request, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
-        if (open.isEmpty()) {
+        if (openCommands.isEmpty()) {
             lastMessageNanos = step.now().nanos();
             retryNanos = lastMessageNanos;
-            noteProgress(step);
+            recordProgress(step);
         }
         OpenCommand command =
                 new OpenCommand(request, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
@@ -203,7 +203,7 @@ public final class GroupCaller implements Requester {
             previous.next = command;
             command.previous = previous;
         }
-        open.put(command.number, command);
+        openCommands.put(command.number, command);
         if (!step.isReachable(target)) {
             switchTarget(nextTarget(step), step);
         }
@@ -225,7 +225,7 @@ public final class GroupCaller implements Requester {
                         new AttemptId(self, command.number, command.attempt),
                         // The next two arguments are the floor, and the number of the connection's previous command
                         // (0 if none).
-                        oldest().number,
+                        oldestOpenCommand().number,
                         command.previous == null ? 0 : command.previous.number,
                         mustBeLogged(command),
                         request.client(),
@@ -244,13 +244,13 @@ public final class GroupCaller implements Requester {
                         && safeguards.has(Safeguard.LOG_BEHIND_RESENT));
     }
 
-    private OpenCommand oldest() {
-        return open.values().iterator().next();
+    private OpenCommand oldestOpenCommand() {
+        return openCommands.values().iterator().next();
     }
 
-    private void noteProgress(CallerStep step) {
-        progressNanos = step.now().nanos();
-        busyNanos = progressNanos;
+    private void recordProgress(CallerStep step) {
+        lastProgressNanos = step.now().nanos();
+        lastBusyNanos = lastProgressNanos;
     }
 
     @Override
@@ -263,7 +263,7 @@ public final class GroupCaller implements Requester {
             case Declined declined -> handleDeclined(from, declined, step);
             case GroupMessage.Outdated outdated -> handleOutdated(outdated, step);
             case GroupMessage.KnownLeader(var leader) -> handleKnownLeader(leader, step);
-            case GroupMessage.Woken(var waiter) -> blocked.wake(waiter, step);
+            case GroupMessage.Woken(var waiter) -> blockedCalls.wake(waiter, step);
             case GroupMessage.Announced entry -> deliver(entry, step);
             // Only Paxos proposers send this message.
             case GroupMessage.Decided _ -> {}
@@ -272,24 +272,24 @@ public final class GroupCaller implements Requester {
 
     /// Stores the reply to a command, and delivers it unless an earlier command of its connection is still open.
     private void handleReply(NodeId from, Answered answered, CallerStep step) {
-        OpenCommand command = find(answered.attemptId());
+        OpenCommand command = findOpenCommand(answered.attemptId());
         if (command == null) {
             return;
         }
         command.reply = answered.reply();
         command.served = servedBy(from, answered, Objects.requireNonNull(command.departure), step);
-        lastAnswered = Math.max(lastAnswered, command.number);
+        lastAnsweredNumber = Math.max(lastAnsweredNumber, command.number);
         if (command.number > mustLogThrough) {
             mustLogThrough = 0;
         }
-        if (command.number == oldest().number) {
-            noteProgress(step);
+        if (command.number == oldestOpenCommand().number) {
+            recordProgress(step);
         }
         answerInOrder(command, step);
     }
 
     private void handleDeclined(NodeId from, Declined declined, CallerStep step) {
-        OpenCommand command = find(declined.attemptId());
+        OpenCommand command = findOpenCommand(declined.attemptId());
         if (command != null) {
             command.mayHaveRun |= declined.mayHaveRun();
             markForResend(command);
@@ -298,7 +298,7 @@ public final class GroupCaller implements Requester {
     }
 
     private void handleOutdated(GroupMessage.Outdated outdated, CallerStep step) {
-        OpenCommand command = find(outdated.attemptId());
+        OpenCommand command = findOpenCommand(outdated.attemptId());
         if (command != null) {
             command.mayHaveRun |= outdated.mayHaveRun();
             raiseStartNumber(outdated.start(), command, step);
@@ -314,11 +314,11 @@ public final class GroupCaller implements Requester {
 
     private Served servedBy(NodeId leader, Answered answered, Departure departure, CallerStep step) {
         Served served = Served.of(leader, answered);
-        long now = step.now().nanos();
-        long left = departure.leftNanos(now);
+        long nowNanos = step.now().nanos();
+        long sentNanos = departure.sentNanos(nowNanos);
         return leader.equals(self.node())
                 ? served
-                : served.withNetworkTime(now - left, step.replyArrivedNanos() - left);
+                : served.withNetworkTime(nowNanos - sentNanos, step.replyArrivedNanos() - sentNanos);
     }
 
     /// Switches to a start number above `start`, which an earlier process of this node has used. A leader would not
@@ -326,9 +326,9 @@ public final class GroupCaller implements Requester {
     /// certainly not run and has no open predecessor. All other open commands fail.
     private void raiseStartNumber(long start, OpenCommand refused, CallerStep step) {
         refused.isSent = false;
-        boolean isKept = !refused.mayHaveRun && refused.previous == null;
-        for (OpenCommand command : List.copyOf(open.values())) {
-            if (!isKept || command.number != refused.number) {
+        boolean canResendRefused = !refused.mayHaveRun && refused.previous == null;
+        for (OpenCommand command : List.copyOf(openCommands.values())) {
+            if (!canResendRefused || command.number != refused.number) {
                 abandon(command, step);
             }
         }
@@ -342,9 +342,9 @@ public final class GroupCaller implements Requester {
     private void deliver(GroupMessage.Announced entry, CallerStep step) {
         EntryId id = new EntryId(entry.term(), entry.index());
         // If the set overflows and evicts this very entry, the entry is too old to tell whether it is a duplicate.
-        boolean isNew = announced.add(id)
-                && (announced.size() <= ANNOUNCED_MAX
-                        || !announced.removeFirst().equals(id));
+        boolean isNew = announcedEntries.add(id)
+                && (announcedEntries.size() <= ANNOUNCED_MAX
+                        || !announcedEntries.removeFirst().equals(id));
         if (isNew || !settings.safeguards().has(Safeguard.ANNOUNCE_ONCE)) {
             entry.notices().forEach(step::deliver);
         }
@@ -373,8 +373,8 @@ public final class GroupCaller implements Requester {
 
     /// Returns the open command that a message refers to. Returns null if the command is no longer open, or if the
     /// message refers to an attempt that no longer counts.
-    private @Nullable OpenCommand find(AttemptId id) {
-        OpenCommand command = id.caller().equals(self) ? open.get(id.number()) : null;
+    private @Nullable OpenCommand findOpenCommand(AttemptId id) {
+        OpenCommand command = id.caller().equals(self) ? openCommands.get(id.number()) : null;
         return command != null && command.attempt == id.attempt() && command.isSent ? command : null;
     }
 
@@ -384,11 +384,11 @@ public final class GroupCaller implements Requester {
         OpenCommand command = first;
         while (command != null && command.previous == null && command.reply != null && command.served != null) {
             OpenCommand next = remove(command);
-            lastLargeReply = Replies.weightOf(command.reply) > LARGE_REPLY_BYTES
-                    ? Math.max(lastLargeReply, command.number)
-                    : lastLargeReply;
+            lastLargeReplyNumber = Replies.estimateBytes(command.reply) > LARGE_REPLY_BYTES
+                    ? Math.max(lastLargeReplyNumber, command.number)
+                    : lastLargeReplyNumber;
             if (command.waiter != null) {
-                blocked.answered(command.request.id(), command.reply, command.served, command.mayHaveRun, step);
+                blockedCalls.onReply(command.request.id(), command.reply, command.served, command.mayHaveRun, step);
             } else if (command.request.id() != RELEASE.id()) {
                 step.answer(command.request.id(), command.reply, command.served);
             }
@@ -400,7 +400,7 @@ public final class GroupCaller implements Requester {
     ///
     /// @return the next command of the same connection, or null
     private @Nullable OpenCommand remove(OpenCommand command) {
-        open.remove(command.number);
+        openCommands.remove(command.number);
         if (command.next != null) {
             command.next.previous = command.previous;
         } else {
@@ -433,7 +433,7 @@ public final class GroupCaller implements Requester {
     @Override
     public void tick(CallerStep step) {
         if (step.isDelayed(target)) {
-            busyNanos = step.now().nanos();
+            lastBusyNanos = step.now().nanos();
         }
         abandonOverdue(step);
         markLostForResend(step);
@@ -444,15 +444,15 @@ public final class GroupCaller implements Requester {
         } else if (isResendPending && step.now().hasReached(retryNanos)) {
             sendUnsent(step);
         }
-        blocked.tick(target, step);
+        blockedCalls.tick(target, step);
         releaseLargeReply(step);
     }
 
     /// Marks the commands for resending that have had no reply for long enough to count as lost.
     private void markLostForResend(CallerStep step) {
         long lostNanos = LOST_AFTER_TIMEOUTS * silenceTimeoutNanos();
-        for (OpenCommand command : open.values()) {
-            if (step.now().nanos() - command.sinceNanos < lostNanos) {
+        for (OpenCommand command : openCommands.values()) {
+            if (step.now().nanos() - command.submittedNanos < lostNanos) {
                 // The remaining commands are younger still.
                 break;
             } else if (waitedNanos(command, step) >= lostNanos) {
@@ -465,8 +465,8 @@ public final class GroupCaller implements Requester {
 
     /// Sends [#RELEASE] once the floor has passed a command with a large reply.
     private void releaseLargeReply(CallerStep step) {
-        if (lastLargeReply != 0 && (open.isEmpty() || oldest().number > lastLargeReply)) {
-            lastLargeReply = 0;
+        if (lastLargeReplyNumber != 0 && (openCommands.isEmpty() || oldestOpenCommand().number > lastLargeReplyNumber)) {
+            lastLargeReplyNumber = 0;
             begin(RELEASE, null, LOST_AFTER_TIMEOUTS * settings.silenceTimeoutMillis(), step);
         }
     }
@@ -474,8 +474,8 @@ public final class GroupCaller implements Requester {
     /// Fails the commands that have timed out. Commands time out in the order of their numbers, so the floor
     /// immediately rises above each of them.
     private void abandonOverdue(CallerStep step) {
-        while (!open.isEmpty() && isOverdue(oldest(), step)) {
-            OpenCommand next = abandon(oldest(), step);
+        while (!openCommands.isEmpty() && isOverdue(oldestOpenCommand(), step)) {
+            OpenCommand next = abandon(oldestOpenCommand(), step);
             if (next != null && next.reply != null) {
                 answerInOrder(next, step);
             } else if (next != null && next.isSent) {
@@ -490,18 +490,18 @@ public final class GroupCaller implements Requester {
     /// Returns whether a command has timed out. While the leader is busy, the timeout is extended by up to
     /// `busyMillisMax`.
     private boolean isOverdue(OpenCommand command, CallerStep step) {
-        long now = step.now().nanos();
-        long waited = Math.min(now - command.sinceNanos, now - progressNanos);
-        long timeout = command.timeoutMillis * NANOS_PER_MILLI;
-        return waited >= timeout
-                && (now - busyNanos >= timeout || waited >= timeout + settings.busyMillisMax() * NANOS_PER_MILLI);
+        long nowNanos = step.now().nanos();
+        long waitedNanos = Math.min(nowNanos - command.submittedNanos, nowNanos - lastProgressNanos);
+        long timeoutNanos = command.timeoutMillis * NANOS_PER_MILLI;
+        return waitedNanos >= timeoutNanos
+                && (nowNanos - lastBusyNanos >= timeoutNanos || waitedNanos >= timeoutNanos + settings.busyMillisMax() * NANOS_PER_MILLI);
     }
 
     /// Abandons a command and reports the failure to its client.
     ///
     /// @return the next command of the same connection, or null
     private @Nullable OpenCommand abandon(OpenCommand command, CallerStep step) {
-        blocked.end(command.request.id());
+        blockedCalls.remove(command.request.id());
         if (command.request.id() != RELEASE.id()) {
             boolean mayHaveRun = command.mayHaveRun || command.isSent;
             // The abandoned command may still be in flight. Logging the next commands makes the leader reject it.
@@ -518,17 +518,17 @@ public final class GroupCaller implements Requester {
     /// Returns how long the latest attempt has waited for its reply, without the time that is explained by the
     /// leader's other work. Returns 0 if the command is not in flight.
     private long waitedNanos(OpenCommand command, CallerStep step) {
-        long now = step.now().nanos();
+        long nowNanos = step.now().nanos();
         // If a later command already has its reply, this one is not queued at a busy leader. It may be lost.
-        long countedFromNanos = command.number < lastAnswered && command.attempt == 1 ? progressNanos : busyNanos;
-        return command.isSent && command.reply == null ? Math.min(now - command.sentNanos, now - countedFromNanos) : 0;
+        long countedFromNanos = command.number < lastAnsweredNumber && command.attempt == 1 ? lastProgressNanos : lastBusyNanos;
+        return command.isSent && command.reply == null ? Math.min(nowNanos - command.sentNanos, nowNanos - countedFromNanos) : 0;
     }
 
     /// Returns whether the target has sent nothing for the silence timeout, although a command has been waiting for
     /// that long.
     private boolean isSilent(CallerStep step) {
         return step.now().nanos() - lastMessageNanos >= silenceTimeoutNanos()
-                && open.values().stream().anyMatch(command -> waitedNanos(command, step) >= silenceTimeoutNanos());
+                && openCommands.values().stream().anyMatch(command -> waitedNanos(command, step) >= silenceTimeoutNanos());
     }
 
     /// Asks the other replicas which node leads. The commands are not sent to them, because commands can be large and
@@ -558,7 +558,7 @@ public final class GroupCaller implements Requester {
     private void switchTarget(NodeId next, CallerStep step) {
         target = next;
         lastMessageNanos = step.now().nanos();
-        for (OpenCommand command : open.values()) {
+        for (OpenCommand command : openCommands.values()) {
             if (command.isSent && command.reply == null) {
                 command.mayHaveRun = true;
                 markForResend(command);
@@ -570,7 +570,7 @@ public final class GroupCaller implements Requester {
     /// Sends all commands that wait to be sent or resent.
     private void sendUnsent(CallerStep step) {
         isResendPending = false;
-        for (OpenCommand command : open.values()) {
+        for (OpenCommand command : openCommands.values()) {
             if (!command.isSent) {
                 send(command, step);
             }

@@ -14,7 +14,7 @@ public record GroupRequest(long id, long connection, Client client, boolean mayB
 
     /// Creates a non-blocking request for a client that has all permissions.
     public GroupRequest(long id, long connection, int database, GroupOperation operation) {
-        this(id, connection, Client.in(database), false, operation);
+        this(id, connection, Client.forDatabase(database), false, operation);
     }
 
     /// Returns the commands of the operation, see [GroupOperation#commands].
@@ -23,17 +23,17 @@ public record GroupRequest(long id, long connection, Client client, boolean mayB
     }
 
     /// Returns a copy of this request whose client waits if the command finds no data.
-    public GroupRequest blocking() {
+    public GroupRequest asBlocking() {
         return new GroupRequest(id, connection, client, true, operation);
     }
 
     /// Returns a copy of this request with another operation.
-    public GroupRequest with(GroupOperation other) {
-        return new GroupRequest(id, connection, client, mayBlock, other);
+    public GroupRequest withOperation(GroupOperation newOperation) {
+        return new GroupRequest(id, connection, client, mayBlock, newOperation);
     }
 
     /// Returns a copy of this request with another id.
-    public GroupRequest numbered(long number) {
-        return new GroupRequest(number, connection, client, mayBlock, operation);
+    public GroupRequest withId(long newId) {
+        return new GroupRequest(newId, connection, client, mayBlock, operation);
     }
 }

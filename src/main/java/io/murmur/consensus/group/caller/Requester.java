@@ -16,10 +16,10 @@ public interface Requester {
     void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step);
 
     /// Adopts a new list of the group's voting replicas.
-    void follow(List<NodeId> next, CallerStep step);
+    void updateVoters(List<NodeId> voters, CallerStep step);
 
     /// Notes that the group no longer exists. Open requests end when they time out.
-    default void drop() {}
+    default void onGroupDropped() {}
 
     /// Returns whether [#tick] has to be called.
     boolean needsTicks();

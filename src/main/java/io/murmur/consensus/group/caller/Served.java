@@ -45,11 +45,11 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
     /// @param elapsedNanos the time from sending the command until now
     /// @param roundTripNanos the time from sending the command until its reply reached this node
     Served withNetworkTime(long elapsedNanos, long roundTripNanos) {
-        long atLeader = Math.min(nanos, elapsedNanos);
-        long ran = Math.min(ranNanos, atLeader);
+        long leaderNanos = Math.min(nanos, elapsedNanos);
+        long cappedRanNanos = Math.min(ranNanos, leaderNanos);
         // The excess is taken from the queueing time, because that is the part that the leader has estimated.
-        long queued = Math.max(0, queuedNanos - (nanos - atLeader));
-        return new Served(leader, atLeader, queued, ran, Math.max(0, roundTripNanos - atLeader));
+        long cappedQueuedNanos = Math.max(0, queuedNanos - (nanos - leaderNanos));
+        return new Served(leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, Math.max(0, roundTripNanos - leaderNanos));
     }
 
     /// Returns the time spent waiting for a majority, either to persist the command's changes or to confirm the

@@ -13,10 +13,10 @@ final class DeletedKeys {
 
     private static final int KEYS_MAX = 10_000;
 
-    private record Deleted(Key key, long index) {}
+    private record Deletion(Key key, long index) {}
 
-    private final ArrayDeque<Deleted> inOrder = new ArrayDeque<>();
-    private final LookupTable<Key, Long> lastDeletion = new LookupTable<>();
+    private final ArrayDeque<Deletion> deletions = new ArrayDeque<>();
+    private final LookupTable<Key, Long> lastDeletionIndexes = new LookupTable<>();
     /// The log index up to which deletions are unknown, because they precede this term or have been evicted.
     private long forgottenIndex;
 
@@ -29,15 +29,15 @@ final class DeletedKeys {
 
     /// Records that the entry at `index` deletes a key. Evicts the oldest deletion if there are too many.
     void add(Key key, long index) {
-        inOrder.add(new Deleted(key, index));
-        lastDeletion.put(key, index);
-        if (inOrder.size() > KEYS_MAX) {
-            Deleted oldest = inOrder.remove();
+        deletions.add(new Deletion(key, index));
+        lastDeletionIndexes.put(key, index);
+        if (deletions.size() > KEYS_MAX) {
+            Deletion oldest = deletions.remove();
             forgottenIndex = oldest.index();
-            Long known = lastDeletion.get(oldest.key());
+            Long lastIndex = lastDeletionIndexes.get(oldest.key());
             // Keep the key if it has been deleted again since the evicted deletion.
-            if (known != null && known == oldest.index()) {
-                lastDeletion.remove(oldest.key());
+            if (lastIndex != null && lastIndex == oldest.index()) {
+                lastDeletionIndexes.remove(oldest.key());
             }
         }
     }
@@ -49,7 +49,7 @@ final class DeletedKeys {
 
     /// Returns true if the key was certainly not deleted after the entry at `index`.
     boolean isUntouchedSince(long index, Key key) {
-        Long deleted = lastDeletion.get(key);
-        return index >= forgottenIndex && (deleted == null || deleted <= index);
+        Long deletionIndex = lastDeletionIndexes.get(key);
+        return index >= forgottenIndex && (deletionIndex == null || deletionIndex <= index);
     }
 }

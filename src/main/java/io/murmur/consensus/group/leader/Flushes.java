@@ -31,10 +31,10 @@ final class Flushes {
 
     /// The longest time for which a flush blocks transactions. The limit matters if the node that runs the flush
     /// fails.
-    private static final int HOLD_MILLIS = 3_000;
+    private static final int HOLD_MILLIS_MAX = 3_000;
 
     /// A flush is abandoned if its next step does not arrive within this time.
-    private static final int UNUSED_MILLIS = 60_000;
+    private static final int IDLE_TIMEOUT_MILLIS = 60_000;
 
     private static final int FLUSHES_MAX = 1_024;
     private static final int PAGE_ROWS = 1_000;
@@ -55,7 +55,7 @@ final class Flushes {
         private final int databases;
         /// The log index up to which rows are old, or [Flushes#UNMARKED] before [FlushStep.Kind#MARK].
         private long oldIndex = UNMARKED;
-        private boolean isHolding;
+        private boolean blocksTransactions;
         private long expiryNanos;
 
         private Flush(int databases, long expiryNanos) {
@@ -82,8 +82,8 @@ final class Flushes {
     }
 
     /// Returns whether a flush currently blocks new transactions across groups.
-    boolean holdsTransactions() {
-        return !isIdle() && flushes.values().stream().anyMatch(flush -> flush.isHolding);
+    boolean isBlockingTransactions() {
+        return !isIdle() && flushes.values().stream().anyMatch(flush -> flush.blocksTransactions);
     }
 
     /// Returns whether a running flush has to delete a row.
@@ -91,7 +91,7 @@ final class Flushes {
     /// @param index the index of the entry that wrote the row
     boolean isOld(Key key, long index) {
         return index != KeyVersions.NO_ROW
-                && flushes.values().stream().anyMatch(flush -> isOld(flush, index) && key.isIn(flush.databases));
+                && flushes.values().stream().anyMatch(flush -> isOld(flush, index) && key.isInAnyOf(flush.databases));
     }
 
     /// Returns whether a row with this index is old for a flush. An index beyond the log also counts as old: after
@@ -110,13 +110,13 @@ final class Flushes {
     /// Executes a step and returns its reply.
     ///
     /// @throws KeyLocked if the step has to wait for a transaction
-    Reply answer(FlushStep step, Workspace keys, Leader leader, Now now) {
+    Reply execute(FlushStep step, Workspace workspace, Leader leader, Now now) {
         Flush flush = flushes.get(step.token());
         return switch (step.kind()) {
-            case BEGIN -> begin((int) step.argument() & Key.ALL_DATABASES, keys, now);
+            case BEGIN -> begin((int) step.argument() & Key.ALL_DATABASES, workspace, now);
             case HOLD -> flush == null ? FlushStep.LOST : hold(flush, now);
             case MARK -> flush == null ? FlushStep.LOST : mark(flush, leader.lastIndex(), now);
-            case PAGE -> flush == null ? FlushStep.LOST : deletePage(flush, step, keys, leader, now);
+            case PAGE -> flush == null ? FlushStep.LOST : deletePage(flush, step, workspace, leader, now);
             case END -> {
                 flushes.remove(step.token());
                 yield Replies.OK;
@@ -124,26 +124,26 @@ final class Flushes {
         };
     }
 
-    private Reply begin(int databases, Workspace keys, Now now) {
-        if (!keys.environment().hasTransactionTime()) {
+    private Reply begin(int databases, Workspace workspace, Now now) {
+        if (!workspace.environment().hasTransactionTime()) {
             throw new Aborted("NOTSUPPORTED", "not all nodes support " + FlushStep.COMMAND + "; nothing was done");
         } else if (flushes.size() == FLUSHES_MAX) {
             throw new Aborted("TRYAGAIN", "too many flushes are running; nothing was done");
         }
-        long token = keys.random().nextLong();
-        flushes.put(token, new Flush(databases, now.nanosAfterMillis(UNUSED_MILLIS)));
+        long token = workspace.random().nextLong();
+        flushes.put(token, new Flush(databases, now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS)));
         return Reply.number(token);
     }
 
     /// Blocks new transactions across groups, and waits for the open ones that use the flushed databases.
     private Reply hold(Flush flush, Now now) {
-        if (!flush.isHolding && flush.oldIndex == UNMARKED) {
-            flush.isHolding = true;
-            flush.expiryNanos = now.nanosAfterMillis(HOLD_MILLIS);
+        if (!flush.blocksTransactions && flush.oldIndex == UNMARKED) {
+            flush.blocksTransactions = true;
+            flush.expiryNanos = now.nanosAfterMillis(HOLD_MILLIS_MAX);
         }
-        for (Participation open : locks.participations()) {
-            if (open.keys().stream().anyMatch(key -> key.isIn(flush.databases))) {
-                throw new KeyLocked(open.id());
+        for (Participation participation : locks.participations()) {
+            if (participation.keys().stream().anyMatch(key -> key.isInAnyOf(flush.databases))) {
+                throw new KeyLocked(participation.id());
             }
         }
         return Replies.OK;
@@ -153,34 +153,34 @@ final class Flushes {
     private static Reply mark(Flush flush, long lastIndex, Now now) {
         if (flush.oldIndex == UNMARKED) {
             flush.oldIndex = lastIndex;
-            flush.isHolding = false;
-            flush.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            flush.blocksTransactions = false;
+            flush.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
         }
         return Replies.OK;
     }
 
     /// Deletes the old rows of one page. It is enough to read the committed rows: the reply to [FlushStep.Kind#MARK]
     /// waited until all old rows were committed.
-    private Reply deletePage(Flush flush, FlushStep step, Workspace keys, Leader leader, Now now) {
-        flush.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
-        List<KeyedRow> page = rows.after(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
-        long deleted = 0;
+    private Reply deletePage(Flush flush, FlushStep step, Workspace workspace, Leader leader, Now now) {
+        flush.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
+        List<KeyedRow> page = rows.readPage(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
+        long deletedCount = 0;
         long lastHash = 0;
         for (KeyedRow keyedRow : page) {
             lastHash = keyedRow.key().hash();
             if (isOld(flush, keyedRow.row().index()) && !leader.isSuperseded(keyedRow.key())) {
-                keys.discard(keyedRow.key(), keyedRow.row().item());
-                deleted++;
+                workspace.discard(keyedRow.key(), keyedRow.row().item());
+                deletedCount++;
             }
             // Deleting a collection also changes the rows of its child pages, so limit the changes as well.
-            if (keys.changes().size() >= 2 * PAGE_ROWS || keys.changedBytes() >= PAGE_BYTES) {
+            if (workspace.changes().size() >= 2 * PAGE_ROWS || workspace.changedBytes() >= PAGE_BYTES) {
                 break;
             }
         }
         // Several keys can have the same hash. If this page deleted a key, the next page therefore starts at the last
         // hash again. Hashes are unsigned, so -1 is the highest hash and ends the flush.
-        if (deleted > 0 || (!page.isEmpty() && lastHash != -1)) {
-            return Reply.array(Reply.number(deleted), Reply.number(deleted > 0 ? lastHash : lastHash + 1));
+        if (deletedCount > 0 || (!page.isEmpty() && lastHash != -1)) {
+            return Reply.array(Reply.number(deletedCount), Reply.number(deletedCount > 0 ? lastHash : lastHash + 1));
         }
         flushes.remove(step.token());
         return Reply.array(Replies.ZERO);

@@ -22,7 +22,7 @@ final class HeldCommands {
     /// @param arrivedNanos the time of its arrival at this node
     /// @param sequence the value of `LockTable.sequence` at its arrival. It tells which transactions were prepared
     ///     before the command arrived
-    record Arrived(Submit submit, long arrivedNanos, long sequence) {}
+    record ArrivedCommand(Submit submit, long arrivedNanos, long sequence) {}
 
     /// The reason why a command has to wait.
     sealed interface Obstacle {}
@@ -34,8 +34,8 @@ final class HeldCommands {
     ///
     /// @param holder the transaction that holds the lock
     /// @param caller the caller that sent the command
-    /// @param untilNanos the time at which the command stops waiting and fails
-    record Locked(TransactionId holder, Caller caller, long untilNanos) implements Obstacle {}
+    /// @param deadlineNanos the time at which the command stops waiting and fails
+    record Locked(TransactionId holder, Caller caller, long deadlineNanos) implements Obstacle {}
 
     /// Executes held commands.
     @FunctionalInterface
@@ -43,19 +43,19 @@ final class HeldCommands {
         /// Tries to execute a command. Returns null if the command has been handled, and otherwise the reason why it
         /// has to wait.
         ///
-        /// @param loads the number of different obstacles, usually rows on disk, for which the command has
+        /// @param waitCount the number of different obstacles, usually rows on disk, for which the command has
         ///     already waited
         @Nullable
-        Obstacle run(Arrived command, int loads);
+        Obstacle run(ArrivedCommand command, int waitCount);
     }
 
     /// The held commands of one connection, in order. Only the first command has an obstacle.
     private static final class ConnectionQueue {
-        private final ArrayDeque<Arrived> commands = new ArrayDeque<>();
+        private final ArrayDeque<ArrivedCommand> commands = new ArrayDeque<>();
         /// The obstacle of the first command, or null if that command has not been tried yet.
         private @Nullable Obstacle obstacle;
 
-        private int loads;
+        private int waitCount;
     }
 
     /// Identifies a command across its attempts.
@@ -74,16 +74,16 @@ final class HeldCommands {
     }
 
     /// Holds a command that has to wait, as the first of a new queue.
-    void add(Arrived command, Obstacle obstacle) {
+    void add(ArrivedCommand command, Obstacle obstacle) {
         ConnectionQueue queue = new ConnectionQueue();
         queue.obstacle = obstacle;
-        queue.loads = 1;
+        queue.waitCount = 1;
         queues.add(queue);
         enqueue(queue, command);
     }
 
     /// Holds a command if the previous command of its connection is held, and returns whether it did so.
-    boolean addIfPredecessorHeld(Arrived command) {
+    boolean addIfPredecessorHeld(ArrivedCommand command) {
         Submit submit = command.submit();
         ConnectionQueue queue = queues.isEmpty()
                 ? null
@@ -94,12 +94,12 @@ final class HeldCommands {
         return queue != null;
     }
 
-    private void enqueue(ConnectionQueue queue, Arrived command) {
+    private void enqueue(ConnectionQueue queue, ArrivedCommand command) {
         queue.commands.add(command);
         queueByCommand.put(idOf(command), queue);
     }
 
-    private static CommandId idOf(Arrived command) {
+    private static CommandId idOf(ArrivedCommand command) {
         AttemptId attemptId = command.submit().attemptId();
         return new CommandId(attemptId.caller(), attemptId.number());
     }
@@ -107,12 +107,12 @@ final class HeldCommands {
     /// Executes the commands whose obstacles are gone, as long as the shard's batch has capacity. The next call
     /// starts with the connections that did not get a turn.
     ///
-    /// @param persists tests whether an obstacle still exists
-    void resume(GroupStep step, Predicate<Obstacle> persists, Runner runner) {
+    /// @param stillExists tests whether an obstacle still exists
+    void resume(GroupStep step, Predicate<Obstacle> stillExists, Runner runner) {
         // Visit each queue at most once, although unfinished queues are added again at the end.
-        for (int left = queues.size(); left > 0 && step.hasRoom(); left--) {
+        for (int remaining = queues.size(); remaining > 0 && step.hasBatchCapacity(); remaining--) {
             ConnectionQueue queue = queues.remove();
-            if (queue.obstacle == null || !persists.test(queue.obstacle)) {
+            if (queue.obstacle == null || !stillExists.test(queue.obstacle)) {
                 resume(queue, step, runner);
             }
             if (!queue.commands.isEmpty()) {
@@ -122,27 +122,27 @@ final class HeldCommands {
     }
 
     private void resume(ConnectionQueue queue, GroupStep step, Runner runner) {
-        while (!queue.commands.isEmpty() && step.hasRoom()) {
-            Obstacle nextObstacle = runner.run(queue.commands.getFirst(), queue.loads);
+        while (!queue.commands.isEmpty() && step.hasBatchCapacity()) {
+            Obstacle nextObstacle = runner.run(queue.commands.getFirst(), queue.waitCount);
             if (nextObstacle != null) {
-                queue.loads += nextObstacle.equals(queue.obstacle) ? 0 : 1;
+                queue.waitCount += nextObstacle.equals(queue.obstacle) ? 0 : 1;
                 queue.obstacle = nextObstacle;
                 return;
             }
             queueByCommand.remove(idOf(queue.commands.remove()));
             queue.obstacle = null;
-            queue.loads = 0;
+            queue.waitCount = 0;
         }
     }
 
     /// Removes all commands and returns their ids.
     List<AttemptId> clear() {
-        List<AttemptId> names = queues.stream()
+        List<AttemptId> attemptIds = queues.stream()
                 .flatMap(queue -> queue.commands.stream())
                 .map(command -> command.submit().attemptId())
                 .toList();
         queues.clear();
         queueByCommand.clear();
-        return names;
+        return attemptIds;
     }
 }

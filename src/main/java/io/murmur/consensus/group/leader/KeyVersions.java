@@ -26,72 +26,72 @@ final class KeyVersions {
     static final long NO_ROW = -1;
 
     private final RaftReplica raft;
-    private final ToLongFunction<Key> rowIndex;
-    private final DeletedKeys deleted;
+    private final ToLongFunction<Key> rowIndexOf;
+    private final DeletedKeys deletedKeys;
     private final Safeguards safeguards;
 
     /// Creates the instance for a term that is just starting.
     ///
-    /// @param rowIndex returns the log index of a key's newest row, committed or not, or [#NO_ROW]
-    KeyVersions(RaftReplica raft, ToLongFunction<Key> rowIndex, Safeguards safeguards) {
+    /// @param rowIndexOf returns the log index of a key's newest row, committed or not, or [#NO_ROW]
+    KeyVersions(RaftReplica raft, ToLongFunction<Key> rowIndexOf, Safeguards safeguards) {
         this.raft = raft;
-        this.rowIndex = rowIndex;
-        this.deleted = new DeletedKeys(raft.lastIndex());
+        this.rowIndexOf = rowIndexOf;
+        this.deletedKeys = new DeletedKeys(raft.lastIndex());
         this.safeguards = safeguards;
     }
 
-    void noteDeleted(Key key, long index) {
-        deleted.add(key, index);
+    void recordDeletion(Key key, long index) {
+        deletedKeys.add(key, index);
     }
 
     /// Returns the lowest log index from which this class should be asked about later changes. The index is usually
     /// committed already.
     long baseIndex() {
-        return Math.max(raft.commitIndex(), deleted.forgottenIndex());
+        return Math.max(raft.commitIndex(), deletedKeys.forgottenIndex());
     }
 
     /// Executes `WATCH`, and returns the versions of its keys.
     ///
-    /// @param committed returns a log index that includes all lookups so far, and that is committed before the
+    /// @param committedIndex returns a log index that includes all lookups so far, and that is committed before the
     ///     reply is sent
-    Reply watch(Request command, int database, Workspace keys, LongSupplier committed) {
+    Reply watch(Request command, int database, Workspace workspace, LongSupplier committedIndex) {
         List<Key> watched = IntStream.range(1, command.size())
-                .mapToObj(at -> Key.in(database, command.at(at)))
+                .mapToObj(position -> Key.inDatabase(database, command.bytesAt(position)))
                 .toList();
         // The lookups delete expired keys now, so that their deletion does not count as a change after the WATCH.
-        watched.forEach(keys::has);
+        watched.forEach(workspace::has);
         // With the safeguard, this is the committed index. Tests without it use an index that may be uncommitted.
         long index =
-                Math.max(committed.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
+                Math.max(committedIndex.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
         return new Reply.Array(watched.stream()
-                .map(key -> Reply.number(versionOf(key, keys, -1 - index)))
+                .map(key -> Reply.number(versionOf(key, workspace, -1 - index)))
                 .toList());
     }
 
-    private long versionOf(Key key, Workspace keys, long ifAbsent) {
-        Item item = keys.find(key);
+    private long versionOf(Key key, Workspace workspace, long versionIfAbsent) {
+        Item item = workspace.find(key);
         if (item == null) {
-            return ifAbsent;
-        } else if (keys.changes().containsKey(key) || keys.hasReached(item.dueAt())) {
+            return versionIfAbsent;
+        } else if (workspace.changes().containsKey(key) || workspace.hasReached(item.dueAt())) {
             // Fields of the hash have expired. The earliest entry that can remove them is the next one.
             return raft.lastIndex() + 1;
         }
-        return rowIndex.applyAsLong(key);
+        return rowIndexOf.applyAsLong(key);
     }
 
     /// Returns whether a watched key may have changed since its `WATCH`.
-    boolean hasChanged(GroupMessage.Watched watched, Workspace keys) {
+    boolean hasChanged(GroupMessage.Watched watched, Workspace workspace) {
         Key key = watched.key();
         if (watched.version() >= 0) {
-            return versionOf(key, keys, NO_ROW) != watched.version();
+            return versionOf(key, workspace, NO_ROW) != watched.version();
         }
         // The key was absent. If it has a row now, it was created, even if the lookup finds it expired.
-        return keys.has(key) || !isUnchangedSince(-1 - watched.version(), key);
+        return workspace.has(key) || !isUnchangedSince(-1 - watched.version(), key);
     }
 
     /// Returns true if the key was certainly not written or deleted after the committed entry at `index`.
     boolean isUnchangedSince(long index, Key key) {
-        long written = rowIndex.applyAsLong(key);
-        return written == NO_ROW ? deleted.isUntouchedSince(index, key) : written <= index;
+        long writeIndex = rowIndexOf.applyAsLong(key);
+        return writeIndex == NO_ROW ? deletedKeys.isUntouchedSince(index, key) : writeIndex <= index;
     }
 }

@@ -1,7 +1,7 @@
 package io.murmur.consensus.group.leader;
 
 import io.murmur.consensus.group.caller.BlockedCalls;
-import io.murmur.consensus.group.leader.HeldCommands.Arrived;
+import io.murmur.consensus.group.leader.HeldCommands.ArrivedCommand;
 import io.murmur.consensus.group.leader.PendingReplies.Pending;
 import io.murmur.consensus.group.locks.KeyLocked;
 import io.murmur.consensus.group.locks.LockTable;
@@ -159,7 +159,7 @@ import org.jspecify.annotations.Nullable;
 /// ## Waiting without blocking
 ///
 /// All groups of a node share one thread, so a command does not wait in place. If it needs a row from a slow disk, it
-/// throws [RowOnDisk]. If it needs a locked key, it throws [KeyLocked]. [#attempt] catches both, and the command is
+/// throws [RowOnDisk]. If it needs a locked key, it throws [KeyLocked]. [#tryRun] catches both, and the command is
 /// *held* and later executed again from the start. Only the later commands of its own connection wait with it. To
 /// limit the repeated work, a command that has waited often or run for long reads from disk directly.
 ///
@@ -193,7 +193,7 @@ public final class LeaderTerm {
     private static final long UNCONFIRMED_BYTES_MAX = 8 << 20;
 
     /// The number of waits after which a command reads from disk directly. Each wait restarts the command.
-    private static final int LOADS_MAX = 16;
+    private static final int WAITS_MAX = 16;
 
     /// The running time after which a command reads from disk directly, because a restart would waste too much work.
     private static final int RESTARTABLE_MILLIS_MAX = 10;
@@ -222,11 +222,11 @@ public final class LeaderTerm {
     private final Rows rows;
     private final GroupSettings settings;
     private final Safeguards safeguards;
-    private final SeenCommands seen;
+    private final SeenCommands seenCommands;
     private final RandomGenerator random;
 
     private final PendingReplies replies;
-    private final HeldCommands held = new HeldCommands();
+    private final HeldCommands heldCommands = new HeldCommands();
     private final WaitQueues waitQueues;
     private final KeyVersions versions;
     private final LockTable locks;
@@ -270,14 +270,14 @@ public final class LeaderTerm {
     ///
     /// @param rows the committed rows
     /// @param state the checkpoint that describes `rows`. This object takes over its results, and modifies them
-    /// @param seen the commands that this replica has received, in this term or before
+    /// @param seenCommands the commands that this replica has received, in this term or before
     public LeaderTerm(
             RaftReplica raft,
             Engine engine,
             Rows rows,
             Checkpoint state,
             GroupSettings settings,
-            SeenCommands seen,
+            SeenCommands seenCommands,
             RandomGenerator random,
             Now now) {
         this.term = raft.term();
@@ -286,7 +286,7 @@ public final class LeaderTerm {
         this.rows = rows;
         this.settings = settings;
         this.safeguards = settings.safeguards();
-        this.seen = seen;
+        this.seenCommands = seenCommands;
         this.random = random;
         this.replies = new PendingReplies(raft, settings);
         this.waitQueues = new WaitQueues(engine);
@@ -314,11 +314,11 @@ public final class LeaderTerm {
     }
 
     private void overlayInheritedEntry(long index) {
-        Change change = Change.of(raft.entry(index).payload());
+        Change change = Change.decode(raft.entry(index).payload());
         uncommittedEntries.put(index, change);
         change.items().forEach((key, item) -> {
             uncommittedItems.put(key, new UncommittedItem(item, index));
-            locks.note(key, item, index);
+            locks.onRowChanged(key, item, index);
         });
         change.results().forEach(result -> loggedReplies.add(result, index));
         wallMillis = change.timeAfter(wallMillis);
@@ -332,14 +332,14 @@ public final class LeaderTerm {
 
     /// Handles a command from a caller. Runs it now if possible, and otherwise holds it.
     public void submit(Submit submit, GroupStep step) {
-        Arrived command = new Arrived(submit, step.arrivedNanos(), locks.sequence());
-        if (held.addIfPredecessorHeld(command)) {
+        ArrivedCommand command = new ArrivedCommand(submit, step.arrivedNanos(), locks.sequence());
+        if (heldCommands.addIfPredecessorHeld(command)) {
             readAhead(submit, step);
             return;
         }
-        HeldCommands.Obstacle obstacle = attempt(command, 0, step);
+        HeldCommands.Obstacle obstacle = tryRun(command, 0, step);
         if (obstacle != null) {
-            held.add(command, obstacle);
+            heldCommands.add(command, obstacle);
         }
         // If this command released locks, the commands that waited for them go before those that arrive next.
         resumeUnlocked(step);
@@ -347,15 +347,15 @@ public final class LeaderTerm {
 
     /// Tries to run a command. If it needs rows from disk, starts to load them.
     ///
-    /// @param loads the number of times that the command has already waited
+    /// @param waitCount the number of times that the command has already waited
     /// @return null if the command has been handled, and otherwise the reason why it has to wait
-    private HeldCommands.@Nullable Obstacle attempt(Arrived command, int loads, GroupStep step) {
+    private HeldCommands.@Nullable Obstacle tryRun(ArrivedCommand command, int waitCount, GroupStep step) {
         boolean splitsBatch = splitsBatch(command.submit().operation());
         if (splitsBatch) {
             endBatch(step);
         }
         try {
-            run(command, loads >= LOADS_MAX, step);
+            run(command, waitCount >= WAITS_MAX, step);
         } catch (RowOnDisk missing) {
             step.load(missing.wanted());
             return new HeldCommands.OnDisk(missing.wanted());
@@ -384,7 +384,7 @@ public final class LeaderTerm {
     /// @param readsDisk whether the command reads from disk directly, instead of throwing [RowOnDisk]
     /// @throws RowOnDisk if the command has to wait for the disk
     /// @throws KeyLocked if the command has to wait for a lock
-    private void run(Arrived command, boolean readsDisk, GroupStep step) {
+    private void run(ArrivedCommand command, boolean readsDisk, GroupStep step) {
         AttemptId id = command.submit().attemptId();
         long startNanos = step.runningNanos();
         ResultMemory.LoggedReply logged = loggedReplies.find(id.caller(), id.number());
@@ -413,7 +413,7 @@ public final class LeaderTerm {
         long predecessor = submit.after();
         return predecessor == 0
                 || !safeguards.has(Safeguard.KEEP_ORDER_OF_CONNECTION)
-                || seen.hasRun(caller, predecessor, term)
+                || seenCommands.hasRun(caller, predecessor, term)
                 || loggedReplies.find(caller, predecessor) != null
                 || loggedReplies.mayHaveForgotten(caller, predecessor);
     }
@@ -429,7 +429,7 @@ public final class LeaderTerm {
     }
 
     private boolean isWithinReplyLimit(Caller caller) {
-        return seen.unconfirmedBytes(caller) <= UNCONFIRMED_BYTES_MAX;
+        return seenCommands.unconfirmedBytes(caller) <= UNCONFIRMED_BYTES_MAX;
     }
 
     /// Returns whether an operation of this kind cannot run at the moment:
@@ -439,7 +439,7 @@ public final class LeaderTerm {
     /// - A listing reads only the committed rows. Until this leader has committed an entry, those may lack writes
     ///   that an earlier leader has acknowledged.
     private boolean mustPostpone(GroupOperation operation, GroupStep step) {
-        return (operation instanceof TransactionStep.Observe && flushes.holdsTransactions())
+        return (operation instanceof TransactionStep.Observe && flushes.isBlockingTransactions())
                 || cuts.mustDelay(operation, step.now())
                 || (operation instanceof GroupOperation.Walk && !raft.isReady());
     }
@@ -453,7 +453,7 @@ public final class LeaderTerm {
     /// that tells a node's processes apart. In the second case the sender is told that number, because it may be a
     /// newer process that has chosen its own too low.
     private void dropObsolete(AttemptId id, GroupStep step) {
-        long latestStart = loggedReplies.startOf(id.caller().node());
+        long latestStart = loggedReplies.latestStartNumberOf(id.caller().node());
         if (latestStart > id.caller().start()) {
             step.send(id.caller().node(), new GroupMessage.Outdated(id, false, latestStart));
         }
@@ -463,7 +463,7 @@ public final class LeaderTerm {
 
     /// Executes a command in a new workspace, and records the outcome. If the command is aborted, its changes are
     /// discarded and the error becomes its reply.
-    private void execute(Arrived command, boolean readsDisk, long startNanos, GroupStep step) {
+    private void execute(ArrivedCommand command, boolean readsDisk, long startNanos, GroupStep step) {
         Submit submit = command.submit();
         readIndex = 0;
         NewestKeys state = newestKeysFor(submit.operation(), readsDisk, step);
@@ -473,7 +473,7 @@ public final class LeaderTerm {
         try {
             reply = earlierReply == null ? dispatch(command, state, workspace) : earlierReply;
             checkLocks(command, state, workspace);
-            workspace.checkChangeLimit(Replies.weightOf(reply));
+            workspace.checkChangeLimit(Replies.estimateBytes(reply));
         } catch (KeyLocked locked) {
             if (mayWaitForLock(submit.attemptId().caller(), lockDeadlineOf(command), step)) {
                 throw locked;
@@ -493,36 +493,36 @@ public final class LeaderTerm {
     /// Returns the reply of an earlier attempt that ran in this term and was not logged, or null if there is none. That
     /// reply must stand, because later commands of the connection may have run since.
     private @Nullable Reply earlierReplyTo(AttemptId id) {
-        return safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seen.unloggedReply(id, term) : null;
+        return safeguards.has(Safeguard.RUN_ONCE_PER_TERM) ? seenCommands.unloggedReply(id, term) : null;
     }
 
     /// Passes an operation to the class that implements it, and returns the reply.
-    private Reply dispatch(Arrived arrived, NewestKeys state, Workspace workspace) {
+    private Reply dispatch(ArrivedCommand arrived, NewestKeys state, Workspace workspace) {
         Submit submit = arrived.submit();
-        Blocked keepsWaiting = submit.waiter() == null
+        Blocked continuedWait = submit.waiter() == null
                 ? null
-                : waitQueues.behindOthers(submit.attemptId().caller().node(), submit.waiter());
-        if (keepsWaiting != null) {
+                : waitQueues.findIfBehindOthers(submit.attemptId().caller().node(), submit.waiter());
+        if (continuedWait != null) {
             // The retry of a blocking command must not overtake the clients that are being woken.
-            workspace.block(keepsWaiting);
+            workspace.block(continuedWait);
             return Replies.NULL_ARRAY;
         }
         Client client = submit.client();
         return switch (submit.operation()) {
-            case GroupOperation.Command(var command) -> engine.runKnown(command, workspace, client);
+            case GroupOperation.Command(var command) -> engine.runOrAbortIfUnknown(command, workspace, client);
             case GroupOperation.Transaction transaction -> executeTransaction(transaction, workspace, client);
             case GroupOperation.Watch(var command) ->
                 versions.watch(command, client.database(), workspace, () -> indexToAwait(workspace));
             case TransactionStep step ->
-                participant.answer(step, workspace, new ParticipantContext(state, workspace, client));
-            case FlushStep step -> flushes.answer(step, workspace, state, state.step.now());
+                participant.execute(step, workspace, new ParticipantContext(state, workspace, client));
+            case FlushStep step -> flushes.execute(step, workspace, state, state.step.now());
             case GroupOperation.Walk walk -> {
                 checkReservedKeys(workspace);
                 yield KeyPages.answer(walk, rows, workspace);
             }
             case GroupOperation.Cut(var command) -> {
                 dependOn(locks.lastIndex());
-                yield cuts.answer(command, arrived.sequence(), workspace, state.step.now());
+                yield cuts.execute(command, arrived.sequence(), workspace, state.step.now());
             }
             case CrossGroup _ -> throw new InvariantViolation("only a coordinator accepts commands for several groups");
         };
@@ -541,14 +541,14 @@ public final class LeaderTerm {
     /// Checks the keys that a command has used against the locks of transactions across groups.
     ///
     /// @throws KeyLocked if the command has to wait
-    private void checkLocks(Arrived command, NewestKeys state, Workspace workspace) {
+    private void checkLocks(ArrivedCommand command, NewestKeys state, Workspace workspace) {
         GroupOperation operation = command.submit().operation();
         if (operation instanceof TransactionStep && !(operation instanceof TransactionStep.Unlocked)) {
             // The participant has checked the locks itself, so the reply depends on the state of the lock table.
             dependOn(locks.lastIndex());
         } else if (state.readKeys != null) {
             locks.check(state.readKeys.keySet(), workspace.changes().keySet());
-            if (state.hasListed || operation instanceof GroupOperation.Walk) {
+            if (state.hasListedKeys || operation instanceof GroupOperation.Walk) {
                 locks.checkListing(command.sequence());
             }
         }
@@ -570,9 +570,9 @@ public final class LeaderTerm {
     ///
     /// @param isRetry whether the reply comes from an earlier attempt, so that nothing was executed now
     private void recordOutcome(
-            Arrived command, Workspace workspace, Reply outcome, boolean isRetry, long startNanos, GroupStep step) {
+            ArrivedCommand command, Workspace workspace, Reply outcome, boolean isRetry, long startNanos, GroupStep step) {
         Submit submit = command.submit();
-        Reply reply = isRetry ? outcome : noteBlockingAttempt(submit, workspace, outcome, step);
+        Reply reply = isRetry ? outcome : recordBlockingAttempt(submit, workspace, outcome, step);
         boolean mustBeLogged = workspace.changedBytes() != 0 || submit.mayHaveRun() || isRetry;
         if (!mustBeLogged) {
             recordRead(command, workspace, reply, startNanos, step);
@@ -586,33 +586,33 @@ public final class LeaderTerm {
 
     /// Updates the wait queues if the command is a blocking one, and returns the reply for its caller. That is `reply`,
     /// unless the command found no data and its client has to wait.
-    private Reply noteBlockingAttempt(Submit submit, Workspace workspace, Reply reply, GroupStep step) {
+    private Reply recordBlockingAttempt(Submit submit, Workspace workspace, Reply reply, GroupStep step) {
         GroupMessage.Waiter waiter = submit.waiter();
         if (waiter == null) {
             return reply;
         }
         Blocked blocked = workspace.takeBlocked();
-        waitQueues.attempted(submit.attemptId().caller().node(), waiter, blocked, submit.client(), step.now());
-        return blocked == null ? reply : BlockedCalls.replyTo(blocked);
+        waitQueues.recordAttempt(submit.attemptId().caller().node(), waiter, blocked, submit.client(), step.now());
+        return blocked == null ? reply : BlockedCalls.noDataReply(blocked);
     }
 
     /// Returns whether the unlogged replies of a command's predecessors are small enough to be logged with it.
     private boolean mayLogEarlierReplies(Submit submit) {
-        return seen.unloggedBytes(submit.attemptId().caller(), submit.after(), term) <= EARLIER_REPLY_BYTES_MAX;
+        return seenCommands.unloggedBytes(submit.attemptId().caller(), submit.after(), term) <= EARLIER_REPLY_BYTES_MAX;
     }
 
     /// Adds the changes and the reply of a command to the open batch, and ends the batch if it is full.
-    private void recordWrite(Arrived command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
+    private void recordWrite(ArrivedCommand command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
         Submit submit = command.submit();
         long index = raft.lastIndex() + 1;
         replies.addLogged(new Pending(command, reply, startNanos, step), index);
         // The client does not know about keys that its command found expired, so it needs invalidations despite NOLOOP.
-        long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writer();
+        long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writerId();
         addChanges(workspace, index, writer);
         addReplies(submit, reply, index);
 
-        long bytes = workspace.changedBytes() + Replies.weightOf(reply);
-        step.noteBatchGrowth(bytes);
+        long bytes = workspace.changedBytes() + Replies.estimateBytes(reply);
+        step.addBatchBytes(bytes);
         batchBytes += bytes;
         if (batchBytes > BATCH_BYTES) {
             endBatch(step);
@@ -620,9 +620,9 @@ public final class LeaderTerm {
     }
 
     /// Queues the reply of a command that is not logged.
-    private void recordRead(Arrived command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
+    private void recordRead(ArrivedCommand command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
         workspace.lookups().report();
-        seen.noteExecuted(command.submit().attemptId(), term, reply, false);
+        seenCommands.recordExecution(command.submit().attemptId(), term, reply, false);
         replies.addRead(new Pending(command, reply, startNanos, step), readIndex);
     }
 
@@ -638,12 +638,12 @@ public final class LeaderTerm {
             int sizeBefore = batchChanges.size();
             batchChanges.put(key, item);
             // The map has grown only if this is the batch's first change of the key.
-            writers.note(key, writer, batchChanges.size() > sizeBefore);
+            writers.recordWrite(key, writer, batchChanges.size() > sizeBefore);
             uncommittedItems.put(key, new UncommittedItem(item, index));
-            waitQueues.note(key);
-            locks.note(key, item, index);
+            waitQueues.onKeyChanged(key);
+            locks.onRowChanged(key, item, index);
             if (item == null && !HiddenKeys.isHidden(key)) {
-                versions.noteDeleted(key, index);
+                versions.recordDeletion(key, index);
             }
         });
         batchNotices.addAll(workspace.notices());
@@ -653,9 +653,9 @@ public final class LeaderTerm {
     /// Adds the reply of a command to the open batch, together with the unlogged replies of its predecessors.
     private void addReplies(Submit submit, Reply reply, long index) {
         AttemptId id = submit.attemptId();
-        seen.noteExecuted(id, term, reply, true);
+        seenCommands.recordExecution(id, term, reply, true);
         if (safeguards.has(Safeguard.LOG_EARLIER_ANSWERS)) {
-            seen.takeUnlogged(id.caller(), submit.floor(), submit.after(), term)
+            seenCommands.takeUnlogged(id.caller(), submit.floor(), submit.after(), term)
                     .forEach(earlier -> addResult(earlier, index));
         }
         if (safeguards.has(Safeguard.REMEMBER_RESULTS)) {
@@ -689,7 +689,7 @@ public final class LeaderTerm {
     private void appendBatch(GroupStep step) {
         wallMillis = groupTime(step);
         Change change = new Change(wallMillis, batchChanges, batchResults, batchNotices);
-        long index = raft.append(change.encoded(), step);
+        long index = raft.append(change.encode(), step);
         Invariant.check(index == batchIndex, "no other entry may be appended while a batch is open");
         uncommittedEntries.put(index, change);
         writers.endBatch(index);
@@ -705,7 +705,7 @@ public final class LeaderTerm {
     /// Returns the payload of an entry that has just been committed, and announces its notices to the subscribers.
     public Change takeCommitted(LogEntry entry, GroupStep step) {
         Change cached = uncommittedEntries.remove(entry.index());
-        Change change = cached != null ? cached : Change.of(entry.payload());
+        Change change = cached != null ? cached : Change.decode(entry.payload());
         if (!change.notices().isEmpty() && (entry.term() == term || isRecent(change, step))) {
             step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));
         }
@@ -728,7 +728,7 @@ public final class LeaderTerm {
         if (latest != null && latest.index() == index) {
             uncommittedItems.remove(key);
         }
-        snapshots.note(key);
+        snapshots.onKeyChanged(key);
     }
 
     // Step 7: reply.
@@ -739,7 +739,7 @@ public final class LeaderTerm {
     /// @param committedMillis the group's time as of that entry
     /// @param results the logged replies as of that entry
     public void sendDue(long applied, long committedMillis, ResultMemory results, GroupStep step) {
-        locks.applied(applied);
+        locks.onApplied(applied);
         replies.sendDue(step);
         snapshots.sendPages(applied, committedMillis, results, step);
     }
@@ -748,7 +748,7 @@ public final class LeaderTerm {
     /// backups.
     public void resign(GroupStep step) {
         replies.declineAll(step);
-        held.clear().forEach(id -> decline(id, step));
+        heldCommands.clear().forEach(id -> decline(id, step));
         waitQueues.wakeAll(step);
         cuts.releaseAll();
     }
@@ -759,7 +759,7 @@ public final class LeaderTerm {
     private void readAhead(Submit submit, GroupStep step) {
         if (submit.operation() instanceof GroupOperation.Command(var command) && command.size() > 1) {
             try {
-                rows.findInMemory(Key.in(submit.client().database(), command.at(1)));
+                rows.findInMemory(Key.inDatabase(submit.client().database(), command.bytesAt(1)));
             } catch (RowOnDisk missing) {
                 step.load(missing.wanted());
             }
@@ -768,31 +768,31 @@ public final class LeaderTerm {
 
     /// Returns whether any command waits for rows from disk or for a lock.
     public boolean hasHeldCommands() {
-        return !held.isEmpty();
+        return !heldCommands.isEmpty();
     }
 
     /// Returns whether a command waits for a page of rows from disk.
     public boolean waitsForPage() {
-        return held.waitsForPage();
+        return heldCommands.waitsForPage();
     }
 
     /// Continues the commands and snapshot transfers whose rows have been loaded. Commands that do not fit into the
     /// shard's batch wait for the next call.
-    public void loaded(GroupStep step) {
-        snapshots.loaded();
+    public void onRowsLoaded(GroupStep step) {
+        snapshots.onRowsLoaded();
         resumeHeld(step);
     }
 
     /// Continues the held commands if a lock may have been released, or if a wait may have timed out.
     private void resumeUnlocked(GroupStep step) {
-        if ((locks.takeNeedsRecheck() || isResumeDue) && !held.isEmpty()) {
+        if ((locks.takeNeedsRecheck() || isResumeDue) && !heldCommands.isEmpty()) {
             resumeHeld(step);
-            isResumeDue = !step.hasRoom();
+            isResumeDue = !step.hasBatchCapacity();
         }
     }
 
     private void resumeHeld(GroupStep step) {
-        held.resume(step, obstacle -> mustStillWait(obstacle, step), (command, loads) -> attempt(command, loads, step));
+        heldCommands.resume(step, obstacle -> mustStillWait(obstacle, step), (command, waitCount) -> tryRun(command, waitCount, step));
     }
 
     private boolean mustStillWait(HeldCommands.Obstacle obstacle, GroupStep step) {
@@ -810,7 +810,7 @@ public final class LeaderTerm {
         return !step.now().hasReached(deadlineNanos) && isWithinReplyLimit(caller);
     }
 
-    private static long lockDeadlineOf(Arrived command) {
+    private static long lockDeadlineOf(ArrivedCommand command) {
         return command.arrivedNanos() + LOCK_WAIT_NANOS;
     }
 
@@ -822,13 +822,13 @@ public final class LeaderTerm {
                 || locks.needsTicks()
                 || cuts.needsTicks()
                 || !flushes.isIdle()
-                || (isResumeDue && !held.isEmpty());
+                || (isResumeDue && !heldCommands.isEmpty());
     }
 
     /// Reports transactions that stay open for too long, and drops expired cuts and flushes. Then continues the
     /// commands whose locks are free or whose wait has timed out.
     public void checkTimeouts(GroupStep step) {
-        locks.report(Objects.requireNonNull(raft.leader()), step);
+        locks.reportOverdue(Objects.requireNonNull(raft.leader()), step);
         cuts.expire(step.now());
         flushes.expire(step.now());
         resumeUnlocked(step);
@@ -893,14 +893,14 @@ public final class LeaderTerm {
     /// Returns the time at which an operation runs. If a coordinator has chosen the time, the group's time advances to
     /// it. Otherwise the next transaction could run at a time before the expiry of a key that this one has deleted.
     private long timeFor(GroupOperation operation, GroupStep step) {
-        long chosen = operation instanceof TransactionStep part ? part.wallMillis() : TransactionStep.UNTIMED;
-        if (chosen == TransactionStep.UNTIMED) {
+        long chosenMillis = operation instanceof TransactionStep transactionStep ? transactionStep.wallMillis() : TransactionStep.UNTIMED;
+        if (chosenMillis == TransactionStep.UNTIMED) {
             return groupTime(step);
         }
         if (safeguards.has(Safeguard.ADOPT_TRANSACTION_TIME)) {
-            wallMillis = Math.max(wallMillis, chosen);
+            wallMillis = Math.max(wallMillis, chosenMillis);
         }
-        return chosen;
+        return chosenMillis;
     }
 
     private long groupTime(GroupStep step) {
@@ -965,7 +965,7 @@ public final class LeaderTerm {
 
         /// Whether `startNanos` is set. Short commands never read the clock, so the running time counts from the first
         /// call of [#checkTime].
-        private boolean isTimed;
+        private boolean hasStartTime;
 
         private long startNanos;
 
@@ -973,7 +973,7 @@ public final class LeaderTerm {
         private @Nullable Map<Key, Boolean> readKeys;
 
         private boolean isAcrossGroups;
-        private boolean hasListed;
+        private boolean hasListedKeys;
 
         private NewestKeys(boolean readsDisk, GroupStep step) {
             this.readsDisk = readsDisk;
@@ -1005,19 +1005,19 @@ public final class LeaderTerm {
             if (isAcrossGroups) {
                 return StoredKeys.super.pageAfter(databases, key, limit);
             }
-            hasListed = true;
+            hasListedKeys = true;
             NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
             // Read from disk directly. Otherwise the command would restart for every page.
-            for (KeyedRow stored : rows.after(new WantedRows(key, limit, databases))) {
+            for (KeyedRow stored : rows.readPage(new WantedRows(key, limit, databases))) {
                 page.put(stored.key(), stored.row().item());
             }
             // Overlay the uncommitted changes that fall into the key range of this page.
-            Key last = page.isEmpty() ? null : page.lastKey();
-            for (Key changed : uncommittedItems.keySet()) {
-                if (changed.isIn(databases)
-                        && changed.compareTo(key) > 0
-                        && (last == null || changed.compareTo(last) <= 0)) {
-                    page.put(changed, newestItemOf(changed));
+            Key lastKey = page.isEmpty() ? null : page.lastKey();
+            for (Key changedKey : uncommittedItems.keySet()) {
+                if (changedKey.isInAnyOf(databases)
+                        && changedKey.compareTo(key) > 0
+                        && (lastKey == null || changedKey.compareTo(lastKey) <= 0)) {
+                    page.put(changedKey, newestItemOf(changedKey));
                 }
             }
             return page;
@@ -1036,14 +1036,14 @@ public final class LeaderTerm {
         @Override
         public void checkTime() {
             long nanos = step.runningNanos();
-            if (!isTimed) {
-                isTimed = true;
+            if (!hasStartTime) {
+                hasStartTime = true;
                 startNanos = nanos;
             }
             long millis = (nanos - startNanos) / NANOS_PER_MILLI;
             readsDisk |= millis >= RESTARTABLE_MILLIS_MAX;
             if (millis > settings.runMillisMax()) {
-                throw Aborted.afterMillis(settings.runMillisMax());
+                throw Aborted.timeLimitExceeded(settings.runMillisMax());
             }
         }
 
@@ -1087,14 +1087,14 @@ public final class LeaderTerm {
         }
 
         @Override
-        public Participant.Trial open(long millis) {
+        public Participant.DryRun openDryRun(long millis) {
             NewestKeys state = new NewestKeys(stepState.readsDisk, stepState.step);
             Map<Key, Boolean> readKeys = new LinkedHashMap<>();
             state.readKeys = readKeys;
             state.isAcrossGroups = true;
             // The entry of a vote holds the changes, the locked keys and the reply, so each may use a third of it.
             long bytesMax = Math.min(StagedChanges.BYTES_MAX, settings.changeBytesMax() / 3);
-            return new Participant.Trial(openWorkspace(state, millis, bytesMax), readKeys);
+            return new Participant.DryRun(openWorkspace(state, millis, bytesMax), readKeys);
         }
 
         @Override
@@ -1114,12 +1114,12 @@ public final class LeaderTerm {
 
         @Override
         public @Nullable Set<Key> readKeys() {
-            return stepState.hasListed || stepState.readKeys == null ? null : stepState.readKeys.keySet();
+            return stepState.hasListedKeys || stepState.readKeys == null ? null : stepState.readKeys.keySet();
         }
 
         @Override
         public boolean isFlushing() {
-            return flushes.holdsTransactions();
+            return flushes.isBlockingTransactions();
         }
 
         @Override

@@ -36,17 +36,17 @@ final class PendingReplies {
         private final long ranNanos;
         /// The log index that must be committed first: that of the command's own entry, or of the last entry that it
         /// read.
-        private long index;
+        private long requiredIndex;
         /// The round in which a majority must confirm that this replica still led when it executed the command, or 0
         /// if no confirmation is needed.
-        private long round;
+        private long confirmationRound;
         /// The time at which the command's batch was sent to the followers.
         private long sentNanos;
 
         /// Creates the pending reply of a command that has just finished executing.
         ///
         /// @param startNanos the time at which the execution started
-        Pending(HeldCommands.Arrived command, Reply reply, long startNanos, GroupStep step) {
+        Pending(HeldCommands.ArrivedCommand command, Reply reply, long startNanos, GroupStep step) {
             this.attemptId = command.submit().attemptId();
             this.reply = reply;
             this.arrivedNanos = command.arrivedNanos();
@@ -62,8 +62,8 @@ final class PendingReplies {
     private final ArrayDeque<Pending> reads = new ArrayDeque<>();
 
     // The replies of the open batch. Its writes are also in `writes`, but its reads are not in `reads` yet.
-    private final List<Pending> newWrites = new ArrayList<>();
-    private final List<Pending> newReads = new ArrayList<>();
+    private final List<Pending> batchWrites = new ArrayList<>();
+    private final List<Pending> batchReads = new ArrayList<>();
 
     PendingReplies(RaftReplica raft, GroupSettings settings) {
         this.raft = raft;
@@ -71,37 +71,37 @@ final class PendingReplies {
         this.environment = settings.environment();
     }
 
-    /// Adds a reply that is stored in the entry at `index`.
-    void addLogged(Pending pending, long index) {
-        pending.index = index;
+    /// Adds a reply that is stored in the entry at `requiredIndex`.
+    void addLogged(Pending pending, long requiredIndex) {
+        pending.requiredIndex = requiredIndex;
         writes.add(pending);
-        newWrites.add(pending);
+        batchWrites.add(pending);
     }
 
-    /// Adds the reply of a command that changed nothing, and that read changes of entries up to `index`.
-    void addRead(Pending pending, long index) {
-        pending.index = index;
-        newReads.add(pending);
+    /// Adds the reply of a command that changed nothing, and that read changes of entries up to `requiredIndex`.
+    void addRead(Pending pending, long requiredIndex) {
+        pending.requiredIndex = requiredIndex;
+        batchReads.add(pending);
     }
 
     /// Ends the open batch. If it has reads, starts one round in which the followers confirm the leader for all of
     /// them.
     void endBatch(GroupStep step) {
-        if (newWrites.isEmpty() && newReads.isEmpty()) {
+        if (batchWrites.isEmpty() && batchReads.isEmpty()) {
             return;
         }
         long nanos = step.runningNanos();
-        long round = !newReads.isEmpty() && safeguards.has(Safeguard.CONFIRM_READS) ? raft.confirm() : 0;
-        for (Pending pending : newWrites) {
+        long confirmationRound = !batchReads.isEmpty() && safeguards.has(Safeguard.CONFIRM_READS) ? raft.confirm() : 0;
+        for (Pending pending : batchWrites) {
             pending.sentNanos = nanos;
         }
-        for (Pending pending : newReads) {
+        for (Pending pending : batchReads) {
             pending.sentNanos = nanos;
-            pending.round = round;
+            pending.confirmationRound = confirmationRound;
             reads.add(pending);
         }
-        newWrites.clear();
-        newReads.clear();
+        batchWrites.clear();
+        batchReads.clear();
     }
 
     /// Sends the replies that are due.
@@ -121,28 +121,28 @@ final class PendingReplies {
         boolean isDetailed = environment.reportsQueueTime();
         while (isDue(queue.peek(), waitsForCommit)) {
             Pending pending = queue.remove();
-            long total = nanos - pending.arrivedNanos;
+            long totalNanos = nanos - pending.arrivedNanos;
             // The wait for the majority lasts at least as long as the local sync, but cannot have begun before the
             // batch was sent.
-            long majority = Math.min(Math.max(syncNanos, dueNanos - pending.sentNanos), nanos - pending.sentNanos);
-            long queued = total - pending.ranNanos - majority;
+            long majorityNanos = Math.min(Math.max(syncNanos, dueNanos - pending.sentNanos), nanos - pending.sentNanos);
+            long queuedNanos = totalNanos - pending.ranNanos - majorityNanos;
             step.send(
                     pending.attemptId.caller().node(),
                     isDetailed
                             ? new Answered(
                                     pending.attemptId,
                                     pending.reply,
-                                    microsOf(total),
-                                    microsOf(queued),
+                                    microsOf(totalNanos),
+                                    microsOf(queuedNanos),
                                     microsOf(pending.ranNanos))
-                            : new Answered(pending.attemptId, pending.reply, microsOf(total)));
+                            : new Answered(pending.attemptId, pending.reply, microsOf(totalNanos)));
         }
     }
 
     private boolean isDue(@Nullable Pending pending, boolean waitsForCommit) {
         return pending != null
-                && (!waitsForCommit || pending.index <= raft.commitIndex())
-                && (pending.round == 0 || pending.round <= raft.confirmedRound());
+                && (!waitsForCommit || pending.requiredIndex <= raft.commitIndex())
+                && (pending.confirmationRound == 0 || pending.confirmationRound <= raft.confirmedRound());
     }
 
     private static long microsOf(long nanos) {
@@ -152,11 +152,11 @@ final class PendingReplies {
     /// Declines all pending commands when the term ends. Each caller learns that its command may have run, and
     /// resends it.
     void declineAll(GroupStep step) {
-        for (Collection<Pending> replies : List.of(writes, reads, newReads)) {
+        for (Collection<Pending> replies : List.of(writes, reads, batchReads)) {
             replies.forEach(pending ->
                     step.send(pending.attemptId.caller().node(), new Declined(pending.attemptId, true, raft.leader())));
             replies.clear();
         }
-        newWrites.clear();
+        batchWrites.clear();
     }
 }

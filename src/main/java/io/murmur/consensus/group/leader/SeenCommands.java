@@ -30,26 +30,26 @@ import org.jspecify.annotations.Nullable;
 public final class SeenCommands {
 
     /// The state of one command.
-    private static final class Seen {
+    private static final class CommandState {
         /// The highest attempt that has arrived.
         private int attempt;
         /// The number of the previous command of the same connection, or 0.
-        private long after;
+        private long previousNumber;
         /// The term in which this replica executed the command, or 0 if it has not.
         private long term;
         /// The reply if the command has been executed but not logged, and otherwise null.
-        private @Nullable Reply unlogged;
+        private @Nullable Reply unloggedReply;
         private long replyBytes;
 
-        private Seen(int attempt, long after) {
+        private CommandState(int attempt, long previousNumber) {
             this.attempt = attempt;
-            this.after = after;
+            this.previousNumber = previousNumber;
         }
     }
 
     /// The commands of one node's latest caller.
     private static final class CallerState {
-        private final OpenCommands<Seen> commands;
+        private final OpenCommands<CommandState> commands;
         /// The total size of the replies to `commands`.
         private long replyBytes;
         /// The highest start number among the callers that this one has replaced, or 0 if there were none.
@@ -68,7 +68,7 @@ public final class SeenCommands {
         }
     }
 
-    private final LookupTable<NodeId, CallerState> processes = new LookupTable<>();
+    private final LookupTable<NodeId, CallerState> callerStates = new LookupTable<>();
 
     /// Records the arrival of a command.
     ///
@@ -76,25 +76,25 @@ public final class SeenCommands {
     ///     command is below its caller's floor, or the caller's node has used a higher start number
     public boolean add(Submit submit) {
         AttemptId attemptId = submit.attemptId();
-        CallerState process = processes.get(attemptId.caller().node());
-        if (process == null || process.commands.start < attemptId.caller().start()) {
+        CallerState callerState = callerStates.get(attemptId.caller().node());
+        if (callerState == null || callerState.commands.start < attemptId.caller().start()) {
             // A higher start number means that the node has restarted, so its earlier commands can be forgotten.
-            process = new CallerState(attemptId.caller(), process == null ? 0 : process.commands.start);
-            processes.put(attemptId.caller().node(), process);
+            callerState = new CallerState(attemptId.caller(), callerState == null ? 0 : callerState.commands.start);
+            callerStates.put(attemptId.caller().node(), callerState);
         }
-        if (process.commands.start > attemptId.caller().start()) {
+        if (callerState.commands.start > attemptId.caller().start()) {
             return false;
         }
-        process.forgetBelow(submit.floor());
-        Seen seen = process.commands.get(attemptId.number());
-        if (attemptId.number() < process.commands.floor() || (seen != null && seen.attempt >= attemptId.attempt())) {
+        callerState.forgetBelow(submit.floor());
+        CommandState commandState = callerState.commands.get(attemptId.number());
+        if (attemptId.number() < callerState.commands.floor() || (commandState != null && commandState.attempt >= attemptId.attempt())) {
             return false;
         }
-        if (seen == null) {
-            process.commands.put(attemptId.number(), new Seen(attemptId.attempt(), submit.after()));
+        if (commandState == null) {
+            callerState.commands.put(attemptId.number(), new CommandState(attemptId.attempt(), submit.after()));
         } else {
-            seen.attempt = attemptId.attempt();
-            seen.after = submit.after();
+            commandState.attempt = attemptId.attempt();
+            commandState.previousNumber = submit.after();
         }
         return true;
     }
@@ -102,78 +102,78 @@ public final class SeenCommands {
     /// Returns the refusal to send if another process of the caller's node has used a higher start number, and
     /// otherwise null.
     public GroupMessage.@Nullable Outdated outdated(AttemptId attemptId) {
-        CallerState process = processes.get(attemptId.caller().node());
+        CallerState callerState = callerStates.get(attemptId.caller().node());
         long start = attemptId.caller().start();
         // The second argument says whether the command may have run, which is possible if its caller was once
         // accepted here.
-        return process == null || process.commands.start <= start
+        return callerState == null || callerState.commands.start <= start
                 ? null
-                : new GroupMessage.Outdated(attemptId, start <= process.replacedStart, process.commands.start);
+                : new GroupMessage.Outdated(attemptId, start <= callerState.replacedStart, callerState.commands.start);
     }
 
     /// Returns the reply of a command that this replica executed in `term` without logging it, or null if there is
     /// none.
     @Nullable
     Reply unloggedReply(AttemptId attemptId, long term) {
-        Seen seen = find(attemptId.caller(), attemptId.number());
-        return seen != null && seen.term == term ? seen.unlogged : null;
+        CommandState commandState = find(attemptId.caller(), attemptId.number());
+        return commandState != null && commandState.term == term ? commandState.unloggedReply : null;
     }
 
-    private @Nullable Seen find(Caller caller, long number) {
-        CallerState process = processes.get(caller.node());
-        return process == null || process.commands.start != caller.start() ? null : process.commands.get(number);
+    private @Nullable CommandState find(Caller caller, long number) {
+        CallerState callerState = callerStates.get(caller.node());
+        return callerState == null || callerState.commands.start != caller.start() ? null : callerState.commands.get(number);
     }
 
     /// Records that a command has been executed.
     ///
     /// @param isLogged whether the reply is stored in a log entry
-    public void noteExecuted(AttemptId attemptId, long term, Reply reply, boolean isLogged) {
-        CallerState process = processes.get(attemptId.caller().node());
-        Seen seen = find(attemptId.caller(), attemptId.number());
-        if (process != null && seen != null) {
-            seen.term = term;
-            seen.unlogged = isLogged ? null : reply;
-            process.replyBytes -= seen.replyBytes;
-            seen.replyBytes = Replies.weightOf(reply);
-            process.replyBytes += seen.replyBytes;
+    public void recordExecution(AttemptId attemptId, long term, Reply reply, boolean isLogged) {
+        CallerState callerState = callerStates.get(attemptId.caller().node());
+        CommandState commandState = find(attemptId.caller(), attemptId.number());
+        if (callerState != null && commandState != null) {
+            commandState.term = term;
+            commandState.unloggedReply = isLogged ? null : reply;
+            callerState.replyBytes -= commandState.replyBytes;
+            commandState.replyBytes = Replies.estimateBytes(reply);
+            callerState.replyBytes += commandState.replyBytes;
         }
     }
 
     /// Returns the total size of the replies that the caller has not confirmed yet. A caller confirms replies by
     /// sending a higher floor.
     public long unconfirmedBytes(Caller caller) {
-        CallerState process = processes.get(caller.node());
-        return process == null || process.commands.start != caller.start() ? 0 : process.replyBytes;
+        CallerState callerState = callerStates.get(caller.node());
+        return callerState == null || callerState.commands.start != caller.start() ? 0 : callerState.replyBytes;
     }
 
     /// Returns whether this replica executed a command in `term`.
     boolean hasRun(Caller caller, long number, long term) {
-        Seen seen = find(caller, number);
-        return seen != null && seen.term == term;
+        CommandState commandState = find(caller, number);
+        return commandState != null && commandState.term == term;
     }
 
     /// Returns the total size of the replies that [#takeUnlogged] would return.
-    long unloggedBytes(Caller caller, long after, long term) {
+    long unloggedBytes(Caller caller, long previousNumber, long term) {
         long bytes = 0;
-        Seen seen = find(caller, after);
-        while (seen != null && seen.term == term && seen.unlogged != null) {
-            bytes += Replies.weightOf(seen.unlogged);
-            seen = find(caller, seen.after);
+        CommandState commandState = find(caller, previousNumber);
+        while (commandState != null && commandState.term == term && commandState.unloggedReply != null) {
+            bytes += Replies.estimateBytes(commandState.unloggedReply);
+            commandState = find(caller, commandState.previousNumber);
         }
         return bytes;
     }
 
-    /// Returns the unlogged replies of the command with the number `after` and of its predecessors on the same
+    /// Returns the unlogged replies of the command with the number `previousNumber` and of its predecessors on the same
     /// connection. Marks them as logged, so the leader must add them to the log.
-    List<Result> takeUnlogged(Caller caller, long floor, long after, long term) {
+    List<Result> takeUnlogged(Caller caller, long floor, long previousNumber, long term) {
         List<Result> results = new ArrayList<>();
-        long number = after;
-        Seen seen = find(caller, number);
-        while (seen != null && seen.term == term && seen.unlogged != null) {
-            results.add(new Result(caller, number, floor, seen.unlogged));
-            seen.unlogged = null;
-            number = seen.after;
-            seen = find(caller, number);
+        long number = previousNumber;
+        CommandState commandState = find(caller, number);
+        while (commandState != null && commandState.term == term && commandState.unloggedReply != null) {
+            results.add(new Result(caller, number, floor, commandState.unloggedReply));
+            commandState.unloggedReply = null;
+            number = commandState.previousNumber;
+            commandState = find(caller, number);
         }
         return results;
     }

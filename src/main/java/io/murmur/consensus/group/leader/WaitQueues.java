@@ -54,23 +54,23 @@ public final class WaitQueues {
     /// @param sinceNanos the time at which the client started to wait
     /// @param untilNanos the time by which the command has either timed out or been retried, so that this record
     ///     can be dropped
-    private record Waiting(
+    private record WaitingClient(
             WaiterId waiterId, long number, long sinceNanos, long untilNanos, Blocked blocked, Client client) {}
 
     /// The clients that were woken for a key and have not retried yet. Until they have, or until `untilNanos`, no
     /// other client is woken for that key.
-    private record Offer(Key key, Set<WaiterId> pending, long untilNanos) {}
+    private record Reservation(Key key, Set<WaiterId> pending, long untilNanos) {}
 
     private final Engine engine;
-    private final LookupTable<WaiterId, Waiting> byWaiterId = new LookupTable<>();
-    private final TreeSet<Waiting> byExpiry =
-            new TreeSet<>(Comparator.comparingLong(Waiting::untilNanos).thenComparingLong(Waiting::number));
-    private final LookupTable<Key, TreeSet<Waiting>> queues = new LookupTable<>();
+    private final LookupTable<WaiterId, WaitingClient> byWaiterId = new LookupTable<>();
+    private final TreeSet<WaitingClient> byExpiry =
+            new TreeSet<>(Comparator.comparingLong(WaitingClient::untilNanos).thenComparingLong(WaitingClient::number));
+    private final LookupTable<Key, TreeSet<WaitingClient>> queues = new LookupTable<>();
     /// The keys with waiting clients that have changed since the last call of [#wake].
-    private final TreeSet<Key> changed = new TreeSet<>();
+    private final TreeSet<Key> changedKeys = new TreeSet<>();
 
-    private final Map<Key, Offer> offered = new TreeMap<>();
-    private final LookupTable<WaiterId, Offer> woken = new LookupTable<>();
+    private final Map<Key, Reservation> reservationsByKey = new TreeMap<>();
+    private final LookupTable<WaiterId, Reservation> reservationsByWaiter = new LookupTable<>();
 
     private long lastNumber;
 
@@ -81,11 +81,11 @@ public final class WaitQueues {
     /// Returns the record of a queued client's wait if its retry would overtake clients that are being woken for one
     /// of its keys. The client must then keep waiting. Otherwise returns null.
     @Nullable
-    Blocked behindOthers(NodeId node, GroupMessage.Waiter waiter) {
-        Waiting waiting = byWaiterId.get(new WaiterId(node, waiter.id()));
+    Blocked findIfBehindOthers(NodeId node, GroupMessage.Waiter waiter) {
+        WaitingClient waiting = byWaiterId.get(new WaiterId(node, waiter.id()));
         return waiting != null
                         && waiting.blocked().keys().stream()
-                                .anyMatch(key -> changed.contains(key) || offered.containsKey(key))
+                                .anyMatch(key -> changedKeys.contains(key) || reservationsByKey.containsKey(key))
                 ? waiting.blocked()
                 : null;
     }
@@ -93,53 +93,53 @@ public final class WaitQueues {
     /// Records the outcome of an attempt: queues the client if the command blocked, and removes it otherwise.
     ///
     /// @param blocked the keys and the timeout for which the command waits, or null if it did not block
-    public void attempted(NodeId node, GroupMessage.Waiter waiter, @Nullable Blocked blocked, Client client, Now now) {
+    public void recordAttempt(NodeId node, GroupMessage.Waiter waiter, @Nullable Blocked blocked, Client client, Now now) {
         WaiterId waiterId = new WaiterId(node, waiter.id());
-        Offer offer = woken.remove(waiterId);
-        if (offer != null && offer.pending().remove(waiterId) && offer.pending().isEmpty()) {
-            offered.remove(offer.key());
+        Reservation reservation = reservationsByWaiter.remove(waiterId);
+        if (reservation != null && reservation.pending().remove(waiterId) && reservation.pending().isEmpty()) {
+            reservationsByKey.remove(reservation.key());
             // All woken clients have retried, so check whether the key can serve further clients.
-            note(offer.key());
+            onKeyChanged(reservation.key());
         }
-        Waiting before = byWaiterId.get(waiterId);
-        if (before != null) {
-            remove(before);
+        WaitingClient previous = byWaiterId.get(waiterId);
+        if (previous != null) {
+            remove(previous);
         }
         if (blocked != null) {
-            long leftMillis =
+            long remainingMillis =
                     blocked.timeoutMillis() == 0 ? Long.MAX_VALUE : blocked.timeoutMillis() - waiter.waitedMillis();
             // Keep the original start time, so that a retry does not lose its place in the queue.
             long sinceNanos =
-                    before != null ? before.sinceNanos() : now.nanos() - waiter.waitedMillis() * NANOS_PER_MILLI;
-            add(new Waiting(
+                    previous != null ? previous.sinceNanos() : now.nanos() - waiter.waitedMillis() * NANOS_PER_MILLI;
+            add(new WaitingClient(
                     waiterId,
                     ++lastNumber,
                     sinceNanos,
-                    now.nanosAfterMillis(Math.clamp(leftMillis, 0, 2 * BlockedCalls.RETRY_MILLIS_MAX)),
+                    now.nanosAfterMillis(Math.clamp(remainingMillis, 0, 2 * BlockedCalls.RETRY_MILLIS_MAX)),
                     blocked,
                     client));
         }
     }
 
-    private void add(Waiting waiting) {
+    private void add(WaitingClient waiting) {
         byWaiterId.put(waiting.waiterId(), waiting);
         byExpiry.add(waiting);
         for (Key key : waiting.blocked().keys()) {
-            TreeSet<Waiting> queue = queues.get(key);
+            TreeSet<WaitingClient> queue = queues.get(key);
             if (queue == null) {
                 queue = new TreeSet<>(
-                        Comparator.comparingLong(Waiting::sinceNanos).thenComparingLong(Waiting::number));
+                        Comparator.comparingLong(WaitingClient::sinceNanos).thenComparingLong(WaitingClient::number));
                 queues.put(key, queue);
             }
             queue.add(waiting);
         }
     }
 
-    private void remove(Waiting waiting) {
+    private void remove(WaitingClient waiting) {
         byWaiterId.remove(waiting.waiterId());
         byExpiry.remove(waiting);
         for (Key key : waiting.blocked().keys()) {
-            TreeSet<Waiting> queue = queues.get(key);
+            TreeSet<WaitingClient> queue = queues.get(key);
             if (queue != null && queue.remove(waiting) && queue.isEmpty()) {
                 queues.remove(key);
             }
@@ -147,64 +147,64 @@ public final class WaitQueues {
     }
 
     /// Records that a key has changed.
-    public void note(Key key) {
-        if (queues.contains(key) && !offered.containsKey(key)) {
-            changed.add(key);
+    public void onKeyChanged(Key key) {
+        if (queues.contains(key) && !reservationsByKey.containsKey(key)) {
+            changedKeys.add(key);
         }
     }
 
     public boolean needsTicks() {
-        return !offered.isEmpty();
+        return !reservationsByKey.isEmpty();
     }
 
     /// Wakes the clients whose commands would succeed now, and drops the clients whose time has passed.
     ///
-    /// @param dryRuns opens a workspace for dry runs on a key. Its changes are discarded
-    public void wake(Function<Key, Workspace> dryRuns, Now now, BiConsumer<NodeId, Message> sender) {
+    /// @param workspaces opens a workspace for dry runs on a key. Its changes are discarded
+    public void wake(Function<Key, Workspace> workspaces, Now now, BiConsumer<NodeId, Message> sender) {
         while (!byExpiry.isEmpty() && now.hasReached(byExpiry.first().untilNanos())) {
             remove(byExpiry.first());
         }
-        for (Key key = changed.pollFirst(); key != null; key = changed.pollFirst()) {
+        for (Key key = changedKeys.pollFirst(); key != null; key = changedKeys.pollFirst()) {
             // The dry runs share one workspace, so each client sees what the clients before it have consumed.
-            Workspace shared = dryRuns.apply(key);
-            wake(key, () -> shared, now, sender);
+            Workspace sharedWorkspace = workspaces.apply(key);
+            wake(key, () -> sharedWorkspace, now, sender);
         }
-        if (!offered.isEmpty()) {
-            for (Offer late : offered.values().stream()
+        if (!reservationsByKey.isEmpty()) {
+            for (Reservation expiredReservation : reservationsByKey.values().stream()
                     .filter(waiting -> now.hasReached(waiting.untilNanos()))
                     .toList()) {
-                offered.remove(late.key());
-                late.pending().forEach(woken::remove);
+                reservationsByKey.remove(expiredReservation.key());
+                expiredReservation.pending().forEach(reservationsByWaiter::remove);
                 // The woken clients may be gone. Separate workspaces wake every client that could succeed on its own.
-                wake(late.key(), () -> dryRuns.apply(late.key()), now, sender);
+                wake(expiredReservation.key(), () -> workspaces.apply(expiredReservation.key()), now, sender);
             }
         }
     }
 
-    private void wake(Key key, Supplier<Workspace> dryRuns, Now now, BiConsumer<NodeId, Message> sender) {
-        TreeSet<Waiting> queue = queues.get(key);
+    private void wake(Key key, Supplier<Workspace> workspaces, Now now, BiConsumer<NodeId, Message> sender) {
+        TreeSet<WaitingClient> queue = queues.get(key);
         if (queue == null) {
             return;
         }
-        List<Waiting> served = dryRun(key, queue, dryRuns);
-        awaitRetries(key, served, now);
-        served.forEach(waiting -> wake(waiting, sender));
+        List<WaitingClient> clientsToWake = dryRun(key, queue, workspaces);
+        awaitRetries(key, clientsToWake, now);
+        clientsToWake.forEach(waiting -> wake(waiting, sender));
     }
 
     /// Executes the commands of a key's queue as a dry run, and returns the clients whose commands do not block.
-    private List<Waiting> dryRun(Key key, Set<Waiting> queue, Supplier<Workspace> dryRuns) {
-        List<Waiting> served = new ArrayList<>();
+    private List<WaitingClient> dryRun(Key key, Set<WaitingClient> queue, Supplier<Workspace> workspaces) {
+        List<WaitingClient> clientsToWake = new ArrayList<>();
         try {
-            for (Waiting waiting : queue) {
-                Workspace keys = dryRuns.get();
+            for (WaitingClient waiting : queue) {
+                Workspace workspace = workspaces.get();
                 // Add the client before its command runs, so that it is also woken if the command throws.
-                served.add(waiting);
-                engine.run(waiting.blocked().again(), keys, waiting.client());
-                boolean blocks = keys.takeBlocked() != null;
+                clientsToWake.add(waiting);
+                engine.run(waiting.blocked().retryCommand(), workspace, waiting.client());
+                boolean blocks = workspace.takeBlocked() != null;
                 if (blocks) {
-                    served.removeLast();
+                    clientsToWake.removeLast();
                 }
-                if (blocks && !keys.has(key)) {
+                if (blocks && !workspace.has(key)) {
                     // The key is used up, so the remaining clients would block too.
                     break;
                 }
@@ -213,25 +213,25 @@ public final class WaitQueues {
             // Wake the client whose command failed, so that it gets the error. The clients after it are checked again
             // later.
         }
-        return served;
+        return clientsToWake;
     }
 
     /// Reserves a key for the clients that are being woken, until they have retried.
-    private void awaitRetries(Key key, List<Waiting> served, Now now) {
+    private void awaitRetries(Key key, List<WaitingClient> clientsToWake, Now now) {
         // Do not wait for a transaction's coordinator to retry. Its command consumes nothing, and another group may
         // have served it.
-        List<WaiterId> consumers = served.stream()
-                .filter(waiting -> !waiting.blocked().again().is(0, AwaitCommand.NAME))
-                .map(Waiting::waiterId)
+        List<WaiterId> consumers = clientsToWake.stream()
+                .filter(waiting -> !waiting.blocked().retryCommand().is(0, AwaitCommand.NAME))
+                .map(WaitingClient::waiterId)
                 .toList();
         if (!consumers.isEmpty()) {
-            Offer offer = new Offer(key, new LinkedHashSet<>(consumers), now.nanosAfterMillis(RETRY_TIMEOUT_MILLIS));
-            offered.put(key, offer);
-            offer.pending().forEach(waiterId -> woken.put(waiterId, offer));
+            Reservation reservation = new Reservation(key, new LinkedHashSet<>(consumers), now.nanosAfterMillis(RETRY_TIMEOUT_MILLIS));
+            reservationsByKey.put(key, reservation);
+            reservation.pending().forEach(waiterId -> reservationsByWaiter.put(waiterId, reservation));
         }
     }
 
-    private void wake(Waiting waiting, BiConsumer<NodeId, Message> sender) {
+    private void wake(WaitingClient waiting, BiConsumer<NodeId, Message> sender) {
         remove(waiting);
         sender.accept(
                 waiting.waiterId().node(),

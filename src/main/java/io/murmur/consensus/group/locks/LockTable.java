@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 /// `LeaderTerm` has one instance. Not thread-safe.
 ///
 /// The locks themselves are stored in hidden rows, one [Participation] for each transaction. This table mirrors the
-/// newest state of those rows, committed or not: the leader passes every changed row to [#note]. The table decides
-/// whether a command has to wait, and it reports transactions that stay open for too long.
+/// newest state of those rows, committed or not: the leader passes every changed row to [#onRowChanged]. The table
+/// decides whether a command has to wait, and it reports transactions that stay open for too long.
 public final class LockTable {
 
     private static final int PAGE_ROWS = 1_000;
-    /// The interval at which [#report] checks the open transactions.
+    /// The interval at which [#reportOverdue] checks the open transactions.
     private static final int CHECK_INTERVAL_MILLIS = 100;
     /// The number of checks after which an open transaction is reported to its coordinator, and between further
     /// reports.
@@ -50,31 +50,31 @@ public final class LockTable {
     private static final class OpenTransaction {
         /// The number of the transaction's hidden row. It is unrelated to the hash slots of keys.
         private final int slot;
-        private final Participation part;
+        private final Participation participation;
         /// The value of [LockTable#sequence] after this row was written.
         private final long sequence;
 
-        /// The number of times that [LockTable#report] has checked this row.
-        private int checks;
+        /// The number of times that [LockTable#reportOverdue] has checked this row.
+        private int checkCount;
 
-        private OpenTransaction(int slot, Participation part, long sequence) {
+        private OpenTransaction(int slot, Participation participation, long sequence) {
             this.slot = slot;
-            this.part = part;
+            this.participation = participation;
             this.sequence = sequence;
         }
     }
 
     /// A transaction that adds or removes keys, and that ended in the entry at `index`, which is not applied yet.
     /// Listings read the committed rows, so they must still wait for it.
-    private record UnappliedEnd(OpenTransaction open, long index) {}
+    private record UnappliedEnd(OpenTransaction transaction, long index) {}
 
     private final Safeguards safeguards;
     private final TreeMap<Integer, OpenTransaction> bySlot = new TreeMap<>();
-    private final BitSet slots = new BitSet();
+    private final BitSet usedSlots = new BitSet();
     private final LookupTable<TransactionId, OpenTransaction> byId = new LookupTable<>();
     private final LookupTable<Key, OpenTransaction> byKey = new LookupTable<>();
     /// The highest refused transaction number of each coordinator process, by [TransactionId#refusalKey].
-    private final LookupTable<Key, Long> refused = new LookupTable<>();
+    private final LookupTable<Key, Long> refusedNumbers = new LookupTable<>();
     private final ArrayDeque<UnappliedEnd> unappliedEnds = new ArrayDeque<>();
     private long sequence;
 
@@ -93,7 +93,7 @@ public final class LockTable {
 
     /// Adds the transactions in the committed rows.
     public void load(Rows rows) {
-        forEachRow(rows, row -> note(row.key(), row.row().item(), 0));
+        forEachRow(rows, row -> onRowChanged(row.key(), row.row().item(), 0));
     }
 
     /// Marks all transactions in the table as inherited from earlier leaders.
@@ -102,17 +102,17 @@ public final class LockTable {
     }
 
     /// Returns whether the committed rows contain a transaction that a leader has to finish.
-    public static boolean hasOpen(Rows rows) {
-        List<KeyedRow> all = new ArrayList<>();
-        forEachRow(rows, all::add);
-        return all.stream().anyMatch(row -> HiddenKeys.slotOf(row.key()) >= 0);
+    public static boolean hasOpenTransaction(Rows rows) {
+        List<KeyedRow> transactionRows = new ArrayList<>();
+        forEachRow(rows, transactionRows::add);
+        return transactionRows.stream().anyMatch(row -> HiddenKeys.slotOf(row.key()) >= 0);
     }
 
     private static void forEachRow(Rows rows, Consumer<KeyedRow> action) {
-        WantedRows wanted = new WantedRows(null, PAGE_ROWS, HiddenKeys.OF_TRANSACTIONS);
-        for (List<KeyedRow> page = rows.after(wanted);
+        WantedRows wanted = new WantedRows(null, PAGE_ROWS, HiddenKeys.TRANSACTION_DATABASES);
+        for (List<KeyedRow> page = rows.readPage(wanted);
                 !page.isEmpty();
-                page = rows.after(wanted.startingAfter(page.getLast().key()))) {
+                page = rows.readPage(wanted.startingAfter(page.getLast().key()))) {
             page.forEach(action);
         }
     }
@@ -121,49 +121,49 @@ public final class LockTable {
     /// transactions.
     ///
     /// @param item the new item, or null if the row is deleted
-    public void note(Key key, @Nullable Item item, long index) {
-        if (!key.isIn(HiddenKeys.OF_TRANSACTIONS)) {
+    public void onRowChanged(Key key, @Nullable Item item, long index) {
+        if (!key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES)) {
             return;
         }
         lastIndex = index;
         int slot = HiddenKeys.slotOf(key);
         if (slot < 0) {
             // A row without a slot holds the highest transaction number that the group refuses from one coordinator.
-            refused.put(key, Pages.numberIn(item));
+            refusedNumbers.put(key, Pages.decodeCounter(item));
             return;
         }
-        OpenTransaction before = bySlot.remove(slot);
-        if (before != null) {
-            remove(before, index);
+        OpenTransaction previous = bySlot.remove(slot);
+        if (previous != null) {
+            remove(previous, index);
         }
-        slots.set(slot, item != null);
+        usedSlots.set(slot, item != null);
         if (item != null) {
-            OpenTransaction open = new OpenTransaction(slot, Participation.of(item), ++sequence);
-            bySlot.put(slot, open);
-            byId.put(open.part.id(), open);
-            open.part.keys().forEach(locked -> byKey.put(locked, open));
+            OpenTransaction transaction = new OpenTransaction(slot, Participation.fromItem(item), ++sequence);
+            bySlot.put(slot, transaction);
+            byId.put(transaction.participation.id(), transaction);
+            transaction.participation.keys().forEach(lockedKey -> byKey.put(lockedKey, transaction));
         }
     }
 
     /// Removes a transaction from the lookup tables, except where a newer row has replaced it. One entry can end a
     /// transaction and lock its keys for another one, and the two rows can arrive in either order.
-    private void remove(OpenTransaction open, long index) {
+    private void remove(OpenTransaction transaction, long index) {
         needsRecheck = true;
-        if (open.equals(byId.get(open.part.id()))) {
-            byId.remove(open.part.id());
+        if (transaction.equals(byId.get(transaction.participation.id()))) {
+            byId.remove(transaction.participation.id());
         }
-        for (Key locked : open.part.keys()) {
-            if (open.equals(byKey.get(locked))) {
-                byKey.remove(locked);
+        for (Key lockedKey : transaction.participation.keys()) {
+            if (transaction.equals(byKey.get(lockedKey))) {
+                byKey.remove(lockedKey);
             }
         }
-        if (open.part.changes().changesKeySet()) {
-            unappliedEnds.add(new UnappliedEnd(open, index));
+        if (transaction.participation.changes().changesKeySet()) {
+            unappliedEnds.add(new UnappliedEnd(transaction, index));
         }
     }
 
     /// Records that the committed rows include all entries up to `index`.
-    public void applied(long index) {
+    public void onApplied(long index) {
         while (!unappliedEnds.isEmpty() && unappliedEnds.getFirst().index() <= index) {
             unappliedEnds.removeFirst();
             needsRecheck = true;
@@ -188,33 +188,33 @@ public final class LockTable {
 
     @Nullable
     Participation find(TransactionId id) {
-        OpenTransaction open = byId.get(id);
-        return open == null ? null : open.part;
+        OpenTransaction transaction = byId.get(id);
+        return transaction == null ? null : transaction.participation;
     }
 
     /// Returns the key of the transaction's row, or an unused key if the transaction has no row yet.
-    Key rowOf(TransactionId id) {
-        OpenTransaction open = byId.get(id);
-        return HiddenKeys.transaction(open == null ? slots.nextClearBit(0) : open.slot);
+    Key rowKeyOf(TransactionId id) {
+        OpenTransaction transaction = byId.get(id);
+        return HiddenKeys.transaction(transaction == null ? usedSlots.nextClearBit(0) : transaction.slot);
     }
 
     /// Returns whether the group has logged that it will never prepare this transaction.
     boolean refuses(TransactionId id) {
-        Long last = refused.get(id.refusalKey());
-        return last != null && id.number() <= last;
+        Long lastRefusedNumber = refusedNumbers.get(id.refusalKey());
+        return lastRefusedNumber != null && id.number() <= lastRefusedNumber;
     }
 
     public boolean holdsLocks(TransactionId id) {
-        Participation part = find(id);
-        return part != null && !part.keys().isEmpty();
+        Participation participation = find(id);
+        return participation != null && !participation.keys().isEmpty();
     }
 
     /// Returns a transaction that has locked one of these keys, or null if none is locked.
     public @Nullable TransactionId holderOf(Collection<Key> keys) {
         for (Key key : keys) {
-            OpenTransaction open = byKey.get(key);
-            if (open != null) {
-                return open.part.id();
+            OpenTransaction transaction = byKey.get(key);
+            if (transaction != null) {
+                return transaction.participation.id();
             }
         }
         return null;
@@ -224,17 +224,17 @@ public final class LockTable {
     /// a key that has a prepared change. It may read a key that is only locked.
     ///
     /// @throws KeyLocked if the command has to wait
-    public void check(Collection<Key> read, Collection<Key> changed) {
-        TransactionId holder = safeguards.has(Safeguard.WRITE_WAITS_FOR_LOCK) ? holderOf(changed) : null;
+    public void check(Collection<Key> readKeys, Collection<Key> changedKeys) {
+        TransactionId holder = safeguards.has(Safeguard.WRITE_WAITS_FOR_LOCK) ? holderOf(changedKeys) : null;
         if (holder != null) {
             throw new KeyLocked(holder);
         }
-        for (Key key : read) {
-            OpenTransaction open = byKey.get(key);
-            if (open != null
-                    && open.part.changes().rows().containsKey(key)
+        for (Key key : readKeys) {
+            OpenTransaction transaction = byKey.get(key);
+            if (transaction != null
+                    && transaction.participation.changes().rows().containsKey(key)
                     && safeguards.has(Safeguard.READ_WAITS_FOR_PREPARED)) {
-                throw new KeyLocked(open.part.id());
+                throw new KeyLocked(transaction.participation.id());
             }
         }
     }
@@ -246,12 +246,12 @@ public final class LockTable {
     /// @throws KeyLocked if the command has to wait
     public void checkListing(long arrivalSequence) {
         if (safeguards.has(Safeguard.LIST_WAITS_FOR_PREPARED)) {
-            Stream.concat(bySlot.values().stream(), unappliedEnds.stream().map(UnappliedEnd::open))
-                    .filter(open -> open.sequence <= arrivalSequence
-                            && open.part.changes().changesKeySet())
+            Stream.concat(bySlot.values().stream(), unappliedEnds.stream().map(UnappliedEnd::transaction))
+                    .filter(transaction -> transaction.sequence <= arrivalSequence
+                            && transaction.participation.changes().changesKeySet())
                     .findFirst()
-                    .ifPresent(open -> {
-                        throw new KeyLocked(open.part.id());
+                    .ifPresent(transaction -> {
+                        throw new KeyLocked(transaction.participation.id());
                     });
         }
     }
@@ -261,17 +261,17 @@ public final class LockTable {
     /// @param arrivalSequence the value of [#sequence] when the command arrived
     /// @throws KeyLocked if the command has to wait
     public void checkPreparedTwoPhase(long arrivalSequence) {
-        for (OpenTransaction open : bySlot.values()) {
-            if (open.sequence <= arrivalSequence
-                    && open.part.header().isTwoPhase()
-                    && !open.part.changes().rows().isEmpty()) {
-                throw new KeyLocked(open.part.id());
+        for (OpenTransaction transaction : bySlot.values()) {
+            if (transaction.sequence <= arrivalSequence
+                    && transaction.participation.header().isTwoPhase()
+                    && !transaction.participation.changes().rows().isEmpty()) {
+                throw new KeyLocked(transaction.participation.id());
             }
         }
     }
 
     public List<Participation> participations() {
-        return bySlot.values().stream().map(open -> open.part).toList();
+        return bySlot.values().stream().map(transaction -> transaction.participation).toList();
     }
 
     /// Returns whether the commands that wait for a lock should be checked again, and clears that flag.
@@ -287,28 +287,28 @@ public final class LockTable {
 
     /// Reports the transactions that have not ended in time, so that they are recovered. A report goes to the
     /// transaction's coordinator, and to this node if the coordinator is unreachable or stuck.
-    public void report(NodeId self, GroupStep step) {
+    public void reportOverdue(NodeId self, GroupStep step) {
         if (bySlot.isEmpty() || !step.now().hasReached(nextCheckNanos)) {
             return;
         }
         nextCheckNanos = step.now().nanosAfterMillis(CHECK_INTERVAL_MILLIS);
         needsRecheck = true;
-        for (OpenTransaction open : bySlot.values()) {
-            int checks = open.checks++;
-            NodeId coordinator = open.part.id().coordinator();
+        for (OpenTransaction transaction : bySlot.values()) {
+            int checkCount = transaction.checkCount++;
+            NodeId coordinator = transaction.participation.id().coordinator();
             boolean isReachable = step.isReachable(coordinator);
             // Report an inherited commit early, because it may be old. If each leader waited the full time, a series
             // of short terms would keep it forever.
             boolean isNewDecision =
-                    open.part.state() == Participation.State.COMMITTED && open.sequence > inheritedSequence;
+                    transaction.participation.state() == Participation.State.COMMITTED && transaction.sequence > inheritedSequence;
             int firstReport = isNewDecision ? FORGET_CHECKS : REPORT_CHECKS;
-            GroupMessage.InDoubt inDoubt = new GroupMessage.InDoubt(open.part.header(), false);
-            if (isReachable && checks >= firstReport && checks % REPORT_CHECKS == 0) {
+            GroupMessage.InDoubt inDoubt = new GroupMessage.InDoubt(transaction.participation.header(), false);
+            if (isReachable && checkCount >= firstReport && checkCount % REPORT_CHECKS == 0) {
                 step.send(coordinator, inDoubt);
             }
             // Report to this node on every second check, so that it can recover the transaction without the
             // coordinator.
-            if ((!isReachable || checks > OVERDUE_CHECKS) && checks % 2 == 1 && !coordinator.equals(self)) {
+            if ((!isReachable || checkCount > OVERDUE_CHECKS) && checkCount % 2 == 1 && !coordinator.equals(self)) {
                 step.send(self, inDoubt);
             }
         }

@@ -44,13 +44,13 @@ public final class Participant {
     /// A workspace for a dry run, whose changes are not logged automatically.
     ///
     /// @param read the keys that have been read so far, and whether each existed
-    public record Trial(Workspace keys, Map<Key, Boolean> read) {}
+    public record DryRun(Workspace keys, Map<Key, Boolean> read) {}
 
     /// The services that a step needs from the `LeaderTerm`.
     public interface Leader {
 
         /// Opens a workspace for a dry run at the given time. The workspace cannot list keys.
-        Trial open(long wallMillis);
+        DryRun openDryRun(long wallMillis);
 
         /// Returns a log index that includes everything that the step has read. The reply waits until this index is
         /// committed.
@@ -62,7 +62,7 @@ public final class Participant {
         /// Returns true if the key was certainly not changed after the entry at `index`.
         boolean isUnchangedSince(long index, Key key);
 
-        /// Returns the keys that the step has read outside a [Trial], or null if it has listed keys.
+        /// Returns the keys that the step has read outside a [DryRun], or null if it has listed keys.
         @Nullable
         Set<Key> readKeys();
 
@@ -83,37 +83,37 @@ public final class Participant {
 
     /// Executes a step and returns its reply.
     ///
-    /// @param logged the workspace whose changes are logged. If the step specifies a time, the workspace has that
-    ///     time
+    /// @param loggedWorkspace the workspace whose changes are logged. If the step specifies a time, the workspace has
+    ///     that time
     /// @throws KeyLocked if the step has to wait for another transaction
-    public Reply answer(TransactionStep step, Workspace logged, Leader leader) {
+    public Reply execute(TransactionStep step, Workspace loggedWorkspace, Leader leader) {
         return switch (step) {
             case TransactionStep.Observe(var keys) -> {
                 // The lookups delete expired keys, and make the step wait for prepared changes.
-                keys.forEach(logged::has);
-                yield new Moment(logged.wallMillis(), leader.committedIndex()).asReply();
+                keys.forEach(loggedWorkspace::has);
+                yield new Moment(loggedWorkspace.wallMillis(), leader.committedIndex()).asReply();
             }
-            case TransactionStep.Read read -> read(read, logged, leader);
+            case TransactionStep.Read read -> read(read, loggedWorkspace, leader);
             case TransactionStep.Prepare _, TransactionStep.Lock _ when leader.isFlushing() -> TransactionStep.FLUSHING;
-            case TransactionStep.Prepare prepare -> prepare(prepare, logged, leader);
-            case TransactionStep.PrepareAt prepare -> prepareAt(prepare, logged, leader);
-            case TransactionStep.Lock lock -> lock(lock, logged, leader);
-            case TransactionStep.Fetch fetch -> fetch(fetch, logged);
-            case TransactionStep.Stage(var id, var changes, _) -> stage(id, changes, logged);
-            case TransactionStep.Decide(var id, var commits, var forgotten) -> {
-                forget(forgotten, logged);
-                yield decide(id, commits, logged);
+            case TransactionStep.Prepare prepare -> prepare(prepare, loggedWorkspace, leader);
+            case TransactionStep.PrepareAt prepare -> prepareAt(prepare, loggedWorkspace, leader);
+            case TransactionStep.Lock lock -> lock(lock, loggedWorkspace, leader);
+            case TransactionStep.Fetch fetch -> fetch(fetch, loggedWorkspace);
+            case TransactionStep.Stage(var id, var changes, _) -> stage(id, changes, loggedWorkspace);
+            case TransactionStep.Decide(var id, var isCommit, var forgotten) -> {
+                forget(forgotten, loggedWorkspace);
+                yield decide(id, isCommit, loggedWorkspace);
             }
-            case TransactionStep.Finish(var id, var commits) -> finish(id, commits, logged);
-            case TransactionStep.Inquire(var id) -> inquire(id, logged);
-            case TransactionStep.Forget(var ids) -> forget(ids, logged);
+            case TransactionStep.Finish(var id, var isCommit) -> finish(id, isCommit, loggedWorkspace);
+            case TransactionStep.Inquire(var id) -> inquire(id, loggedWorkspace);
+            case TransactionStep.Forget(var ids) -> forget(ids, loggedWorkspace);
         };
     }
 
     /// Executes this group's part of a read-only transaction. Replies with nil unless every key that it read is
     /// unchanged since the transaction's first round.
-    private Reply read(TransactionStep.Read step, Workspace logged, Leader leader) {
-        Reply results = leader.execute(step.part(), logged);
+    private Reply read(TransactionStep.Read step, Workspace loggedWorkspace, Leader leader) {
+        Reply results = leader.execute(step.part(), loggedWorkspace);
         Set<Key> read = leader.readKeys();
         // While a flush blocks transactions, another group may already have dropped its old keys.
         boolean isCurrent = read != null
@@ -131,63 +131,63 @@ public final class Participant {
                 && (safeguards.has(Safeguard.VALIDATE_UNDECLARED_READS)
                         || part.commands().stream()
                                 .anyMatch(command -> IntStream.range(1, command.size())
-                                        .anyMatch(at -> Arrays.equals(command.at(at), key.name()))));
+                                        .anyMatch(position -> Arrays.equals(command.bytesAt(position), key.name()))));
     }
 
     /// Executes this group's commands as a dry run and locks their keys. Also votes to commit if the results are
     /// valid at every time up to the deadline.
-    private Reply prepare(TransactionStep.Prepare step, Workspace logged, Leader leader) {
-        Trial trial = leader.open(logged.wallMillis());
-        Reply results = leader.execute(step.part(), trial.keys());
-        List<Key> keys = keysToLock(trial);
+    private Reply prepare(TransactionStep.Prepare step, Workspace loggedWorkspace, Leader leader) {
+        DryRun dryRun = leader.openDryRun(loggedWorkspace.wallMillis());
+        Reply results = leader.execute(step.part(), dryRun.keys());
+        List<Key> keys = keysToLock(dryRun);
         if (conflicts(step.header(), keys, step.waits())) {
             return TransactionStep.CONFLICT;
         } else if (!(results instanceof Reply.Array)) {
             // A watched key has changed, or the commands have failed. Take no locks.
             return results;
         } else if (step.deadlineMillis() == TransactionStep.UNTIMED) {
-            vote(step.header(), keys, changesOf(trial), logged);
+            vote(step.header(), keys, changesOf(dryRun), loggedWorkspace);
             return results;
         }
-        Moment now = new Moment(logged.wallMillis(), leader.lastIndex());
-        long validUntil = trial.keys().validUntilMillis();
+        Moment now = new Moment(loggedWorkspace.wallMillis(), leader.lastIndex());
+        long validUntilMillis = dryRun.keys().validUntilMillis();
         // An operator may commit on the votes alone. If all groups vote here, the deadline is a time at which all
         // their results are valid.
-        if (now.wallMillis() <= step.deadlineMillis() && step.deadlineMillis() < validUntil) {
-            vote(step.header(), keys, changesOf(trial), logged);
-            return new TimedVote(now, validUntil, results).asReply();
+        if (now.wallMillis() <= step.deadlineMillis() && step.deadlineMillis() < validUntilMillis) {
+            vote(step.header(), keys, changesOf(dryRun), loggedWorkspace);
+            return new TimedVote(now, validUntilMillis, results).asReply();
         }
         // The results may depend on the time. Only lock the keys, and wait for a `PrepareAt` with the chosen time.
-        store(new Participation(step.header(), Participation.State.LOCKED, keys, StagedChanges.NONE), logged);
-        return new TimedVote(now, validUntil, Replies.NULL).asReply();
+        store(new Participation(step.header(), Participation.State.LOCKED, keys, StagedChanges.NONE), loggedWorkspace);
+        return new TimedVote(now, validUntilMillis, Replies.NULL).asReply();
     }
 
     /// Executes this group's commands again, at the time that the coordinator has chosen, and votes to commit.
-    private Reply prepareAt(TransactionStep.PrepareAt step, Workspace logged, Leader leader) {
+    private Reply prepareAt(TransactionStep.PrepareAt step, Workspace loggedWorkspace, Leader leader) {
         Participation part = locks.find(step.id());
         if (part == null) {
             return TransactionStep.CONFLICT;
         }
-        Trial trial = leader.open(logged.wallMillis());
-        Reply results = leader.execute(step.part(), trial.keys());
-        List<Key> keys = keysToLock(trial);
+        DryRun dryRun = leader.openDryRun(loggedWorkspace.wallMillis());
+        Reply results = leader.execute(step.part(), dryRun.keys());
+        List<Key> keys = keysToLock(dryRun);
         // At a different time the commands may use additional keys. These must be unlocked and unchanged, as if they
         // had been locked from the start.
-        Set<Key> additional = new LinkedHashSet<>(keys);
-        part.keys().forEach(additional::remove);
-        if (locks.holderOf(additional) != null
-                || !additional.stream()
+        Set<Key> additionalKeys = new LinkedHashSet<>(keys);
+        part.keys().forEach(additionalKeys::remove);
+        if (locks.holderOf(additionalKeys) != null
+                || !additionalKeys.stream()
                         .allMatch(key -> leader.isUnchangedSince(step.moment().index(), key))) {
             return TransactionStep.CONFLICT;
         } else if (results instanceof Reply.Array) {
-            vote(part.header(), keys, changesOf(trial), logged);
+            vote(part.header(), keys, changesOf(dryRun), loggedWorkspace);
         }
         return results;
     }
 
-    private static StagedChanges changesOf(Trial trial) {
-        trial.keys().lookups().report();
-        return StagedChanges.of(trial.keys().changes(), trial.keys().notices(), trial.read()::get);
+    private static StagedChanges changesOf(DryRun dryRun) {
+        dryRun.keys().lookups().report();
+        return StagedChanges.of(dryRun.keys().changes(), dryRun.keys().notices(), dryRun.read()::get);
     }
 
     /// Returns whether a row has to be locked. The pages of a collection and the rows that all keys share are never
@@ -196,10 +196,10 @@ public final class Participant {
         return !HiddenKeys.isPage(key) && !HiddenKeys.isShared(key);
     }
 
-    private List<Key> keysToLock(Trial trial) {
-        Set<Key> keys = new LinkedHashSet<>(trial.keys().changes().keySet());
+    private List<Key> keysToLock(DryRun dryRun) {
+        Set<Key> keys = new LinkedHashSet<>(dryRun.keys().changes().keySet());
         if (safeguards.has(Safeguard.LOCK_READ_KEYS)) {
-            keys.addAll(trial.read().keySet());
+            keys.addAll(dryRun.read().keySet());
         }
         keys.removeIf(key -> !needsLock(key));
         return List.copyOf(keys);
@@ -209,12 +209,12 @@ public final class Participant {
     /// holds one of them.
     ///
     /// @throws KeyLocked instead of returning true, if a key is locked and the step may wait
-    private boolean conflicts(TransactionHeader header, List<Key> keys, boolean waits) {
+    private boolean conflicts(TransactionHeader header, List<Key> keys, boolean mayWait) {
         if (locks.refuses(header.id())) {
             return true;
         }
         TransactionId holder = locks.holderOf(keys);
-        if (holder != null && waits) {
+        if (holder != null && mayWait) {
             throw new KeyLocked(holder);
         }
         return holder != null;
@@ -222,27 +222,27 @@ public final class Participant {
 
     /// Votes to commit, by storing the changes in the transaction's row. Rows that all keys share are changed
     /// immediately instead. Locking those would make all transactions of the group wait for each other.
-    private void vote(TransactionHeader header, List<Key> keys, StagedChanges changes, Workspace logged) {
+    private void vote(TransactionHeader header, List<Key> keys, StagedChanges changes, Workspace loggedWorkspace) {
         Map<Key, @Nullable Item> staged = new LinkedHashMap<>();
         changes.rows().forEach((key, item) -> {
             if (HiddenKeys.isShared(key) && safeguards.has(Safeguard.TAKE_PAGE_NUMBERS_AT_PREPARE)) {
-                logged.write(key, item);
+                loggedWorkspace.write(key, item);
             } else {
                 staged.put(key, item);
             }
         });
-        StagedChanges rest = new StagedChanges(staged, changes.notices(), changes.changesKeySet());
-        store(new Participation(header, Participation.State.PREPARED, keys, rest), logged);
+        StagedChanges remainingChanges = new StagedChanges(staged, changes.notices(), changes.changesKeySet());
+        store(new Participation(header, Participation.State.PREPARED, keys, remainingChanges), loggedWorkspace);
     }
 
-    private void store(Participation part, Workspace logged) {
-        logged.write(locks.rowOf(part.id()), part.encoded());
+    private void store(Participation part, Workspace loggedWorkspace) {
+        loggedWorkspace.write(locks.rowKeyOf(part.id()), part.toItem());
     }
 
     /// Locks keys for commands that the coordinator executes, and replies with their rows.
-    private Reply lock(TransactionStep.Lock step, Workspace logged, Leader leader) {
-        Trial trial = leader.open(logged.wallMillis());
-        Workspace keys = trial.keys();
+    private Reply lock(TransactionStep.Lock step, Workspace loggedWorkspace, Leader leader) {
+        DryRun dryRun = leader.openDryRun(loggedWorkspace.wallMillis());
+        Workspace keys = dryRun.keys();
         // A transaction without commands only checks the watched keys.
         Reply watched = leader.execute(new GroupOperation.Transaction(List.of(), step.watched()), keys);
         Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
@@ -251,113 +251,113 @@ public final class Participant {
             rows.put(key, item);
             if (item != null) {
                 rows.putAll(new Pages(keys, key).all(item, 1, SMALL_COLLECTION_BYTES));
-                keys.gather(item.weight() + (item.content().hasPages() ? SMALL_COLLECTION_BYTES : 0));
+                keys.reserveMemory(item.weight() + (item.content().hasPages() ? SMALL_COLLECTION_BYTES : 0));
             }
         }
-        List<Key> locked = keysToLock(trial);
-        if (conflicts(step.header(), locked, step.waits())) {
+        List<Key> lockedKeys = keysToLock(dryRun);
+        if (conflicts(step.header(), lockedKeys, step.waits())) {
             return TransactionStep.CONFLICT;
         } else if (!(watched instanceof Reply.Array)) {
             return watched;
         }
         // Delete the keys that were found expired now, whether or not the transaction commits.
-        logged.adopt(keys.changes(), keys.notices());
+        loggedWorkspace.addChanges(keys.changes(), keys.notices());
         if (step.writes()) {
             // Reserve page numbers now, so that the coordinator can create pages without asking this group again.
-            long last = new Pages(logged, HiddenKeys.LAST_PAGE).allocateNumbers(TransactionStep.PAGE_NUMBERS);
-            rows.put(HiddenKeys.LAST_PAGE, Pages.counterAt(last));
+            long lastPageNumber = new Pages(loggedWorkspace, HiddenKeys.LAST_PAGE).allocateNumbers(TransactionStep.PAGE_NUMBERS);
+            rows.put(HiddenKeys.LAST_PAGE, Pages.encodeCounter(lastPageNumber));
         }
-        store(new Participation(step.header(), Participation.State.LOCKED, locked, StagedChanges.NONE), logged);
+        store(new Participation(step.header(), Participation.State.LOCKED, lockedKeys, StagedChanges.NONE), loggedWorkspace);
         return new LockedRows(keys.wallMillis(), rows).asReply();
     }
 
-    private Reply fetch(TransactionStep.Fetch step, Workspace logged) {
+    private Reply fetch(TransactionStep.Fetch step, Workspace loggedWorkspace) {
         if (locks.find(step.id()) == null) {
             return TransactionStep.CONFLICT;
         }
         // The coordinator decides whether a locked key has expired, so nothing may be deleted here.
-        Workspace keys = logged.withoutExpiry();
+        Workspace keys = loggedWorkspace.withoutExpiry();
         Map<Key, @Nullable Item> rows = new LinkedHashMap<>();
         rows.put(step.row(), keys.find(step.row()));
         Key collection = step.collection();
-        Item head = collection == null ? null : keys.find(collection);
-        if (collection != null && head != null) {
-            long bytesMax = Math.min(StagedChanges.BYTES_MAX, logged.gatherableBytes() / 3);
-            rows.putAll(new Pages(keys, collection).all(head, Integer.MAX_VALUE, bytesMax));
+        Item collectionItem = collection == null ? null : keys.find(collection);
+        if (collection != null && collectionItem != null) {
+            long bytesMax = Math.min(StagedChanges.BYTES_MAX, loggedWorkspace.availableMemoryBytes() / 3);
+            rows.putAll(new Pages(keys, collection).all(collectionItem, Integer.MAX_VALUE, bytesMax));
         }
-        return new LockedRows(logged.wallMillis(), rows).asReply();
+        return new LockedRows(loggedWorkspace.wallMillis(), rows).asReply();
     }
 
-    private Reply stage(TransactionId id, StagedChanges changes, Workspace logged) {
+    private Reply stage(TransactionId id, StagedChanges changes, Workspace loggedWorkspace) {
         Participation part = locks.find(id);
         if (part == null) {
             return TransactionStep.CONFLICT;
         } else if (part.keys().stream()
                 .anyMatch(
-                        key -> !HiddenKeys.isHidden(key) && logged.environment().isReserved(key))) {
+                        key -> !HiddenKeys.isHidden(key) && loggedWorkspace.environment().isReserved(key))) {
             throw new Aborted("TRYAGAIN", "the namespace of a key is being changed; nothing was done");
         }
-        vote(part.header(), part.keys(), changes, logged);
+        vote(part.header(), part.keys(), changes, loggedWorkspace);
         return TransactionStep.PREPARED;
     }
 
     /// Decides the transaction in its home group. A commit applies the changes, and keeps the row as a record of the
     /// decision.
-    private Reply decide(TransactionId id, boolean commits, Workspace logged) {
+    private Reply decide(TransactionId id, boolean isCommit, Workspace loggedWorkspace) {
         Participation part = locks.find(id);
         if (part != null && part.state() == Participation.State.COMMITTED) {
             return TransactionStep.COMMITTED;
-        } else if (part != null && part.state() == Participation.State.PREPARED && commits) {
-            logged.adopt(part.changes().rows(), part.changes().notices());
+        } else if (part != null && part.state() == Participation.State.PREPARED && isCommit) {
+            loggedWorkspace.addChanges(part.changes().rows(), part.changes().notices());
             store(
                     new Participation(part.header(), Participation.State.COMMITTED, List.of(), StagedChanges.NONE),
-                    logged);
+                    loggedWorkspace);
             return TransactionStep.COMMITTED;
         }
-        return abort(id, logged);
+        return abort(id, loggedWorkspace);
     }
 
     /// Aborts a transaction by deleting its row. If it has no row, logs that the group refuses it, in case its
     /// prepare step is only late.
-    private Reply abort(TransactionId id, Workspace logged) {
+    private Reply abort(TransactionId id, Workspace loggedWorkspace) {
         if (locks.find(id) != null) {
-            logged.write(locks.rowOf(id), null);
+            loggedWorkspace.write(locks.rowKeyOf(id), null);
             return TransactionStep.ABORTED;
         } else if (!locks.refuses(id) && safeguards.has(Safeguard.REFUSE_LATE_PREPARE)) {
-            logged.write(id.refusalKey(), Pages.counterAt(id.number()));
+            loggedWorkspace.write(id.refusalKey(), Pages.encodeCounter(id.number()));
         }
         return TransactionStep.ABSENT;
     }
 
     /// Applies or discards the prepared changes, and releases the locks.
-    private Reply finish(TransactionId id, boolean commits, Workspace logged) {
+    private Reply finish(TransactionId id, boolean isCommit, Workspace loggedWorkspace) {
         Participation part = locks.find(id);
         if (part != null && part.state() != Participation.State.COMMITTED) {
-            if (commits) {
-                logged.adopt(part.changes().rows(), part.changes().notices());
+            if (isCommit) {
+                loggedWorkspace.addChanges(part.changes().rows(), part.changes().notices());
             }
-            logged.write(locks.rowOf(id), null);
+            loggedWorkspace.write(locks.rowKeyOf(id), null);
         }
         return Replies.OK;
     }
 
     /// Replies with the state of a transaction. Aborts the transaction if the group has not voted yet.
-    private Reply inquire(TransactionId id, Workspace logged) {
+    private Reply inquire(TransactionId id, Workspace loggedWorkspace) {
         Participation part = locks.find(id);
         // An unknown transaction is aborted like a locked one, so that a late prepare step is refused.
         return switch (part == null ? Participation.State.LOCKED : part.state()) {
-            case LOCKED -> abort(id, logged);
+            case LOCKED -> abort(id, loggedWorkspace);
             case PREPARED -> TransactionStep.PREPARED;
             case COMMITTED -> TransactionStep.COMMITTED;
         };
     }
 
     /// Deletes the records of commits that all participants have applied.
-    private Reply forget(List<TransactionId> ids, Workspace logged) {
+    private Reply forget(List<TransactionId> ids, Workspace loggedWorkspace) {
         for (TransactionId id : ids) {
             Participation part = locks.find(id);
             if (part != null && part.state() == Participation.State.COMMITTED) {
-                logged.write(locks.rowOf(id), null);
+                loggedWorkspace.write(locks.rowKeyOf(id), null);
             }
         }
         return Replies.OK;

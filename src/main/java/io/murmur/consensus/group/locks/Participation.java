@@ -34,7 +34,7 @@ public record Participation(TransactionHeader header, State state, List<Key> key
         return header.id();
     }
 
-    Item encoded() {
+    Item toItem() {
         BytesWriter out = new BytesWriter(128);
         header.writeTo(out);
         StepFormat.writeKeys(keys, out.u8(STATES.indexOf(state)));
@@ -42,7 +42,7 @@ public record Participation(TransactionHeader header, State state, List<Key> key
         return Item.text(out.toByteArray());
     }
 
-    static Participation of(Item row) {
+    static Participation fromItem(Item row) {
         BytesReader in = new BytesReader(row.content().value().bytes());
         return new Participation(
                 TransactionHeader.readFrom(in),

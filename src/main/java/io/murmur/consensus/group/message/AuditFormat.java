@@ -90,8 +90,8 @@ final class AuditFormat {
                         readStatus(in),
                         StepFormat.readList(in, AuditFormat::readDigest),
                         GroupFormat.readKey(in));
-            case ASK_HELD -> new AskHeld(requestId, StepFormat.readList(in, one -> Key.ofOwned(one.bytes())));
-            case HELD -> new Held(requestId, readStatus(in), StepFormat.readList(in, AuditFormat::readHeld));
+            case ASK_HELD -> new AskHeld(requestId, StepFormat.readList(in, reader -> Key.ofOwned(reader.bytes())));
+            case HELD -> new Held(requestId, readStatus(in), StepFormat.readList(in, AuditFormat::readHeldRow));
             default -> throw new MalformedBytes("unknown type of audit message: " + kind);
         };
     }
@@ -113,7 +113,7 @@ final class AuditFormat {
         return new RowDigest(Key.ofOwned(in.bytes()), in.varint(), in.i64());
     }
 
-    private static HeldRow readHeld(BytesReader in) {
+    private static HeldRow readHeldRow(BytesReader in) {
         // Index 0 stands for an absent key, and no further fields follow.
         long index = in.varint();
         return index == 0

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// [TransactionStep]s. This record itself is never sent to another node.
 ///
 /// @param protocol two-phase or three-phase commit
-/// @param keyed the commands with their keys
+/// @param keyedCommands the commands with their keys
 /// @param isExec true for an `EXEC`, whose reply lists the results of all commands. If false, there is a single
 ///     command
 /// @param watched the keys of a preceding `WATCH`
@@ -26,7 +26,7 @@ import java.util.TreeMap;
 ///     breakdown includes that round
 public record CrossGroup(
         CommitProtocol protocol,
-        List<KeyedCommand> keyed,
+        List<KeyedCommand> keyedCommands,
         boolean isExec,
         List<GroupMessage.Watched> watched,
         Map<Key, GroupId> groupByKey,
@@ -47,7 +47,7 @@ public record CrossGroup(
     }
 
     public List<GroupMessage.Watched> watchedIn(GroupId group) {
-        return watched.stream().filter(one -> groupOf(one.key()).equals(group)).toList();
+        return watched.stream().filter(watchedKey -> groupOf(watchedKey.key()).equals(group)).toList();
     }
 
     /// Returns the keys of each participating group.
@@ -63,18 +63,18 @@ public record CrossGroup(
     ///
     /// @param group the group that stores the reply
     public CrossGroup asSequenced(Sequenced sequenced, GroupId group) {
-        List<KeyedCommand> all = new ArrayList<>(keyed);
-        all.addFirst(new KeyedCommand(sequenced.opening(), List.of()));
+        List<KeyedCommand> allCommands = new ArrayList<>(keyedCommands);
+        allCommands.addFirst(new KeyedCommand(sequenced.openingCommand(), List.of()));
         Map<Key, GroupId> extendedGroups = new LinkedHashMap<>(groupByKey);
         extendedGroups.put(sequenced.row(), group);
         // The copy is never read-only, because it stores its reply.
-        return new CrossGroup(protocol, all, isExec, watched, extendedGroups, false, awaitsCommit);
+        return new CrossGroup(protocol, allCommands, isExec, watched, extendedGroups, false, awaitsCommit);
     }
 
     /// Returns a copy of this operation in which `command` replaces the single command. The keys stay the same.
-    public CrossGroup with(Request command) {
-        List<KeyedCommand> only =
-                List.of(new KeyedCommand(command, keyed.getFirst().keys()));
-        return new CrossGroup(protocol, only, isExec, watched, groupByKey, isRead, awaitsCommit);
+    public CrossGroup withCommand(Request command) {
+        List<KeyedCommand> singleCommand =
+                List.of(new KeyedCommand(command, keyedCommands.getFirst().keys()));
+        return new CrossGroup(protocol, singleCommand, isExec, watched, groupByKey, isRead, awaitsCommit);
     }
 }

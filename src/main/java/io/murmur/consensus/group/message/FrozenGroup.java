@@ -22,12 +22,12 @@ public record FrozenGroup(
 
     public Reply asReply() {
         BytesWriter out = new BytesWriter(0).i64(mark).i64(wallMillis).i64(lastToken);
-        write(prepared, out);
-        write(committed, out);
+        writeIds(prepared, out);
+        writeIds(committed, out);
         return Reply.bulk(out.toByteArray());
     }
 
-    private static void write(List<TransactionId> ids, BytesWriter out) {
+    private static void writeIds(List<TransactionId> ids, BytesWriter out) {
         out.varint(ids.size());
         ids.forEach(id -> id.writeTo(out));
     }
@@ -45,7 +45,7 @@ public record FrozenGroup(
 
     /// Returns the argument of [CutStep#COMMIT] for each group of a cut. The argument lists the transactions that are
     /// prepared in that group and committed in their home group. It is empty if there are none.
-    public static List<Value> commitsOf(List<FrozenGroup> groups) {
+    public static List<Value> commitArgumentsOf(List<FrozenGroup> groups) {
         Set<TransactionId> committed = new LinkedHashSet<>();
         groups.forEach(group -> committed.addAll(group.committed()));
         return groups.stream()

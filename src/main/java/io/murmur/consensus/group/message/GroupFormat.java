@@ -70,13 +70,13 @@ public final class GroupFormat {
             case GroupMessage.Woken(var waiter) -> out.u8(WOKEN).varint(waiter);
             case GroupMessage.Announced(var index, var term, var notices) ->
                 Notice.write(notices, out.u8(ANNOUNCED).varint(index).varint(term));
-            case Answered(var attemptId, var reply, var micros, var queued, var ran) -> {
-                boolean isDetailed = queued != 0 || ran != 0;
+            case Answered(var attemptId, var reply, var micros, var queuedMicros, var ranMicros) -> {
+                boolean isDetailed = queuedMicros != 0 || ranMicros != 0;
                 writeHeader(isDetailed ? ANSWERED_IN_DETAIL : ANSWERED, attemptId, out);
                 ReplyFormat.write(reply, out);
                 out.varint(micros);
                 if (isDetailed) {
-                    out.varint(queued).varint(ran);
+                    out.varint(queuedMicros).varint(ranMicros);
                 }
             }
             case GroupMessage.Decided decided -> writeDecided(decided, out);
@@ -131,7 +131,7 @@ public final class GroupFormat {
                 | (client.isResp3() ? IS_RESP3 : 0)
                 | (hasUser ? HAS_USER : 0)
                 | (waiter != null ? HAS_WAITER : 0)
-                | (client.writer() != 0 ? HAS_WRITER : 0));
+                | (client.writerId() != 0 ? HAS_WRITER : 0));
         out.varint(client.database());
         if (hasUser) {
             out.bytes(Value.of(client.userName()).bytes())
@@ -140,8 +140,8 @@ public final class GroupFormat {
         if (waiter != null) {
             out.varint(waiter.id()).varint(waiter.waitedMillis());
         }
-        if (client.writer() != 0) {
-            out.i64(client.writer());
+        if (client.writerId() != 0) {
+            out.i64(client.writerId());
         }
         if (submit.operation() instanceof TransactionStep step) {
             StepFormat.write(step, out);
@@ -153,7 +153,7 @@ public final class GroupFormat {
         out.varint(commands.size());
         commands.forEach(command -> write(command, out));
         out.varint(watched.size());
-        watched.forEach(one -> out.bytes(one.key().bytes()).varint(one.version()));
+        watched.forEach(element -> out.bytes(element.key().bytes()).varint(element.version()));
     }
 
     /// Writes a key that may be null.
@@ -180,7 +180,7 @@ public final class GroupFormat {
             writeKey(range.after(), out);
             writeKey(range.upTo(), out);
             out.varint(range.rows().size());
-            range.rows().forEach(one -> writeRow(one.row(), out.bytes(one.key().bytes())));
+            range.rows().forEach(element -> writeRow(element.row(), out.bytes(element.key().bytes())));
             out.varint(range.unchangedKeys().size());
             range.unchangedKeys().forEach(key -> out.bytes(key.bytes()));
         }
@@ -229,22 +229,22 @@ public final class GroupFormat {
     private static Range readRange(BytesReader in) {
         Key after = readKey(in);
         Key upTo = readKey(in);
-        int changed = in.count(in.remaining());
-        List<KeyedRow> rows = new ArrayList<>(changed);
-        for (int i = 0; i < changed; i++) {
+        int changedCount = in.count(in.remaining());
+        List<KeyedRow> rows = new ArrayList<>(changedCount);
+        for (int i = 0; i < changedCount; i++) {
             rows.add(new KeyedRow(Key.ofOwned(in.bytes()), readRow(in)));
         }
-        int unchanged = in.count(in.remaining());
-        List<Key> same = new ArrayList<>(unchanged);
-        for (int i = 0; i < unchanged; i++) {
-            same.add(Key.ofOwned(in.bytes()));
+        int unchangedCount = in.count(in.remaining());
+        List<Key> unchangedKeys = new ArrayList<>(unchangedCount);
+        for (int i = 0; i < unchangedCount; i++) {
+            unchangedKeys.add(Key.ofOwned(in.bytes()));
         }
-        return new Range(after, upTo, rows, same);
+        return new Range(after, upTo, rows, unchangedKeys);
     }
 
     /// Writes the message type and the id of the attempt.
-    private static void writeHeader(int kind, AttemptId attemptId, BytesWriter out) {
-        out.u8(kind);
+    private static void writeHeader(int messageType, AttemptId attemptId, BytesWriter out) {
+        out.u8(messageType);
         attemptId.caller().writeTo(out);
         out.varint(attemptId.number()).varint(attemptId.attempt());
     }
@@ -252,13 +252,13 @@ public final class GroupFormat {
     static void write(Request command, BytesWriter out) {
         out.varint(command.size());
         for (int i = 0; i < command.size(); i++) {
-            out.shared(command.at(i));
+            out.shared(command.bytesAt(i));
         }
     }
 
     public static GroupMessage read(BytesReader in) {
-        int kind = in.u8();
-        return switch (kind) {
+        int messageType = in.u8();
+        return switch (messageType) {
             case ASK_ROWS -> new AskRows(in.varint(), in.u8() != 0, in.i64(), in.varint(), in.varint());
             case PAGE -> readPage(in);
             case WOKEN -> new GroupMessage.Woken(in.varint());
@@ -267,14 +267,14 @@ public final class GroupFormat {
             case ASK_LEADER -> new AskLeader();
             case KNOWN_LEADER -> new KnownLeader(new NodeId(in.i64()));
             case AUDIT -> AuditFormat.read(in);
-            default -> readWithAttemptId(kind, in);
+            default -> readWithAttemptId(messageType, in);
         };
     }
 
     /// Decodes the rest of a message that starts with the id of an attempt.
-    private static GroupMessage readWithAttemptId(int kind, BytesReader in) {
+    private static GroupMessage readWithAttemptId(int messageType, BytesReader in) {
         AttemptId attemptId = new AttemptId(Caller.readFrom(in), in.varint(), in.count(Integer.MAX_VALUE));
-        return switch (kind) {
+        return switch (messageType) {
             case SUBMIT -> readSubmit(attemptId, in);
             case ANSWERED ->
                 // Real attempts start at 1. Attempt 0 marks an `Outdated`.
@@ -297,7 +297,7 @@ public final class GroupFormat {
                 @Nullable NodeId leader = (flags & HAS_LEADER) != 0 ? new NodeId(in.i64()) : null;
                 yield new Declined(attemptId, (flags & MAY_HAVE_RUN) != 0, leader);
             }
-            default -> throw new MalformedBytes("unknown type of group message: " + kind);
+            default -> throw new MalformedBytes("unknown type of group message: " + messageType);
         };
     }
 
@@ -305,8 +305,8 @@ public final class GroupFormat {
         if (!(ReplyFormat.read(in) instanceof Reply.Int(var start))) {
             throw new MalformedBytes("the reply to attempt 0 contains no start number");
         }
-        AttemptId attempt = new AttemptId(attemptId.caller(), attemptId.number(), in.count(Integer.MAX_VALUE));
-        return new GroupMessage.Outdated(attempt, start < 0, Math.abs(start));
+        AttemptId refusedAttempt = new AttemptId(attemptId.caller(), attemptId.number(), in.count(Integer.MAX_VALUE));
+        return new GroupMessage.Outdated(refusedAttempt, start < 0, Math.abs(start));
     }
 
     private static Submit readSubmit(AttemptId attemptId, BytesReader in) {

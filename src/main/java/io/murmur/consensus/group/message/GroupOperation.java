@@ -83,18 +83,18 @@ public sealed interface GroupOperation
             case FlushStep step -> List.of(step.asCommand());
             case TransactionStep _ -> List.of();
             case CrossGroup crossGroup ->
-                crossGroup.keyed().stream()
+                crossGroup.keyedCommands().stream()
                         .map(CrossGroup.KeyedCommand::command)
                         .toList();
-            case ListKeys(var from, var limit, var database) ->
-                List.of(Request.of("KV.LIST", Long.toString(from), Long.toString(limit), Long.toString(database)));
-            case CountKeys(var from, var rows, var databases) ->
+            case ListKeys(var fromHash, var limit, var database) ->
+                List.of(Request.of("KV.LIST", Long.toString(fromHash), Long.toString(limit), Long.toString(database)));
+            case CountKeys(var fromHash, var rows, var databases) ->
                 List.of(
                         databases == Key.ALL_DATABASES
-                                ? Request.of("KV.COUNT", Long.toString(from), Long.toString(rows))
+                                ? Request.of("KV.COUNT", Long.toString(fromHash), Long.toString(rows))
                                 : Request.of(
                                         "KV.COUNT",
-                                        Long.toString(from),
+                                        Long.toString(fromHash),
                                         Long.toString(rows),
                                         Integer.toString(databases)));
         };
@@ -110,7 +110,7 @@ public sealed interface GroupOperation
             throw new MalformedBytes("only a transaction can have several commands or watched keys");
         }
         try {
-            return ofSingle(commands.getFirst());
+            return fromSingleCommand(commands.getFirst());
         } catch (CommandError notANumber) {
             // Nodes write these numbers, not clients. An invalid number means that the message is damaged.
             throw new MalformedBytes(String.valueOf(notANumber.getMessage()));
@@ -118,20 +118,20 @@ public sealed interface GroupOperation
     }
 
     /// Recognizes an internal operation by the name and size of its command. Any other command goes to the engine.
-    private static GroupOperation ofSingle(Request only) {
-        if (only.is(0, "WATCH")) {
-            return new Watch(only);
-        } else if (only.is(0, CutStep.COMMAND) && only.size() > 2) {
-            return new Cut(only);
-        } else if (only.is(0, FlushStep.COMMAND) && only.size() == 4) {
-            return FlushStep.of(only);
-        } else if (only.is(0, "KV.LIST") && only.size() == 4) {
-            return new ListKeys(only.number(1), only.number(2), only.number(3));
-        } else if (only.is(0, "KV.COUNT") && only.size() == 3) {
-            return new CountKeys(only.number(1), only.number(2));
-        } else if (only.is(0, "KV.COUNT") && only.size() == 4) {
-            return new CountKeys(only.number(1), only.number(2), (int) only.number(3) & Key.ALL_DATABASES);
+    private static GroupOperation fromSingleCommand(Request command) {
+        if (command.is(0, "WATCH")) {
+            return new Watch(command);
+        } else if (command.is(0, CutStep.COMMAND) && command.size() > 2) {
+            return new Cut(command);
+        } else if (command.is(0, FlushStep.COMMAND) && command.size() == 4) {
+            return FlushStep.of(command);
+        } else if (command.is(0, "KV.LIST") && command.size() == 4) {
+            return new ListKeys(command.number(1), command.number(2), command.number(3));
+        } else if (command.is(0, "KV.COUNT") && command.size() == 3) {
+            return new CountKeys(command.number(1), command.number(2));
+        } else if (command.is(0, "KV.COUNT") && command.size() == 4) {
+            return new CountKeys(command.number(1), command.number(2), (int) command.number(3) & Key.ALL_DATABASES);
         }
-        return new Command(only);
+        return new Command(command);
     }
 }

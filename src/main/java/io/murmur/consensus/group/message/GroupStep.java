@@ -30,7 +30,7 @@ public interface GroupStep extends RaftStep {
     void announce(GroupMessage.Announced announced);
 
     /// Reports that a command has added about this number of bytes to the open batch.
-    default void noteBatchGrowth(long bytes) {}
+    default void addBatchBytes(long bytes) {}
 
     /// Returns whether this node's rate limit for copying groups allows another snapshot page.
     default boolean mayCopy() {
@@ -43,7 +43,7 @@ public interface GroupStep extends RaftStep {
     }
 
     /// Returns whether the shard's batch has capacity for another command before the log is written.
-    default boolean hasRoom() {
+    default boolean hasBatchCapacity() {
         return true;
     }
 }

@@ -13,8 +13,8 @@ import java.util.List;
 public record Moment(long wallMillis, long index) {
 
     /// Returns a moment with the same log index, and with the time that the coordinator has chosen.
-    public Moment at(long millis) {
-        return new Moment(millis, index);
+    public Moment withWallMillis(long newWallMillis) {
+        return new Moment(newWallMillis, index);
     }
 
     public Reply asReply() {

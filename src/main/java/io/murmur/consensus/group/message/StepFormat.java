@@ -38,11 +38,11 @@ public final class StepFormat {
                 moment.writeTo(out.u8(READ));
                 writePart(part, out);
             }
-            case TransactionStep.Prepare(var header, var waits, var part, var deadline) -> {
+            case TransactionStep.Prepare(var header, var waits, var part, var deadlineMillis) -> {
                 header.writeTo(
-                        deadline == TransactionStep.UNTIMED
+                        deadlineMillis == TransactionStep.UNTIMED
                                 ? out.u8(PREPARE)
-                                : out.u8(TIMED_PREPARE).i64(deadline));
+                                : out.u8(TIMED_PREPARE).i64(deadlineMillis));
                 writePart(part, out.u8(waits ? 1 : 0));
             }
             case TransactionStep.PrepareAt(var id, var moment, var part) -> {
@@ -81,10 +81,10 @@ public final class StepFormat {
     }
 
     static TransactionStep read(BytesReader in) {
-        int kind = in.u8();
+        int stepType = in.u8();
         // In the timed forms, the time precedes all other fields.
-        long millis = kind == TIMED_PREPARE || kind == TIMED_STAGE ? in.i64() : TransactionStep.UNTIMED;
-        return switch (kind) {
+        long millis = stepType == TIMED_PREPARE || stepType == TIMED_STAGE ? in.i64() : TransactionStep.UNTIMED;
+        return switch (stepType) {
             case OBSERVE -> new TransactionStep.Observe(readKeys(in));
             case READ -> new TransactionStep.Read(Moment.readFrom(in), readPart(in));
             case PREPARE, TIMED_PREPARE ->
@@ -104,7 +104,7 @@ public final class StepFormat {
             case FINISH -> new TransactionStep.Finish(TransactionId.readFrom(in), in.u8() != 0);
             case INQUIRE -> new TransactionStep.Inquire(TransactionId.readFrom(in));
             case FORGET -> new TransactionStep.Forget(readList(in, TransactionId::readFrom));
-            default -> throw new MalformedBytes("unknown type of transaction step: " + kind);
+            default -> throw new MalformedBytes("unknown type of transaction step: " + stepType);
         };
     }
 
@@ -126,7 +126,7 @@ public final class StepFormat {
     }
 
     public static void writeKeys(List<Key> keys, BytesWriter out) {
-        writeList(keys, (key, to) -> to.bytes(key.bytes()), out);
+        writeList(keys, (key, writer) -> writer.bytes(key.bytes()), out);
     }
 
     public static List<Key> readKeys(BytesReader in) {

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 public final class FrozenRows {
 
     /// An immutable snapshot of the stored rows.
-    public interface Stored {
+    public interface StoredSnapshot {
 
         @Nullable
         Row find(Key key);
 
-        /// Returns a page of rows, like [Rows#after].
+        /// Returns a page of rows, like [Rows#readPage].
         List<KeyedRow> after(WantedRows page);
 
         /// Releases the snapshot, so that the storage engine can drop the old versions of changed rows.
         void release();
     }
 
-    private final Stored stored;
+    private final StoredSnapshot stored;
     private final NavigableMap<Key, @Nullable Item> changes = new TreeMap<>();
 
-    public FrozenRows(Stored stored) {
+    public FrozenRows(StoredSnapshot stored) {
         this.stored = stored;
     }
 
@@ -54,14 +54,14 @@ public final class FrozenRows {
         NavigableMap<Key, @Nullable Item> page = new TreeMap<>();
         stored.after(new WantedRows(after, limit, databases))
                 .forEach(keyedRow -> page.put(keyedRow.key(), keyedRow.row().item()));
-        NavigableMap<Key, @Nullable Item> later = after == null ? changes : changes.tailMap(after, false);
-        int added = 0;
+        NavigableMap<Key, @Nullable Item> laterChanges = after == null ? changes : changes.tailMap(after, false);
+        int addedCount = 0;
         // Overlay the changes within the stored page's key range. After the last stored page, all remaining changes
         // qualify.
-        for (var change : (page.isEmpty() ? later : later.headMap(page.lastKey(), true)).entrySet()) {
-            if (change.getKey().isIn(databases)) {
+        for (var change : (page.isEmpty() ? laterChanges : laterChanges.headMap(page.lastKey(), true)).entrySet()) {
+            if (change.getKey().isInAnyOf(databases)) {
                 page.put(change.getKey(), change.getValue());
-                if (++added == limit) {
+                if (++addedCount == limit) {
                     // Cut the page here, because the changes to later keys have not been applied to it.
                     return page.headMap(change.getKey(), true);
                 }

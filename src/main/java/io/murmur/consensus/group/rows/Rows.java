@@ -43,12 +43,12 @@ public interface Rows {
 
     /// Returns a page of rows in the order of their keys. Large rows make the page shorter than its limit. Only the
     /// last page is empty.
-    List<KeyedRow> after(WantedRows page);
+    List<KeyedRow> readPage(WantedRows page);
 
     /// Returns a page of rows in the order of their keys, without waiting for the disk.
     ///
     /// @throws RowOnDisk if the page has to be loaded first
-    List<KeyedRow> afterInMemory(WantedRows page);
+    List<KeyedRow> readPageInMemory(WantedRows page);
 
     /// Returns a point-in-time view of the current rows, which must be released after use.
     FrozenRows freeze();

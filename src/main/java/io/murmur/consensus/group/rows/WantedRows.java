@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param key the key of the single row. For a page, the key after which it starts, or null for the first page
 /// @param limit the most rows that the page may have, or 0 for a single row
-/// @param databases the set of databases whose rows the page includes, see [Key#isIn]
+/// @param databases the set of databases whose rows the page includes, see [Key#isInAnyOf]
 public record WantedRows(@Nullable Key key, int limit, int databases) {
 
     /// Describes a page that includes all databases and the hidden rows.

@@ -44,15 +44,15 @@ import org.jspecify.annotations.Nullable;
 public final class Cuts {
 
     /// The longest time for which commits are delayed. Their coordinators time out one second later.
-    private static final int HOLD_MILLIS = 2_000;
+    private static final int HOLD_MILLIS_MAX = 2_000;
 
     /// The time after which an unused cut is released, for example because the backup was killed.
-    private static final int UNUSED_MILLIS = 300_000;
+    private static final int IDLE_TIMEOUT_MILLIS = 300_000;
 
     private static final int CUTS_MAX = 4;
     private static final int PAGE_ROWS = 1_000;
     private static final int PAGE_BYTES = 128 << 10;
-    private static final int ARGUMENT_AT = 3;
+    private static final int ARGUMENT_INDEX = 3;
 
     /// This group's part of one cut. It delays commits until it is frozen.
     private static final class Cut {
@@ -107,10 +107,10 @@ public final class Cuts {
     ///
     /// @param arrivalSequence the value of [LockTable#sequence] when the command arrived
     /// @throws KeyLocked if the command has to wait for a transaction
-    public Reply answer(Request command, long arrivalSequence, Workspace keys, Now now) {
+    public Reply execute(Request command, long arrivalSequence, Workspace keys, Now now) {
         expire(now);
         try {
-            return run(command, arrivalSequence, keys, now);
+            return dispatch(command, arrivalSequence, keys, now);
         } catch (CommandError error) {
             return error.reply();
         } catch (MalformedBytes malformed) {
@@ -121,14 +121,14 @@ public final class Cuts {
         }
     }
 
-    private Reply run(Request command, long arrivalSequence, Workspace keys, Now now) {
+    private Reply dispatch(Request command, long arrivalSequence, Workspace keys, Now now) {
         String id = command.text(2);
         Cut cut = cuts.get(id);
         if (cut != null && cut.rows != null) {
-            cut.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            cut.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
         }
-        byte[] argument = command.size() > ARGUMENT_AT ? command.at(ARGUMENT_AT) : new byte[0];
-        Key after = command.size() > ARGUMENT_AT ? Key.ofOwned(argument) : null;
+        byte[] argument = command.size() > ARGUMENT_INDEX ? command.bytesAt(ARGUMENT_INDEX) : new byte[0];
+        Key after = command.size() > ARGUMENT_INDEX ? Key.ofOwned(argument) : null;
         return switch (CutStep.of(command)) {
             case DRAIN -> {
                 locks.checkPreparedTwoPhase(arrivalSequence);
@@ -136,12 +136,12 @@ public final class Cuts {
             }
             case KEEP -> Replies.OK;
             // A repeated HOLD returns the mark of the first one.
-            case HOLD -> Reply.number((cut == null ? hold(id, keys, now) : cut).mark);
+            case HOLD -> Reply.number((cut == null ? startHold(id, keys, now) : cut).mark);
             case FREEZE -> freeze(requireCut(cut), keys.wallMillis(), now);
             case COMMIT -> commit(requireCut(cut), new BytesReader(argument));
             case PAGE -> page(requireCut(cut), after, Key.ALL_DATABASES);
-            case FENCES -> page(requireCut(cut), after, HiddenKeys.OF_FENCES);
-            case ROWS -> rows(rowsOf(cut), new BytesReader(argument));
+            case FENCES -> page(requireCut(cut), after, HiddenKeys.FENCE_DATABASES);
+            case ROWS -> rows(requireFrozenRows(cut), new BytesReader(argument));
             case END -> {
                 release(cuts.remove(id));
                 yield Replies.OK;
@@ -149,31 +149,31 @@ public final class Cuts {
         };
     }
 
-    private Cut hold(String id, Workspace keys, Now now) {
+    private Cut startHold(String id, Workspace keys, Now now) {
         if (cuts.size() == CUTS_MAX) {
             release(cuts.pollFirstEntry().getValue());
         }
-        Cut cut = new Cut(keys.random().nextLong(), now.nanosAfterMillis(HOLD_MILLIS));
+        Cut cut = new Cut(keys.random().nextLong(), now.nanosAfterMillis(HOLD_MILLIS_MAX));
         cuts.put(id, cut);
         return cut;
     }
 
     private static Cut requireCut(@Nullable Cut cut) {
         if (cut == null) {
-            throw lost();
+            throw cutLostError();
         }
         return cut;
     }
 
-    private static FrozenRows rowsOf(@Nullable Cut cut) {
+    private static FrozenRows requireFrozenRows(@Nullable Cut cut) {
         FrozenRows rows = requireCut(cut).rows;
         if (rows == null) {
-            throw lost();
+            throw cutLostError();
         }
         return rows;
     }
 
-    private static Aborted lost() {
+    private static Aborted cutLostError() {
         return new Aborted(CutStep.LOST, "the group has a new leader, or the backup was too slow");
     }
 
@@ -182,68 +182,68 @@ public final class Cuts {
             FrozenRows rows = freezeNewest.get();
             cut.rows = rows;
             cut.openTransactions = locks.participations();
-            cut.expiryNanos = now.nanosAfterMillis(UNUSED_MILLIS);
+            cut.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
             cut.freezeReply = new FrozenGroup(
                             cut.mark,
                             wallMillis,
-                            Pages.numberIn(rows.find(HiddenKeys.LAST_TOKEN)),
-                            idsIn(cut, Participation.State.PREPARED),
-                            idsIn(cut, Participation.State.COMMITTED))
+                            Pages.decodeCounter(rows.find(HiddenKeys.LAST_TOKEN)),
+                            transactionIdsIn(cut, Participation.State.PREPARED),
+                            transactionIdsIn(cut, Participation.State.COMMITTED))
                     .asReply();
         }
         return cut.freezeReply;
     }
 
-    private static List<TransactionId> idsIn(Cut cut, Participation.State state) {
+    private static List<TransactionId> transactionIdsIn(Cut cut, Participation.State state) {
         return cut.openTransactions.stream()
-                .filter(part -> part.state() == state)
+                .filter(participation -> participation.state() == state)
                 .map(Participation::id)
                 .toList();
     }
 
     private static Reply commit(Cut cut, BytesReader ids) {
-        FrozenRows rows = rowsOf(cut);
+        FrozenRows rows = requireFrozenRows(cut);
         Set<TransactionId> committed = new LinkedHashSet<>();
         while (!ids.isAtEnd()) {
             committed.add(TransactionId.readFrom(ids));
         }
         cut.openTransactions.stream()
-                .filter(part -> committed.contains(part.id()))
-                .forEach(part -> part.changes().rows().forEach(rows::change));
+                .filter(participation -> committed.contains(participation.id()))
+                .forEach(participation -> participation.changes().rows().forEach(rows::change));
         return Replies.OK;
     }
 
     /// Reads one page of the frozen rows, as described at [CutStep#PAGE].
     private static Reply page(Cut cut, @Nullable Key after, int databases) {
-        FrozenRows rows = rowsOf(cut);
+        FrozenRows rows = requireFrozenRows(cut);
         BytesWriter out = new BytesWriter(PAGE_BYTES / 4);
         // No key has expired at the earliest possible time, so this workspace hides nothing.
         Workspace keys = new Workspace(rows::find, Long.MIN_VALUE);
-        Key last = null;
+        Key lastKey = null;
         long bytes = 0;
-        int used = 0;
+        int usedRows = 0;
         for (var row : rows.pageAfter(after, cut.pageRows, databases).entrySet()) {
-            used++;
-            last = row.getKey();
+            usedRows++;
+            lastKey = row.getKey();
             Item item = row.getValue();
             if (item != null) {
                 // The elements of a small collection are sent before its own row.
-                for (var page : new Pages(keys, last).all(item, 1, PAGE_BYTES).entrySet()) {
-                    bytes += write(page.getKey(), page.getValue(), out);
+                for (var page : new Pages(keys, lastKey).all(item, 1, PAGE_BYTES).entrySet()) {
+                    bytes += writeRow(page.getKey(), page.getValue(), out);
                 }
-                bytes += write(last, item, out);
+                bytes += writeRow(lastKey, item, out);
             }
             if (bytes >= PAGE_BYTES) {
                 break;
             }
         }
         // Read as many rows next time as fitted now, or twice as many if the page was not full.
-        cut.pageRows = Math.clamp(bytes >= PAGE_BYTES ? used : 2L * used, 1, PAGE_ROWS);
-        return last == null ? Replies.NULL : Reply.array(Reply.bulk(last.bytes()), Reply.bulk(out.toByteArray()));
+        cut.pageRows = Math.clamp(bytes >= PAGE_BYTES ? usedRows : 2L * usedRows, 1, PAGE_ROWS);
+        return lastKey == null ? Replies.NULL : Reply.array(Reply.bulk(lastKey.bytes()), Reply.bulk(out.toByteArray()));
     }
 
     /// Encodes a row and returns its approximate size in bytes.
-    private static long write(Key key, Item item, BytesWriter out) {
+    private static long writeRow(Key key, Item item, BytesWriter out) {
         item.writeTo(out.bytes(key.bytes()));
         return key.length() + item.weight();
     }
@@ -257,7 +257,7 @@ public final class Cuts {
             if (item == null) {
                 throw new MalformedBytes("a page of a collection is missing");
             }
-            bytes += write(key, item, out);
+            bytes += writeRow(key, item, out);
         }
         return Reply.bulk(out.toByteArray());
     }

@@ -33,27 +33,27 @@ public final class KeyPages {
     /// Executes a request and returns its reply.
     ///
     /// @param rows the committed rows, which provide the keys
-    /// @param newest the workspace of the request, in which expired keys are deleted
-    public static Reply answer(GroupOperation.Walk walk, Rows rows, Workspace newest) {
+    /// @param workspace the workspace of the request, in which expired keys are deleted
+    public static Reply answer(GroupOperation.Walk walk, Rows rows, Workspace workspace) {
         return switch (walk) {
-            case GroupOperation.ListKeys(var from, var limit, var database) ->
-                walk(from, ROWS_MAX, true, limit, (1 << (int) database) & Key.ALL_DATABASES, rows, newest);
-            case GroupOperation.CountKeys(var from, var rowLimit, var databases) ->
-                walk(from, (int) Math.min(rowLimit, ROWS_MAX), false, Long.MAX_VALUE, databases, rows, newest);
+            case GroupOperation.ListKeys(var startHash, var limit, var database) ->
+                walk(startHash, ROWS_MAX, true, limit, (1 << (int) database) & Key.ALL_DATABASES, rows, workspace);
+            case GroupOperation.CountKeys(var startHash, var rowLimit, var databases) ->
+                walk(startHash, (int) Math.min(rowLimit, ROWS_MAX), false, Long.MAX_VALUE, databases, rows, workspace);
         };
     }
 
     /// Examines up to `rowsMax` rows from `fromHash` on. Lists up to `limit` keys if `isList` is true, and
     /// otherwise counts the keys of each database.
     private static Reply walk(
-            long fromHash, int rowsMax, boolean isList, long limit, int databases, Rows rows, Workspace newest) {
+            long fromHash, int rowsMax, boolean isList, long limit, int databases, Rows rows, Workspace workspace) {
         long[] counts = new long[Key.DATABASES];
         List<Reply> keys = new ArrayList<>();
         Key position = Key.beforeHash(fromHash);
         List<KeyedRow> page = List.of();
-        for (int examined = 0; examined < rowsMax && keys.size() < limit; examined += page.size()) {
-            int wanted = (int) Math.min(rowsMax - examined, Math.max(limit, PAGE_ROWS_MIN));
-            page = rows.afterInMemory(new WantedRows(position, wanted, databases));
+        for (int examinedRows = 0; examinedRows < rowsMax && keys.size() < limit; examinedRows += page.size()) {
+            int rowsToRead = (int) Math.min(rowsMax - examinedRows, Math.max(limit, PAGE_ROWS_MIN));
+            page = rows.readPageInMemory(new WantedRows(position, rowsToRead, databases));
             if (page.isEmpty()) {
                 // There are no more rows, so this is the last page and the next hash has no meaning.
                 return answer(0, true, isList, keys, counts);
@@ -61,7 +61,7 @@ public final class KeyPages {
             for (KeyedRow keyedRow : page) {
                 // Looking up an expired key deletes it, so it cannot reappear if the group's time goes back.
                 boolean isVisible =
-                        !keyedRow.row().item().hasEndedAt(newest.wallMillis()) || newest.has(keyedRow.key());
+                        !keyedRow.row().item().hasEndedAt(workspace.wallMillis()) || workspace.has(keyedRow.key());
                 if (isVisible && isList) {
                     keys.add(Reply.bulk(keyedRow.key().bytes()));
                 } else if (isVisible) {
@@ -78,11 +78,11 @@ public final class KeyPages {
 
     /// Builds the reply to a request.
     ///
-    /// @param next the hash at which the next page begins
+    /// @param nextHash the hash at which the next page begins
     /// @param isList true to reply with `keys`, false to reply with `counts`
-    public static Reply answer(long next, boolean isLast, boolean isList, List<Reply> keys, long[] counts) {
+    public static Reply answer(long nextHash, boolean isLast, boolean isList, List<Reply> keys, long[] counts) {
         List<Reply> parts = new ArrayList<>();
-        parts.add(Reply.number(next));
+        parts.add(Reply.number(nextHash));
         parts.add(new Reply.Bool(isLast));
         if (isList) {
             parts.addAll(keys);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowSummaries {
 
     /// The number of leading bytes of a string that its summary includes.
-    private static final int START_BYTES = 64;
+    private static final int PREFIX_BYTES = 64;
 
     /// Gives access to the item of a key and to its pages, given the row of that key.
     @FunctionalInterface
@@ -56,15 +56,15 @@ public final class RowSummaries {
     private static long digestOf(Row row) {
         BytesWriter bytes = new BytesWriter(64);
         row.item().writeTo(bytes);
-        byte[] all = bytes.toByteArray();
-        return XxHash64.hash(all, 0, all.length, 0);
+        byte[] encoded = bytes.toByteArray();
+        return XxHash64.hash(encoded, 0, encoded.length, 0);
     }
 
     /// Returns summaries of the requested keys. Stops early once the rows that it has read reach the size of a page.
-    public static Held held(AskHeld ask, ReplicaStatus status, Rows rows, Contents contents) {
-        List<HeldRow> held = new ArrayList<>(ask.keys().size());
+    public static Held held(AskHeld request, ReplicaStatus status, Rows rows, Contents contents) {
+        List<HeldRow> held = new ArrayList<>(request.keys().size());
         long bytes = 0;
-        for (Key key : ask.keys()) {
+        for (Key key : request.keys()) {
             Row row = rows.find(key);
             held.add(row == null ? HeldRow.NONE : held(key, row, contents.of(key, row)));
             bytes += row == null ? 0 : row.item().weight();
@@ -72,15 +72,15 @@ public final class RowSummaries {
                 break;
             }
         }
-        return new Held(ask.requestId(), status, held);
+        return new Held(request.requestId(), status, held);
     }
 
     /// Returns the [Contents] of a group that stores each key and each page of a collection as a row of its own.
-    public static Contents plain(Rows rows) {
+    public static Contents plainContents(Rows rows) {
         // The row of the key itself has been read already. Only its pages are looked up.
-        return (key, row) -> wanted -> {
-            Row found = wanted.equals(key) ? row : rows.find(wanted);
-            return found == null ? null : found.item();
+        return (key, row) -> wantedKey -> {
+            Row wantedRow = wantedKey.equals(key) ? row : rows.find(wantedKey);
+            return wantedRow == null ? null : wantedRow.item();
         };
     }
 
@@ -96,15 +96,15 @@ public final class RowSummaries {
                 content.typeName(),
                 StoredString.lengthOf(content),
                 // The first bytes of a collection would mean nothing to a user.
-                content.isString() ? startOf(key, stored) : Value.EMPTY,
+                content.isString() ? prefixOf(key, stored) : Value.EMPTY,
                 item.endsAt());
     }
 
-    private static Value startOf(Key key, StoredKeys stored) {
+    private static Value prefixOf(Key key, StoredKeys stored) {
         // No key has expired at the earliest possible time.
-        StoredString string = new StoredString(new Workspace(stored, Long.MIN_VALUE), key, START_BYTES);
+        StoredString string = new StoredString(new Workspace(stored, Long.MIN_VALUE), key, PREFIX_BYTES);
         try {
-            return Value.ofOwned(string.read(0, Math.min(string.length(), START_BYTES)));
+            return Value.ofOwned(string.read(0, Math.min(string.length(), PREFIX_BYTES)));
         } catch (IllegalArgumentException pageIsMissing) {
             // A replica that differs from the others must still be able to reply.
             return Value.EMPTY;

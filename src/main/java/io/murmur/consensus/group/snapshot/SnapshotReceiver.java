@@ -30,7 +30,7 @@ public final class SnapshotReceiver {
     private static final int SCAN_ROWS_MAX = 500;
 
     public final long term;
-    private final long id;
+    private final long transferId;
     private final Rows rows;
     private final Safeguards safeguards;
     /// The number of the last page that was applied, or 0 before the first page.
@@ -48,11 +48,11 @@ public final class SnapshotReceiver {
 
     /// Starts a transfer.
     ///
-    /// @param id a random id for the transfer
-    public SnapshotReceiver(long term, long id, Rows rows, Safeguards safeguards, RaftStep step) {
+    /// @param transferId a random id for the transfer
+    public SnapshotReceiver(long term, long transferId, Rows rows, Safeguards safeguards, RaftStep step) {
         this.safeguards = safeguards;
         this.term = term;
-        this.id = id;
+        this.transferId = transferId;
         this.rows = rows;
         this.nextRequestNanos = step.now().nanos();
         this.pauseEndNanos = step.now().nanosAfterMillis(PAUSE_MILLIS_MAX);
@@ -75,18 +75,18 @@ public final class SnapshotReceiver {
             // The leader keeps the requested page for resending, so that page would be older than any log entries
             // that are applied in the meantime. The flag is therefore cleared, unless a test disables the safeguard.
             isConsistent &= !safeguards.has(Safeguard.REFUSE_PAGE_BEHIND_LOG);
-            step.send(leader, new AskRows(term, isMember, id, since, appliedPage));
+            step.send(leader, new AskRows(term, isMember, transferId, since, appliedPage));
         }
     }
 
     /// Applies a page to the rows. Ignores any page other than the expected next one.
     public void apply(Page page, RaftStep step) {
-        if (page.transferId() != id || page.previous() != appliedPage || end != null) {
+        if (page.transferId() != transferId || page.previous() != appliedPage || end != null) {
             return;
         }
         appliedPage = page.number();
         if (page.range() != null) {
-            replace(page.range());
+            replaceRange(page.range());
         }
         page.changes().forEach((key, row) -> {
             if (row == null) {
@@ -104,28 +104,28 @@ public final class SnapshotReceiver {
         pauseEndNanos = step.now().nanosAfterMillis(page.range() == null ? 0 : PAUSE_MILLIS_MAX);
     }
 
-    private void replace(Range range) {
-        TreeSet<Key> kept = new TreeSet<>(range.unchangedKeys());
-        range.rows().forEach(keyedRow -> kept.add(keyedRow.key()));
-        removeOthers(range, kept);
+    private void replaceRange(Range range) {
+        TreeSet<Key> leaderKeys = new TreeSet<>(range.unchangedKeys());
+        range.rows().forEach(keyedRow -> leaderKeys.add(keyedRow.key()));
+        removeStaleRows(range, leaderKeys);
         range.rows().forEach(keyedRow -> rows.put(keyedRow.key(), keyedRow.row()));
     }
 
     /// Deletes the local rows in a range whose keys the leader does not have.
-    private void removeOthers(Range range, Set<Key> kept) {
-        Key from = range.after();
+    private void removeStaleRows(Range range, Set<Key> leaderKeys) {
+        Key cursor = range.after();
         Key upTo = range.upTo();
         boolean hasMore = true;
         while (hasMore) {
-            List<KeyedRow> localRows = rows.after(new WantedRows(from, SCAN_ROWS_MAX));
+            List<KeyedRow> localRows = rows.readPage(new WantedRows(cursor, SCAN_ROWS_MAX));
             hasMore = !localRows.isEmpty();
             for (KeyedRow keyedRow : localRows) {
-                from = keyedRow.key();
-                if (upTo != null && from.compareTo(upTo) > 0) {
+                cursor = keyedRow.key();
+                if (upTo != null && cursor.compareTo(upTo) > 0) {
                     return;
                 }
-                if (!kept.contains(from)) {
-                    rows.remove(from);
+                if (!leaderKeys.contains(cursor)) {
+                    rows.remove(cursor);
                 }
             }
         }
@@ -138,7 +138,7 @@ public final class SnapshotReceiver {
 
     /// Records that the snapshot is on disk. If the leader has again discarded the entries that follow it, the
     /// transfer continues with the rows that have changed since.
-    public void stored() {
+    public void onStored() {
         end = null;
     }
 

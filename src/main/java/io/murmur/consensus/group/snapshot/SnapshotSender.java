@@ -43,10 +43,10 @@ public final class SnapshotSender {
     private static final int PAGE_ROWS_MAX = 1_000;
     /// How long the leader keeps tracking changes for a replica that sends no requests. A replica that has all rows
     /// stores them first, and may then request more.
-    private static final int SILENCE_MILLIS = 10_000;
+    private static final int IDLE_TIMEOUT_MILLIS = 10_000;
     /// The most changed keys that are tracked for one replica. Beyond this, the replica has to start again. Changes
     /// are sent before further rows, so the limit is reached only if the replica stops requesting pages.
-    private static final int CHANGED_MAX = 200_000;
+    private static final int CHANGED_KEYS_MAX = 200_000;
 
     /// The state of the transfer to one replica.
     private static final class Receiver {
@@ -56,7 +56,7 @@ public final class SnapshotSender {
         /// The index of the entry that a majority without the replica must have before any page is sent, or 0 if
         /// there is no such condition. It is reset to 0 once the condition holds, because in a later epoch
         /// there may be no majority without the replica.
-        private long neededIndex;
+        private long barrierIndex;
         /// The request that has not been answered yet, or null.
         private @Nullable AskRows pendingRequest;
         /// Whether rows for the next page are being read from disk.
@@ -64,31 +64,31 @@ public final class SnapshotSender {
         /// The time at which the transfer is dropped unless another request arrives.
         private long expiryNanos;
         /// The last page that was sent. It is resent until the replica has applied it.
-        private @Nullable Page sent;
+        private @Nullable Page lastSentPage;
         /// The last key that was sent, or null before the first key.
-        private @Nullable Key upTo;
+        private @Nullable Key lastSentKey;
         private boolean hasAllKeys;
         /// The keys that have changed since their rows were sent.
         private final TreeSet<Key> changed = new TreeSet<>();
 
-        private Receiver(AskRows ask, long neededIndex) {
+        private Receiver(AskRows ask, long barrierIndex) {
             this.transferId = ask.transferId();
             this.initialPage = ask.appliedPage();
-            this.neededIndex = neededIndex;
+            this.barrierIndex = barrierIndex;
         }
 
         /// Returns whether a request continues this transfer.
         private boolean isContinuedBy(AskRows ask) {
             long appliedPage = ask.appliedPage();
             return transferId == ask.transferId()
-                    && (sent == null
+                    && (lastSentPage == null
                             ? appliedPage == initialPage
-                            : appliedPage == sent.previous() || appliedPage == sent.number());
+                            : appliedPage == lastSentPage.previous() || appliedPage == lastSentPage.number());
         }
 
-        private void note(Key key) {
+        private void onKeyChanged(Key key) {
             // A key that has not been sent yet needs no tracking, because its page will contain the current row.
-            if (hasAllKeys || (upTo != null && key.compareTo(upTo) <= 0)) {
+            if (hasAllKeys || (lastSentKey != null && key.compareTo(lastSentKey) <= 0)) {
                 changed.add(key);
             }
         }
@@ -98,7 +98,7 @@ public final class SnapshotSender {
     private final Rows rows;
     private final Safeguards safeguards;
     private final Map<NodeId, Receiver> receivers = new TreeMap<>();
-    private long lastPage;
+    private long lastPageNumber;
 
     public SnapshotSender(RaftReplica raft, Rows rows, Safeguards safeguards) {
         this.safeguards = safeguards;
@@ -117,40 +117,40 @@ public final class SnapshotSender {
         }
         if (!mustWait) {
             // A recovery may have begun since the replica first asked.
-            receiver.neededIndex = 0;
+            receiver.barrierIndex = 0;
         }
         receiver.pendingRequest = ask;
-        receiver.expiryNanos = step.now().nanosAfterMillis(SILENCE_MILLIS);
+        receiver.expiryNanos = step.now().nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
         raft.pauseReplication(from, step);
     }
 
     /// Records that a committed entry has changed a key.
-    public void note(Key key) {
+    public void onKeyChanged(Key key) {
         if (!receivers.isEmpty()) {
-            receivers.values().forEach(receiver -> receiver.note(key));
+            receivers.values().forEach(receiver -> receiver.onKeyChanged(key));
         }
     }
 
     /// Resumes the transfers that were waiting for rows from disk.
-    public void loaded() {
+    public void onRowsLoaded() {
         receivers.values().forEach(receiver -> receiver.isLoading = false);
     }
 
-    /// Sends the requested pages, with the rows as of the entry at `applied`.
-    public void sendPages(long applied, long wallMillis, ResultMemory results, GroupStep step) {
+    /// Sends the requested pages, with the rows as of the entry at `appliedIndex`.
+    public void sendPages(long appliedIndex, long wallMillis, ResultMemory results, GroupStep step) {
         if (receivers.isEmpty()) {
             return;
         }
         receivers
                 .entrySet()
-                .removeIf(one -> step.now().hasReached(one.getValue().expiryNanos)
-                        || one.getValue().changed.size() > CHANGED_MAX);
+                .removeIf(entry -> step.now().hasReached(entry.getValue().expiryNanos)
+                        || entry.getValue().changed.size() > CHANGED_KEYS_MAX);
         receivers.forEach((node, receiver) -> {
-            if (receiver.neededIndex > 0 && Math.min(applied, raft.heldWithout(node)) >= receiver.neededIndex) {
-                receiver.neededIndex = 0;
+            if (receiver.barrierIndex > 0 && Math.min(appliedIndex, raft.majorityIndexWithout(node)) >= receiver.barrierIndex) {
+                receiver.barrierIndex = 0;
             }
-            if (receiver.neededIndex == 0 && !receiver.isLoading) {
-                sendPage(node, receiver, applied, wallMillis, results, step);
+            if (receiver.barrierIndex == 0 && !receiver.isLoading) {
+                sendPage(node, receiver, appliedIndex, wallMillis, results, step);
             }
         });
     }
@@ -158,16 +158,16 @@ public final class SnapshotSender {
     /// Replies to a replica's pending request, if it has one. Sends the next page, or the last page again if the
     /// replica has not applied it. If the next page needs rows from disk, starts to load them instead.
     private void sendPage(
-            NodeId node, Receiver receiver, long applied, long wallMillis, ResultMemory results, GroupStep step) {
+            NodeId node, Receiver receiver, long appliedIndex, long wallMillis, ResultMemory results, GroupStep step) {
         AskRows ask = receiver.pendingRequest;
         if (ask == null) {
             return;
         }
         try {
-            Page page = receiver.sent;
+            Page page = receiver.lastSentPage;
             if (page == null || page.number() == ask.appliedPage()) {
-                page = nextPage(receiver, ask, applied, wallMillis, results);
-                receiver.sent = page;
+                page = nextPage(receiver, ask, appliedIndex, wallMillis, results);
+                receiver.lastSentPage = page;
             }
             receiver.pendingRequest = null;
             step.send(node, page);
@@ -177,14 +177,14 @@ public final class SnapshotSender {
         }
     }
 
-    private Page nextPage(Receiver receiver, AskRows ask, long applied, long wallMillis, ResultMemory results) {
+    private Page nextPage(Receiver receiver, AskRows ask, long appliedIndex, long wallMillis, ResultMemory results) {
         // Read the range first. If it throws RowOnDisk, the state of the transfer must still be unchanged.
         boolean hasSpace = receiver.changed.size() < PAGE_ROWS_MAX;
         Range range = hasSpace && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
         SortedMap<Key, @Nullable Row> changes = changesFor(receiver);
         boolean isLast = receiver.changed.isEmpty() && receiver.hasAllKeys;
-        SnapshotEnd end = isLast ? new SnapshotEnd(applied, raft.termAt(applied), wallMillis, results.copy()) : null;
-        return new Page(raft.term(), ask.transferId(), ++lastPage, ask.appliedPage(), range, changes, end);
+        SnapshotEnd end = isLast ? new SnapshotEnd(appliedIndex, raft.termAt(appliedIndex), wallMillis, results.copy()) : null;
+        return new Page(raft.term(), ask.transferId(), ++lastPageNumber, ask.appliedPage(), range, changes, end);
     }
 
     private SortedMap<Key, @Nullable Row> changesFor(Receiver receiver) {
@@ -199,21 +199,21 @@ public final class SnapshotSender {
         return changes;
     }
 
-    private Range nextRange(Receiver receiver, long since) {
-        Key after = receiver.upTo;
-        List<KeyedRow> page = rows.afterInMemory(new WantedRows(after, PAGE_ROWS_MAX));
+    private Range nextRange(Receiver receiver, long completeUpToIndex) {
+        Key after = receiver.lastSentKey;
+        List<KeyedRow> page = rows.readPageInMemory(new WantedRows(after, PAGE_ROWS_MAX));
         receiver.hasAllKeys = page.isEmpty();
-        receiver.upTo = page.isEmpty() ? null : page.getLast().key();
+        receiver.lastSentKey = page.isEmpty() ? null : page.getLast().key();
         List<KeyedRow> changed = new ArrayList<>();
         List<Key> unchangedKeys = new ArrayList<>();
-        for (KeyedRow one : page) {
+        for (KeyedRow entry : page) {
             // The replica already has older rows, so their keys are enough.
-            if (one.row().index() > since) {
-                changed.add(one);
+            if (entry.row().index() > completeUpToIndex) {
+                changed.add(entry);
             } else {
-                unchangedKeys.add(one.key());
+                unchangedKeys.add(entry.key());
             }
         }
-        return new Range(after, receiver.upTo, changed, unchangedKeys);
+        return new Range(after, receiver.lastSentKey, changed, unchangedKeys);
     }
 }

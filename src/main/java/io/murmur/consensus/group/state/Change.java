@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Result> results, List<Notice> notices) {
 
     /// The meaning of an empty payload, such as that of a leader's first entry.
-    static final Change NOTHING = new Change(0, Collections.emptyMap(), List.of(), List.of());
+    static final Change EMPTY = new Change(0, Collections.emptyMap(), List.of(), List.of());
 
-    public Value encoded() {
+    public Value encode() {
         BytesWriter out = new BytesWriter(256).i64(wallMillis).varint(items.size());
         items.forEach((key, item) -> {
             out.bytes(key.bytes());
@@ -57,9 +57,9 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
         return payload.length() == 0 ? 0 : new BytesReader(payload.bytes()).i64();
     }
 
-    public static Change of(Value payload) {
+    public static Change decode(Value payload) {
         if (payload.length() == 0) {
-            return NOTHING;
+            return EMPTY;
         }
         BytesReader in = new BytesReader(payload.bytes());
         long wallMillis = in.i64();

@@ -34,12 +34,12 @@ public record Checkpoint(
     /// Returns the checkpoint of a replica that has no rows.
     ///
     /// @param isMember true if the group is as new as the replica, so that the replica cannot have missed anything
-    public static Checkpoint nothing(boolean isMember) {
-        return new Checkpoint(new RaftRecord.Ballot(0, null), Membership.first(isMember), 0, 0, 0, new ResultMemory());
+    public static Checkpoint empty(boolean isMember) {
+        return new Checkpoint(new RaftRecord.Ballot(0, null), Membership.initial(isMember), 0, 0, 0, new ResultMemory());
     }
 
     /// Returns an empty Raft log that starts after this checkpoint. The node's log is then replayed into it.
-    public LogState log(Safeguards safeguards) {
+    public LogState toLogState(Safeguards safeguards) {
         return LogState.afterCheckpoint(ballot, index, indexTerm, membership, safeguards);
     }
 

@@ -18,11 +18,11 @@ public record LockedRows(long wallMillis, Map<Key, @Nullable Item> rows) {
     public Reply asReply() {
         // The encoding of a log entry is reused, because it also holds a time and a map of items.
         return Reply.bulk(
-                new Change(wallMillis, rows, List.of(), List.of()).encoded().bytes());
+                new Change(wallMillis, rows, List.of(), List.of()).encode().bytes());
     }
 
     public static LockedRows of(Reply.Bulk reply) {
-        Change change = Change.of(Value.ofOwned(reply.bytes()));
+        Change change = Change.decode(Value.ofOwned(reply.bytes()));
         return new LockedRows(change.wallMillis(), change.items());
     }
 }

@@ -59,24 +59,24 @@ public final class OpenCommands<V> {
     }
 
     public @Nullable V get(long number) {
-        int at = search(number);
-        return at < 0 ? null : valueAt(at - first);
+        int arrayIndex = search(number);
+        return arrayIndex < 0 ? null : valueAt(arrayIndex - first);
     }
 
     public void put(long number, V value) {
         if (end == numbers.length) {
             moveToFront();
         }
-        int at = search(number);
-        if (at < 0) {
+        int arrayIndex = search(number);
+        if (arrayIndex < 0) {
             // For a missing number, the search returns `-1 - insertionPoint`. Make space there.
-            at = -1 - at;
-            System.arraycopy(numbers, at, numbers, at + 1, end - at);
-            System.arraycopy(values, at, values, at + 1, end - at);
+            arrayIndex = -1 - arrayIndex;
+            System.arraycopy(numbers, arrayIndex, numbers, arrayIndex + 1, end - arrayIndex);
+            System.arraycopy(values, arrayIndex, values, arrayIndex + 1, end - arrayIndex);
             end++;
         }
-        numbers[at] = number;
-        values[at] = value;
+        numbers[arrayIndex] = number;
+        values[arrayIndex] = value;
     }
 
     /// Searches like [Arrays#binarySearch], with a shortcut for a number above all others.

@@ -25,12 +25,12 @@ public final class ResultMemory {
     public record LoggedReply(Reply reply, long index) {}
 
     /// The replies for the latest caller of each node, sorted by node.
-    private final List<OpenCommands<LoggedReply>> processes = new ArrayList<>(3);
+    private final List<OpenCommands<LoggedReply>> sessions = new ArrayList<>(3);
 
-    private @Nullable OpenCommands<LoggedReply> processOf(NodeId node) {
-        for (OpenCommands<LoggedReply> process : processes) {
-            if (process.node.equals(node)) {
-                return process;
+    private @Nullable OpenCommands<LoggedReply> sessionOf(NodeId node) {
+        for (OpenCommands<LoggedReply> session : sessions) {
+            if (session.node.equals(node)) {
+                return session;
             }
         }
         return null;
@@ -40,49 +40,49 @@ public final class ResultMemory {
     /// caller, and a result for an older caller is ignored.
     public void add(Result result, long index) {
         Caller caller = result.caller();
-        OpenCommands<LoggedReply> process = processOf(caller.node());
-        if (process == null || process.start < caller.start()) {
-            processes.remove(process);
-            process = new OpenCommands<>(caller);
-            processes.add(process);
-            processes.sort(Comparator.comparing(one -> one.node));
+        OpenCommands<LoggedReply> session = sessionOf(caller.node());
+        if (session == null || session.start < caller.start()) {
+            sessions.remove(session);
+            session = new OpenCommands<>(caller);
+            sessions.add(session);
+            sessions.sort(Comparator.comparing(other -> other.node));
         }
-        if (process.start == caller.start()) {
-            process.raiseFloor(result.floor());
-            process.put(result.number(), new LoggedReply(result.reply(), index));
+        if (session.start == caller.start()) {
+            session.raiseFloor(result.floor());
+            session.put(result.number(), new LoggedReply(result.reply(), index));
         }
     }
 
     /// Returns the logged reply to a command, or null if there is none.
     public @Nullable LoggedReply find(Caller caller, long number) {
-        OpenCommands<LoggedReply> process = processOf(caller.node());
-        return process == null || process.start != caller.start() ? null : process.get(number);
+        OpenCommands<LoggedReply> session = sessionOf(caller.node());
+        return session == null || session.start != caller.start() ? null : session.get(number);
     }
 
     /// Returns whether the reply to a command may have been dropped, because the command is below its caller's
     /// floor or the caller has been replaced by a newer one.
     public boolean mayHaveForgotten(Caller caller, long number) {
-        OpenCommands<LoggedReply> process = processOf(caller.node());
-        return process != null
-                && (process.start > caller.start() || (process.start == caller.start() && number < process.floor()));
+        OpenCommands<LoggedReply> session = sessionOf(caller.node());
+        return session != null
+                && (session.start > caller.start() || (session.start == caller.start() && number < session.floor()));
     }
 
     /// Returns the highest start number with which a node has logged a command, or 0 if it has logged none.
-    public long startOf(NodeId node) {
-        OpenCommands<LoggedReply> process = processOf(node);
-        return process == null ? 0 : process.start;
+    public long latestStartNumberOf(NodeId node) {
+        OpenCommands<LoggedReply> session = sessionOf(node);
+        return session == null ? 0 : session.start;
     }
 
     public void writeTo(BytesWriter out) {
-        out.varint(processes.size());
-        for (OpenCommands<LoggedReply> process : processes) {
-            out.i64(process.node.bits())
-                    .varint(process.start)
-                    .varint(process.floor())
-                    .varint(process.size());
-            for (int i = 0; i < process.size(); i++) {
-                out.varint(process.numberAt(i)).varint(process.valueAt(i).index());
-                ReplyFormat.write(process.valueAt(i).reply(), out);
+        out.varint(sessions.size());
+        for (OpenCommands<LoggedReply> session : sessions) {
+            out.i64(session.node.bits())
+                    .varint(session.start)
+                    .varint(session.floor())
+                    .varint(session.size());
+            for (int i = 0; i < session.size(); i++) {
+                out.varint(session.numberAt(i)).varint(session.valueAt(i).index());
+                ReplyFormat.write(session.valueAt(i).reply(), out);
             }
         }
     }
@@ -91,22 +91,22 @@ public final class ResultMemory {
         ResultMemory memory = new ResultMemory();
         int count = in.count(in.remaining());
         for (int i = 0; i < count; i++) {
-            OpenCommands<LoggedReply> process = new OpenCommands<>(Caller.readFrom(in));
-            process.raiseFloor(in.varint());
-            int results = in.count(in.remaining());
-            for (int j = 0; j < results; j++) {
+            OpenCommands<LoggedReply> session = new OpenCommands<>(Caller.readFrom(in));
+            session.raiseFloor(in.varint());
+            int replyCount = in.count(in.remaining());
+            for (int j = 0; j < replyCount; j++) {
                 long number = in.varint();
                 long index = in.varint();
-                process.put(number, new LoggedReply(ReplyFormat.read(in), index));
+                session.put(number, new LoggedReply(ReplyFormat.read(in), index));
             }
-            memory.processes.add(process);
+            memory.sessions.add(session);
         }
         return memory;
     }
 
     public ResultMemory copy() {
         ResultMemory copy = new ResultMemory();
-        processes.forEach(process -> copy.processes.add(process.copy()));
+        sessions.forEach(session -> copy.sessions.add(session.copy()));
         return copy;
     }
 }

@@ -43,12 +43,12 @@ public record StagedChanges(Map<Key, @Nullable Item> rows, List<Notice> notices,
 
     public void writeTo(BytesWriter out) {
         out.u8(changesKeySet ? 1 : 0)
-                .shared(new Change(0, rows, List.of(), notices).encoded().bytes());
+                .shared(new Change(0, rows, List.of(), notices).encode().bytes());
     }
 
     public static StagedChanges readFrom(BytesReader in) {
         boolean changesKeySet = in.u8() != 0;
-        Change change = Change.of(Value.ofOwned(in.bytes()));
+        Change change = Change.decode(Value.ofOwned(in.bytes()));
         return new StagedChanges(change.items(), change.notices(), changesKeySet);
     }
 }

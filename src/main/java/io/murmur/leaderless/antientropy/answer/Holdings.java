@@ -17,30 +17,31 @@ public interface Holdings {
     StoredObject object(int partition, Key key);
 
     /// Returns how the object reached this node, or null if that was not recorded.
-    default @Nullable Provenance arrival(int partition, Key key) {
+    default @Nullable Provenance provenance(int partition, Key key) {
         return null;
     }
 
     /// Returns the keys of a segment with the digests of their objects. If part of the segment cannot be read,
     /// returns only the readable part.
-    HeldSegment segment(int partition, int segment);
+    StoredSegment segment(int partition, int segment);
 
     /// Returns the digest of a key's object according to the index, or 0 if the index row is missing or unreadable.
     long digest(int partition, Key key);
 
     /// The keys of a segment.
     ///
-    /// @param next the segment at which to continue. No segment between this one and `next` contains a key
-    /// @param isWhole whether the whole segment could be read
-    record HeldSegment(List<HeldKey> keys, int next, boolean isWhole) {
-        public HeldSegment {
+    /// @param nextSegment the segment at which to continue. No segment between this one and `nextSegment` contains a
+    ///     key
+    /// @param isComplete whether the whole segment could be read
+    record StoredSegment(List<IndexedKey> keys, int nextSegment, boolean isComplete) {
+        public StoredSegment {
             keys = List.copyOf(keys);
         }
 
         /// Returns the sum that the Merkle tree should have for these keys.
         public long sum() {
             long sum = 0;
-            for (HeldKey key : keys) {
+            for (IndexedKey key : keys) {
                 sum += MerkleTree.itemOf(key.key().hash(), key.digest());
             }
             return sum;
@@ -51,5 +52,5 @@ public interface Holdings {
     ///
     /// @param digest the digest of the whole object
     /// @param expiresAt the wall time in milliseconds from which the key has no visible value, as in [IndexRow]
-    record HeldKey(Key key, long digest, long expiresAt) {}
+    record IndexedKey(Key key, long digest, long expiresAt) {}
 }

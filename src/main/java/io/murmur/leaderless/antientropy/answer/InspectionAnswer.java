@@ -28,67 +28,67 @@ final class InspectionAnswer {
 
     private final Holdings holdings;
     private final SyncRequest.Inspect request;
-    private final SurveyAnswer.Fit first;
+    private final SurveyAnswer.Fit firstSegmentFit;
     /// The item of each segment that is not empty according to the tree, by segment.
-    private final TreeMap<Integer, Long> expected = new TreeMap<>();
+    private final TreeMap<Integer, Long> treeItems = new TreeMap<>();
     private final List<Flaw> flaws = new ArrayList<>();
-    private int rows;
+    private int rowCount;
     private long bytes;
 
-    InspectionAnswer(Holdings holdings, SurveyAnswer.OfInspection found, SyncRequest.Inspect request) {
+    InspectionAnswer(Holdings holdings, SurveyAnswer.OfInspection surveyAnswer, SyncRequest.Inspect request) {
         this.holdings = holdings;
         this.request = request;
-        this.first = found.fit();
-        ItemList tree = found.items();
+        this.firstSegmentFit = surveyAnswer.fit();
+        ItemList tree = surveyAnswer.items();
         for (int i = 0; i < tree.size(); i++) {
-            expected.put(Items.segmentOf(tree.get(i)), tree.get(i));
+            treeItems.put(Items.segmentOf(tree.get(i)), tree.get(i));
         }
     }
 
-    SyncReply make() {
+    SyncReply build() {
         int segment = request.segment();
-        boolean more = true;
-        noteFirst(segment);
-        while (more && segment < MerkleTree.SEGMENTS) {
-            Holdings.HeldSegment held = holdings.segment(request.partition(), segment);
-            boolean fits = held.isWhole() && fitsTree(segment, held.sum());
-            if (!fits && segment > request.segment()) {
+        boolean hasCapacity = true;
+        reportFirstSegment(segment);
+        while (hasCapacity && segment < MerkleTree.SEGMENTS) {
+            Holdings.StoredSegment stored = holdings.segment(request.partition(), segment);
+            boolean matches = stored.isComplete() && matchesTree(segment, stored.sum());
+            if (!matches && segment > request.segment()) {
                 break;
             }
-            held.keys().forEach(this::read);
+            stored.keys().forEach(this::checkRow);
             // Skip the segments that are empty in both the table and the tree.
-            segment = Math.min(held.next(), nextInTree(segment));
-            more = bytes < request.bytesMax() && rows < ROWS_MAX && flaws.size() < FLAWS_MAX;
+            segment = Math.min(stored.nextSegment(), nextNonEmptySegment(segment));
+            hasCapacity = bytes < request.bytesMax() && rowCount < ROWS_MAX && flaws.size() < FLAWS_MAX;
         }
-        return new SyncReply.Inspected(request.correlation(), request.partition(), segment, rows, bytes, flaws);
+        return new SyncReply.Inspected(request.correlation(), request.partition(), segment, rowCount, bytes, flaws);
     }
 
-    private void noteFirst(int segment) {
-        switch (first) {
+    private void reportFirstSegment(int segment) {
+        switch (firstSegmentFit) {
             case FITS -> {}
             case DIFFERS -> flaws.add(new Flaw(Flaw.Kind.INDEX_UNLIKE_TREE, segment, null));
             case UNREADABLE -> flaws.add(new Flaw(Flaw.Kind.INDEX_UNREADABLE, segment, null));
         }
     }
 
-    private int nextInTree(int segment) {
-        Integer next = expected.higherKey(segment);
+    private int nextNonEmptySegment(int segment) {
+        Integer next = treeItems.higherKey(segment);
         return next == null ? MerkleTree.SEGMENTS : next;
     }
 
-    private boolean fitsTree(int segment, long sum) {
-        Long tree = expected.get(segment);
+    private boolean matchesTree(int segment, long sum) {
+        Long tree = treeItems.get(segment);
         return sum == 0 ? tree == null : tree != null && tree == Items.ofSegment(request.partition(), segment, sum);
     }
 
-    private void read(Holdings.HeldKey held) {
-        Key key = held.key();
+    private void checkRow(Holdings.IndexedKey stored) {
+        Key key = stored.key();
         StoredObject object = holdings.object(request.partition(), key);
-        rows++;
+        rowCount++;
         bytes += object == null ? 0 : object.encoded().length;
-        Flaw.Kind kind = flawOf(object, held.digest());
+        Flaw.Kind kind = flawOf(object, stored.digest());
         // If the digest has changed, the object was written in the meantime, and the mismatch is not damage.
-        if (kind != null && holdings.digest(request.partition(), key) == held.digest()) {
+        if (kind != null && holdings.digest(request.partition(), key) == stored.digest()) {
             flaws.add(new Flaw(kind, MerkleTree.segmentOf(key.hash()), key));
         }
     }

@@ -26,7 +26,7 @@ public final class LaneSurveyor {
     private static final int LOOKUPS_MAX = 256;
 
     private final DotTable dots;
-    private final RowSums rows;
+    private final RowSums rowSums;
     private final Safeguards safeguards;
 
     /// Finds live events in the dot index of the table.
@@ -38,7 +38,7 @@ public final class LaneSurveyor {
         /// @param max the maximum number of events
         /// @return null if the index cannot be read
         @Nullable
-        List<SurveyAnswer.LivingDot> living(int partition, ActorId actor, long from, long to, int max);
+        List<SurveyAnswer.LiveDot> liveDots(int partition, ActorId actor, long from, long to, int max);
     }
 
     /// Computes sums of segments from the table.
@@ -50,10 +50,10 @@ public final class LaneSurveyor {
         Long sumOf(int partition, int segment);
     }
 
-    public LaneSurveyor(DotTable dots, RowSums rows, Safeguards safeguards) {
+    public LaneSurveyor(DotTable dots, RowSums rowSums, Safeguards safeguards) {
         this.safeguards = safeguards;
         this.dots = dots;
-        this.rows = rows;
+        this.rowSums = rowSums;
     }
 
     /// Returns the result of `survey` for the current state of `lane`.
@@ -64,18 +64,18 @@ public final class LaneSurveyor {
             case Survey.OfPartitions(var partitions) -> partitionItems(lane, partitions, cluster);
             case Survey.OfSegments(var partitions) -> new SurveyAnswer.OfItems(segmentItems(lane, partitions), 0);
             case Survey.OfInspection(var partition, var segment) ->
-                new SurveyAnswer.OfInspection(segmentItems(lane, List.of(partition)), fit(lane, partition, segment));
+                new SurveyAnswer.OfInspection(segmentItems(lane, List.of(partition)), checkSegment(lane, partition, segment));
             case Survey.OfClocks(var partitions) -> new SurveyAnswer.OfClocks(clocks(lane, partitions, cluster));
             case Survey.OfMissing missing -> missing(lane, missing, cluster);
         };
     }
 
-    private SurveyAnswer.Fit fit(LaneState lane, int partition, int segment) {
+    private SurveyAnswer.Fit checkSegment(LaneState lane, int partition, int segment) {
         ReplicaState replica = lane.replica(partition);
         if (replica == null) {
             return SurveyAnswer.Fit.FITS;
         }
-        Long sum = rows.sumOf(partition, segment);
+        Long sum = rowSums.sumOf(partition, segment);
         if (sum == null) {
             return SurveyAnswer.Fit.UNREADABLE;
         }
@@ -137,12 +137,12 @@ public final class LaneSurveyor {
     private SurveyAnswer missing(LaneState lane, Survey.OfMissing survey, ClusterState cluster) {
         List<SurveyAnswer.Missing> replicas = new ArrayList<>();
         LookupBudget budget = new LookupBudget(survey.dotsMax());
-        for (ReplicaClock known : survey.known()) {
-            ReplicaState replica = lane.replica(known.partition());
-            boolean isSource = (cluster.isReplica(known.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
-                    && cluster.epochOf(known.partition()) == known.epoch();
-            if (budget.isLeft() && replica != null && isSource) {
-                SurveyAnswer.Missing missing = missing(replica, known.clock(), budget);
+        for (ReplicaClock requesterClock : survey.known()) {
+            ReplicaState replica = lane.replica(requesterClock.partition());
+            boolean isSource = (cluster.isReplica(requesterClock.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
+                    && cluster.epochOf(requesterClock.partition()) == requesterClock.epoch();
+            if (budget.hasRemaining() && replica != null && isSource) {
+                SurveyAnswer.Missing missing = missing(replica, requesterClock.clock(), budget);
                 if (missing != null) {
                     replicas.add(missing);
                 }
@@ -160,35 +160,35 @@ public final class LaneSurveyor {
             this.dots = dots;
         }
 
-        boolean isLeft() {
+        boolean hasRemaining() {
             return dots > 0 && lookups > 0;
         }
 
-        void take(int found) {
+        void consume(int found) {
             dots -= found;
             lookups--;
         }
     }
 
-    private SurveyAnswer.@Nullable Missing missing(ReplicaState replica, PartitionClock known, LookupBudget budget) {
-        PartitionClock beyond = replica.clock().minus(known);
-        PartitionClock looked = new PartitionClock();
-        List<SurveyAnswer.LivingDot> living = new ArrayList<>();
-        for (Map.Entry<ActorId, IntervalSet> entry : beyond.byActor().entrySet()) {
+    private SurveyAnswer.@Nullable Missing missing(ReplicaState replica, PartitionClock requesterClock, LookupBudget budget) {
+        PartitionClock missingDots = replica.clock().minus(requesterClock);
+        PartitionClock lookedUp = new PartitionClock();
+        List<SurveyAnswer.LiveDot> liveDots = new ArrayList<>();
+        for (Map.Entry<ActorId, IntervalSet> entry : missingDots.byActor().entrySet()) {
             ActorId actor = entry.getKey();
             IntervalSet counters = entry.getValue();
-            for (int i = 0; i < counters.intervals() && budget.isLeft(); i++) {
+            for (int i = 0; i < counters.intervalCount() && budget.hasRemaining(); i++) {
                 long from = counters.from(i);
                 long to = counters.to(i);
-                List<SurveyAnswer.LivingDot> found = dots.living(replica.partition(), actor, from, to, budget.dots);
+                List<SurveyAnswer.LiveDot> found = dots.liveDots(replica.partition(), actor, from, to, budget.dots);
                 if (found == null) {
-                    return looked.isEmpty() ? null : missingSoFar(replica, known, looked, living);
+                    return lookedUp.isEmpty() ? null : partialResult(replica, requesterClock, lookedUp, liveDots);
                 }
-                budget.take(found.size());
-                living.addAll(found);
+                budget.consume(found.size());
+                liveDots.addAll(found);
                 // If the budget ran out, the range may have more events. It then counts only up to the last event
                 // found.
-                looked.addRange(
+                lookedUp.addRange(
                         actor,
                         from,
                         budget.dots > 0 ? to : found.getLast().dot().counter());
@@ -197,16 +197,16 @@ public final class LaneSurveyor {
         return new SurveyAnswer.Missing(
                 replica.partition(),
                 replica.tree().root(),
-                living,
-                looked,
-                replica.clock().coversAll(known),
-                looked.equals(beyond));
+                liveDots,
+                lookedUp,
+                replica.clock().coversAll(requesterClock),
+                lookedUp.equals(missingDots));
     }
 
     /// Returns a partial result after a read of the index has failed.
-    private static SurveyAnswer.Missing missingSoFar(
-            ReplicaState replica, PartitionClock known, PartitionClock looked, List<SurveyAnswer.LivingDot> living) {
-        boolean coversKnown = replica.clock().coversAll(known);
-        return new SurveyAnswer.Missing(replica.partition(), replica.tree().root(), living, looked, coversKnown, false);
+    private static SurveyAnswer.Missing partialResult(
+            ReplicaState replica, PartitionClock requesterClock, PartitionClock lookedUp, List<SurveyAnswer.LiveDot> liveDots) {
+        boolean coversKnown = replica.clock().coversAll(requesterClock);
+        return new SurveyAnswer.Missing(replica.partition(), replica.tree().root(), liveDots, lookedUp, coversKnown, false);
     }
 }

@@ -18,9 +18,9 @@ final class MissingAnswer {
     private final int bytesMax;
     private final boolean reportsUnread;
     private final List<KeyedObject> objects = new ArrayList<>();
-    private final List<SyncReply.Looked> looked = new ArrayList<>();
+    private final List<SyncReply.Looked> lookups = new ArrayList<>();
     private int bytes;
-    private boolean full;
+    private boolean isPageFull;
 
     /// @param reportsUnread whether an event counts as not looked up if its row cannot be read
     MissingAnswer(Holdings holdings, int bytesMax, boolean reportsUnread) {
@@ -29,37 +29,37 @@ final class MissingAnswer {
         this.reportsUnread = reportsUnread;
     }
 
-    SyncReply make(long correlation, List<SurveyAnswer.Missing> replicas) {
+    SyncReply build(long correlation, List<SurveyAnswer.Missing> replicas) {
         for (SurveyAnswer.Missing replica : replicas) {
-            if (!full) {
-                look(replica);
+            if (!isPageFull) {
+                addReplica(replica);
             }
         }
-        return new SyncReply.MissingSent(correlation, objects, looked);
+        return new SyncReply.MissingSent(correlation, objects, lookups);
     }
 
-    private void look(SurveyAnswer.Missing replica) {
+    private void addReplica(SurveyAnswer.Missing replica) {
         PartitionClock unread = new PartitionClock();
-        TreeMap<Key, StoredObject> sent = new TreeMap<>();
-        Dot last = null;
-        for (SurveyAnswer.LivingDot living : replica.living()) {
-            StoredObject known = sent.get(living.key());
-            StoredObject object = known != null ? known : holdings.object(replica.partition(), living.key());
-            if (object == null || !object.context().covers(living.dot())) {
+        TreeMap<Key, StoredObject> addedObjects = new TreeMap<>();
+        Dot lastDot = null;
+        for (SurveyAnswer.LiveDot liveDot : replica.living()) {
+            StoredObject alreadyAdded = addedObjects.get(liveDot.key());
+            StoredObject object = alreadyAdded != null ? alreadyAdded : holdings.object(replica.partition(), liveDot.key());
+            if (object == null || !object.context().covers(liveDot.dot())) {
                 // The object is unreadable or does not contain the event: a row was lost.
-                note(living.dot(), unread);
-            } else if (known != null || take(replica.partition(), living.key(), object)) {
-                sent.put(living.key(), object);
+                markUnread(liveDot.dot(), unread);
+            } else if (alreadyAdded != null || tryAdd(replica.partition(), liveDot.key(), object)) {
+                addedObjects.put(liveDot.key(), object);
             } else {
-                full = true;
+                isPageFull = true;
                 break;
             }
-            last = living.dot();
+            lastDot = liveDot.dot();
         }
-        report(replica, last, unread);
+        addLookupResult(replica, lastDot, unread);
     }
 
-    private void note(Dot dot, PartitionClock unread) {
+    private void markUnread(Dot dot, PartitionClock unread) {
         if (reportsUnread) {
             unread.add(dot);
         }
@@ -69,7 +69,7 @@ final class MissingAnswer {
     /// contains the event, or an event that superseded it.
     ///
     /// @return false if the page is full
-    private boolean take(int partition, Key key, StoredObject object) {
+    private boolean tryAdd(int partition, Key key, StoredObject object) {
         int size = object.encoded().length;
         if (!objects.isEmpty() && bytes + size > bytesMax) {
             return false;
@@ -79,16 +79,16 @@ final class MissingAnswer {
         return true;
     }
 
-    private void report(SurveyAnswer.Missing replica, @Nullable Dot last, PartitionClock unread) {
+    private void addLookupResult(SurveyAnswer.Missing replica, @Nullable Dot lastDot, PartitionClock unread) {
         // Not even the first object of this replica fitted into the page, so there is nothing to report.
-        if (full && last == null) {
+        if (isPageFull && lastDot == null) {
             return;
         }
-        PartitionClock dots = full && last != null ? replica.looked().upTo(last) : replica.looked();
-        boolean complete = replica.all() && !full && unread.isEmpty();
-        looked.add(new SyncReply.Looked(
+        PartitionClock dots = isPageFull && lastDot != null ? replica.looked().upTo(lastDot) : replica.looked();
+        boolean complete = replica.isComplete() && !isPageFull && unread.isEmpty();
+        lookups.add(new SyncReply.Looked(
                 replica.partition(), replica.root(), dots.minus(unread), complete, replica.coversKnown()));
         // If the lane stopped early in this replica, the page ends here too.
-        full |= !replica.all();
+        isPageFull |= !replica.isComplete();
     }
 }

@@ -35,7 +35,7 @@ public final class Responder {
 
     /// The assumed size of a small object. It limits the number of events to look up to about the number that fits
     /// into the page.
-    private static final int OBJECT_BYTES = 128;
+    private static final int ASSUMED_OBJECT_BYTES = 128;
 
     /// Maximum length of a plain list of items. For longer ones a sketch must be requested.
     public static final int ITEMS_MAX = 16_384;
@@ -61,7 +61,7 @@ public final class Responder {
             case SyncRequest.DescribeHoldings(_, Scope.Keys _, _) -> null;
             case SyncRequest.ShowClocks(_, var partitions) -> new Survey.OfClocks(partitions);
             case SyncRequest.SendMissing(_, var known, var bytesMax) ->
-                new Survey.OfMissing(known, Math.clamp(bytesMax / OBJECT_BYTES, DOTS_MIN, DOTS_MAX));
+                new Survey.OfMissing(known, Math.clamp(bytesMax / ASSUMED_OBJECT_BYTES, DOTS_MIN, DOTS_MAX));
             case SyncRequest.ShowKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
             case SyncRequest.ExplainKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
             case SyncRequest.Inspect(_, var partition, var segment, _) ->
@@ -72,38 +72,38 @@ public final class Responder {
 
     /// Returns the reply to `request`.
     ///
-    /// @param finding the result of the survey, or null if the request needed none
+    /// @param surveyAnswer the result of the survey, or null if the request needed none
     /// @param holdings the table at the time of the survey, or later
-    public SyncReply answer(SyncRequest request, @Nullable SurveyAnswer finding, Holdings holdings) {
+    public SyncReply answer(SyncRequest request, @Nullable SurveyAnswer surveyAnswer, Holdings holdings) {
         long correlation = request.correlation();
         return switch (request) {
             case SyncRequest.DescribeHoldings(_, Scope.Keys(var segments), var symbols) ->
-                described(correlation, new SurveyAnswer.OfItems(keyItems(segments, holdings), 0), symbols);
+                describeItems(correlation, new SurveyAnswer.OfItems(keyItems(segments, holdings), 0), symbols);
             case SyncRequest.DescribeHoldings(_, _, var symbols)
-            when finding instanceof SurveyAnswer.OfItems found -> described(correlation, found, symbols);
+            when surveyAnswer instanceof SurveyAnswer.OfItems found -> describeItems(correlation, found, symbols);
             case SyncRequest.ShowClocks _
-            when finding instanceof SurveyAnswer.OfClocks(var clocks) -> new SyncReply.ClocksShown(correlation, clocks);
+            when surveyAnswer instanceof SurveyAnswer.OfClocks(var clocks) -> new SyncReply.ClocksShown(correlation, clocks);
             case SyncRequest.SendMissing(_, _, var bytesMax)
-            when finding instanceof SurveyAnswer.OfMissing(var replicas) ->
-                new MissingAnswer(holdings, bytesMax, reportsUnread).make(correlation, replicas);
+            when surveyAnswer instanceof SurveyAnswer.OfMissing(var replicas) ->
+                new MissingAnswer(holdings, bytesMax, reportsUnread).build(correlation, replicas);
             case SyncRequest.Inspect inspect
-            when finding instanceof SurveyAnswer.OfInspection found ->
-                new InspectionAnswer(holdings, found, inspect).make();
+            when surveyAnswer instanceof SurveyAnswer.OfInspection found ->
+                new InspectionAnswer(holdings, found, inspect).build();
             case SyncRequest.ShowKey(_, var partition, var key)
-            when finding instanceof SurveyAnswer.OfClocks(var clocks) ->
+            when surveyAnswer instanceof SurveyAnswer.OfClocks(var clocks) ->
                 clocks.isEmpty()
                         ? new SyncReply.Declined(correlation, Refusal.NOT_AN_OWNER)
                         : new SyncReply.KeyShown(correlation, holdings.object(partition, key), clocks.getFirst());
             case SyncRequest.ExplainKey(_, var partition, var key) -> {
                 // Read before the object: a change in between is then reported with the origin of the previous
                 // version.
-                Provenance arrival = holdings.arrival(partition, key);
-                SyncReply reply = answer(new SyncRequest.ShowKey(correlation, partition, key), finding, holdings);
+                Provenance arrival = holdings.provenance(partition, key);
+                SyncReply reply = answer(new SyncRequest.ShowKey(correlation, partition, key), surveyAnswer, holdings);
                 yield reply instanceof SyncReply.KeyShown shown ? new SyncReply.KeyExplained(shown, arrival) : reply;
             }
-            case SyncRequest.SendObjects wanted -> objects(wanted, holdings);
-            case SyncRequest.ListKeys(_, var segments) -> listedKeys(correlation, segments, holdings);
-            case SyncRequest.ListDead dead -> deadKeys(dead, holdings);
+            case SyncRequest.SendObjects sendObjects -> objects(sendObjects, holdings);
+            case SyncRequest.ListKeys(_, var segments) -> listKeys(correlation, segments, holdings);
+            case SyncRequest.ListDead dead -> listDeadKeys(dead, holdings);
             case SyncRequest.DescribeHoldings _,
                     SyncRequest.ShowClocks _,
                     SyncRequest.SendMissing _,
@@ -115,11 +115,11 @@ public final class Responder {
         };
     }
 
-    private static SyncReply described(long correlation, SurveyAnswer.OfItems found, int symbols) {
+    private static SyncReply describeItems(long correlation, SurveyAnswer.OfItems found, int symbols) {
         ItemList items = found.items();
         if (symbols > 0) {
-            int taken = Math.min(symbols, Sketch.SYMBOLS_MAX);
-            return new SyncReply.HoldingsSketched(correlation, Sketch.of(items.toArray(), taken));
+            int symbolCount = Math.min(symbols, Sketch.SYMBOLS_MAX);
+            return new SyncReply.HoldingsSketched(correlation, Sketch.of(items.toArray(), symbolCount));
         }
         return symbols == SyncRequest.LIST_WHOLE || items.size() <= ITEMS_MAX
                 ? new SyncReply.HoldingsListed(correlation, items, found.applied())
@@ -129,8 +129,8 @@ public final class Responder {
     private static ItemList keyItems(List<Scope.Segment> segments, Holdings holdings) {
         ItemList items = new ItemList();
         for (Scope.Segment segment : segments) {
-            for (Holdings.HeldKey held : keysOf(segment, holdings)) {
-                items.add(MerkleTree.itemOf(held.key().hash(), held.digest()));
+            for (Holdings.IndexedKey stored : keysOf(segment, holdings)) {
+                items.add(MerkleTree.itemOf(stored.key().hash(), stored.digest()));
             }
         }
         return items;
@@ -138,43 +138,43 @@ public final class Responder {
 
     /// Lists the keys of `segments`. Declines if a segment cannot be read completely, because the missing keys
     /// would look as if they did not exist on this node.
-    private static SyncReply listedKeys(long correlation, List<Scope.Segment> segments, Holdings holdings) {
+    private static SyncReply listKeys(long correlation, List<Scope.Segment> segments, Holdings holdings) {
         List<ListedKey> listed = new ArrayList<>();
         for (Scope.Segment segment : segments) {
-            Holdings.HeldSegment held = holdings.segment(segment.partition(), segment.segment());
-            if (!held.isWhole()) {
+            Holdings.StoredSegment stored = holdings.segment(segment.partition(), segment.segment());
+            if (!stored.isComplete()) {
                 return new SyncReply.Declined(correlation, Refusal.ROTTEN);
             }
-            held.keys().forEach(key -> listed.add(new ListedKey(segment.partition(), key.key(), key.digest())));
+            stored.keys().forEach(key -> listed.add(new ListedKey(segment.partition(), key.key(), key.digest())));
         }
         return new SyncReply.KeysListed(correlation, listed);
     }
 
     /// Lists one page of the keys that are deleted or expired.
-    private static SyncReply deadKeys(SyncRequest.ListDead request, Holdings holdings) {
+    private static SyncReply listDeadKeys(SyncRequest.ListDead request, Holdings holdings) {
         List<ListedKey> dead = new ArrayList<>();
-        long nextEnd = Expiry.NEVER;
+        long nextExpiryMillis = Expiry.NEVER;
         int rows = 0;
         int segment = request.segment();
         while (segment < MerkleTree.SEGMENTS && rows < ROWS_MAX) {
-            Holdings.HeldSegment held = holdings.segment(request.partition(), segment);
-            if (!held.isWhole()) {
+            Holdings.StoredSegment stored = holdings.segment(request.partition(), segment);
+            if (!stored.isComplete()) {
                 return new SyncReply.Declined(request.correlation(), Refusal.ROTTEN);
             }
-            for (Holdings.HeldKey key : held.keys()) {
+            for (Holdings.IndexedKey key : stored.keys()) {
                 if (key.expiresAt() <= request.wallMillis()) {
                     dead.add(new ListedKey(request.partition(), key.key(), key.digest()));
                 } else {
-                    nextEnd = Math.min(nextEnd, key.expiresAt());
+                    nextExpiryMillis = Math.min(nextExpiryMillis, key.expiresAt());
                 }
             }
-            rows += held.keys().size();
-            segment = held.next();
+            rows += stored.keys().size();
+            segment = stored.nextSegment();
         }
-        return new SyncReply.DeadListed(request.correlation(), segment, dead, nextEnd);
+        return new SyncReply.DeadListed(request.correlation(), segment, dead, nextExpiryMillis);
     }
 
-    private static List<Holdings.HeldKey> keysOf(Scope.Segment segment, Holdings holdings) {
+    private static List<Holdings.IndexedKey> keysOf(Scope.Segment segment, Holdings holdings) {
         return holdings.segment(segment.partition(), segment.segment()).keys();
     }
 
@@ -183,12 +183,12 @@ public final class Responder {
         List<KeyedObject> objects = new ArrayList<>();
         int bytes = 0;
         for (Scope.Segment segment : request.segments()) {
-            for (Holdings.HeldKey held : keysOf(segment, holdings)) {
-                boolean isWanted = bytes < request.bytesMax() && isAmong(items, held);
-                StoredObject object = isWanted ? holdings.object(segment.partition(), held.key()) : null;
+            for (Holdings.IndexedKey stored : keysOf(segment, holdings)) {
+                boolean isWanted = bytes < request.bytesMax() && containsItemOf(items, stored);
+                StoredObject object = isWanted ? holdings.object(segment.partition(), stored.key()) : null;
                 if (object != null && object.isKnown()) {
                     bytes += object.encoded().length;
-                    objects.add(new KeyedObject(segment.partition(), held.key(), object));
+                    objects.add(new KeyedObject(segment.partition(), stored.key(), object));
                 }
             }
         }
@@ -196,7 +196,7 @@ public final class Responder {
         return new SyncReply.ObjectsSent(request.correlation(), objects, bytes < request.bytesMax());
     }
 
-    private static boolean isAmong(long[] items, Holdings.HeldKey held) {
-        return Arrays.binarySearch(items, MerkleTree.itemOf(held.key().hash(), held.digest())) >= 0;
+    private static boolean containsItemOf(long[] items, Holdings.IndexedKey stored) {
+        return Arrays.binarySearch(items, MerkleTree.itemOf(stored.key().hash(), stored.digest())) >= 0;
     }
 }

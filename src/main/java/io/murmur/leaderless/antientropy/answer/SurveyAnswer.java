@@ -52,37 +52,37 @@ public sealed interface SurveyAnswer {
     /// @param looked the dots that were looked up, all of them unknown to the requester. `living` contains the live
     ///     ones
     /// @param coversKnown whether the replica's clock contains all dots that the requester knows
-    /// @param all whether `looked` contains all other dots of the replica's clock
+    /// @param isComplete whether `looked` contains all other dots of the replica's clock
     record Missing(
-            int partition, long root, List<LivingDot> living, PartitionClock looked, boolean coversKnown, boolean all) {
+            int partition, long root, List<LiveDot> living, PartitionClock looked, boolean coversKnown, boolean isComplete) {
         public Missing {
             living = List.copyOf(living);
         }
     }
 
     /// A live event, which is an event that is still a sibling in the object of `key`.
-    record LivingDot(Dot dot, Key key) {}
+    record LiveDot(Dot dot, Key key) {}
 
     /// Combines the answers of two lanes.
-    static SurveyAnswer joined(SurveyAnswer left, SurveyAnswer right) {
-        if (left instanceof OfItems(var items, var applied) && right instanceof OfItems(var more, var alsoApplied)) {
-            ItemList both = new ItemList();
-            both.addAll(items);
-            both.addAll(more);
-            return new OfItems(both, applied + alsoApplied);
+    static SurveyAnswer combine(SurveyAnswer left, SurveyAnswer right) {
+        if (left instanceof OfItems(var items, var applied) && right instanceof OfItems(var rightValues, var rightApplied)) {
+            ItemList combined = new ItemList();
+            combined.addAll(items);
+            combined.addAll(rightValues);
+            return new OfItems(combined, applied + rightApplied);
         }
-        if (left instanceof OfInspection(var items, var fit) && right instanceof OfInspection(var more, var other)) {
-            ItemList both = new ItemList();
-            both.addAll(items);
-            both.addAll(more);
+        if (left instanceof OfInspection(var items, var fit) && right instanceof OfInspection(var rightValues, var rightFit)) {
+            ItemList combined = new ItemList();
+            combined.addAll(items);
+            combined.addAll(rightValues);
             // A lane that does not own the partition reports FITS, so any other result wins.
-            return new OfInspection(both, fit == Fit.FITS ? other : fit);
+            return new OfInspection(combined, fit == Fit.FITS ? rightFit : fit);
         }
-        if (left instanceof OfClocks(var clocks) && right instanceof OfClocks(var more)) {
-            return new OfClocks(Stream.concat(clocks.stream(), more.stream()).toList());
+        if (left instanceof OfClocks(var clocks) && right instanceof OfClocks(var rightValues)) {
+            return new OfClocks(Stream.concat(clocks.stream(), rightValues.stream()).toList());
         }
-        if (left instanceof OfMissing(var replicas) && right instanceof OfMissing(var more)) {
-            return new OfMissing(Stream.concat(replicas.stream(), more.stream())
+        if (left instanceof OfMissing(var replicas) && right instanceof OfMissing(var rightValues)) {
+            return new OfMissing(Stream.concat(replicas.stream(), rightValues.stream())
                     .sorted(Comparator.comparingInt(Missing::partition))
                     .toList());
         }

@@ -17,15 +17,15 @@ final class Pull {
     private final ExchangePhase.Context context;
     private final ClockCatchUp catchUp;
     private final List<Integer> partitions;
-    private final long number;
+    private final long notificationId;
     private boolean failed;
 
-    /// @param number the correlation id of the peer's message
-    Pull(ExchangePhase.Context context, List<Integer> partitions, long number) {
+    /// @param notificationId the correlation id of the peer's message
+    Pull(ExchangePhase.Context context, List<Integer> partitions, long notificationId) {
         this.context = context;
         this.partitions = partitions;
         this.catchUp = new ClockCatchUp(context, partitions);
-        this.number = number;
+        this.notificationId = notificationId;
     }
 
     void begin(Now now, Outputs<ExchangeNotice> out) {
@@ -33,15 +33,15 @@ final class Pull {
         advance(now, out);
     }
 
-    void answered(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (context.requests().isAnsweredBy(from, reply)) {
-            catchUp.answered(reply, now, out);
+    void onReply(NodeId from, SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (context.requests().acceptReply(from, reply)) {
+            catchUp.onReply(reply, now, out);
             advance(now, out);
         }
     }
 
-    void stored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (context.stored(reply)) {
+    void onStored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
+        if (context.onStored(reply)) {
             advance(now, out);
         }
     }
@@ -61,8 +61,8 @@ final class Pull {
         }
     }
 
-    long number() {
-        return number;
+    long notificationId() {
+        return notificationId;
     }
 
     boolean isDone() {

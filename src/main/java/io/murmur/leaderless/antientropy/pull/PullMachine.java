@@ -32,7 +32,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     private final PullSettings settings;
     private final RetryPolicy retryPolicy;
     private final DialogueTable dialogues;
-    private final Correlations noticeNumbers;
+    private final Correlations notificationIds;
     private final Budget budget;
     private final TreeMap<NodeId, PullNotice> notices = new TreeMap<>();
     private final TreeMap<NodeId, PeerPulls> pullsByPeer = new TreeMap<>();
@@ -41,7 +41,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     /// The running pull from one peer, and the peer's notification that waits to be pulled next.
     private static final class PeerPulls {
         private @Nullable Pull running;
-        private SyncMessage.@Nullable Unpushed next;
+        private SyncMessage.@Nullable Unpushed queued;
     }
 
     /// Creates the machine when the process starts.
@@ -51,39 +51,39 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         this.self = self;
         this.settings = settings;
         this.dialogues = dialogues;
-        this.noticeNumbers = dialogues.openPermanent();
+        this.notificationIds = dialogues.openPermanent();
         this.budget = new Budget(settings.catchUp().bytesPerSecond());
-        boolean resends = settings.catchUp().safeguards().has(Safeguard.NOTIFY_UNTIL_FETCHED);
-        this.retryPolicy = RetryPolicy.fixedInterval(settings.resendMillis(), resends ? Integer.MAX_VALUE : 1);
+        boolean shouldResend = settings.catchUp().safeguards().has(Safeguard.NOTIFY_UNTIL_FETCHED);
+        this.retryPolicy = RetryPolicy.fixedInterval(settings.resendMillis(), shouldResend ? Integer.MAX_VALUE : 1);
     }
 
     @Override
     public void on(PullInput input, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
-        follow(cluster.peers());
+        updatePeers(cluster.peers());
         switch (input) {
             case PullInput.Written(var partitions) ->
-                notices.values().forEach(notice -> notice.written(partitions, cluster, now, out));
+                notices.values().forEach(notice -> notice.onWritten(partitions, cluster, now, out));
             case PullInput.Notified(var from, var unpushed) -> onNotification(from, unpushed, now, out);
-            case PullInput.Confirmed(var from, var pulled) -> confirmed(from, pulled, now, out);
+            case PullInput.Confirmed(var from, var pulled) -> onConfirmation(from, pulled, now, out);
             case PullInput.Answered(var from, var reply) ->
-                eachPull(pull -> pull.answered(from, reply, now, out), now, out);
-            case PullInput.Stored(var reply) -> eachPull(pull -> pull.stored(reply, now, out), now, out);
+                forEachRunningPull(pull -> pull.onReply(from, reply, now, out), now, out);
+            case PullInput.Stored(var reply) -> forEachRunningPull(pull -> pull.onStored(reply, now, out), now, out);
             case PullInput.Ticked() -> {
                 notices.values().forEach(notice -> notice.tick(now, out));
-                eachPull(pull -> pull.tick(now, out), now, out);
+                forEachRunningPull(pull -> pull.tick(now, out), now, out);
             }
         }
     }
 
     /// Adds and removes peers after the partition map has changed.
     @SuppressWarnings("ReferenceEquality") // The list stays the same object while the map does not change.
-    private void follow(List<NodeId> newest) {
-        if (newest != peers) {
-            peers = newest;
-            notices.keySet().retainAll(newest);
-            pullsByPeer.keySet().retainAll(newest);
-            for (NodeId peer : newest) {
-                notices.computeIfAbsent(peer, _ -> new PullNotice(peer, noticeNumbers, retryPolicy));
+    private void updatePeers(List<NodeId> currentPeers) {
+        if (currentPeers != peers) {
+            peers = currentPeers;
+            notices.keySet().retainAll(currentPeers);
+            pullsByPeer.keySet().retainAll(currentPeers);
+            for (NodeId peer : currentPeers) {
+                notices.computeIfAbsent(peer, _ -> new PullNotice(peer, notificationIds, retryPolicy));
                 pullsByPeer.computeIfAbsent(peer, _ -> new PeerPulls());
             }
         }
@@ -93,65 +93,65 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         PeerPulls pulls = pullsByPeer.get(from);
         if (pulls != null && !isRunning(pulls, unpushed)) {
             // Replace any queued notification: the peer has only one pending, so the older one is obsolete.
-            pulls.next = unpushed;
+            pulls.queued = unpushed;
             startNext(from, pulls, now, out);
         }
     }
 
     /// Returns whether `unpushed` is a duplicate of the notification that the running pull will confirm.
     private static boolean isRunning(PeerPulls pulls, SyncMessage.Unpushed unpushed) {
-        return pulls.running != null && pulls.running.number() == unpushed.correlation();
+        return pulls.running != null && pulls.running.notificationId() == unpushed.correlation();
     }
 
     private void startNext(NodeId from, PeerPulls pulls, Now now, Outputs<ExchangeNotice> out) {
-        SyncMessage.Unpushed unpushed = pulls.next;
+        SyncMessage.Unpushed unpushed = pulls.queued;
         if (pulls.running == null && unpushed != null) {
-            pulls.next = null;
+            pulls.queued = null;
             var requests = new RequestSender(
-                    settings.catchUp().askAgainMillis(), settings.catchUp().asksMax(), dialogues.open());
-            var context = ExchangePhase.Context.ofOne(self, from, settings.catchUp(), requests, budget);
+                    settings.catchUp().retryMillis(), settings.catchUp().attemptsMax(), dialogues.open());
+            var context = ExchangePhase.Context.forSinglePhase(self, from, settings.catchUp(), requests, budget);
             Pull pull = new Pull(context, unpushed.partitions(), unpushed.correlation());
             pulls.running = pull;
             pull.begin(now, out);
         }
     }
 
-    private void eachPull(Consumer<Pull> step, Now now, Outputs<ExchangeNotice> out) {
-        for (Map.Entry<NodeId, PeerPulls> each : pullsByPeer.entrySet()) {
-            PeerPulls pulls = each.getValue();
+    private void forEachRunningPull(Consumer<Pull> action, Now now, Outputs<ExchangeNotice> out) {
+        for (Map.Entry<NodeId, PeerPulls> entry : pullsByPeer.entrySet()) {
+            PeerPulls pulls = entry.getValue();
             Pull pull = pulls.running;
             if (pull != null) {
-                step.accept(pull);
+                action.accept(pull);
                 if (pull.isDone()) {
-                    end(each.getKey(), pull, out);
+                    confirmIfComplete(entry.getKey(), pull, out);
                     pulls.running = null;
-                    startNext(each.getKey(), pulls, now, out);
+                    startNext(entry.getKey(), pulls, now, out);
                 }
             }
         }
     }
 
     /// Confirms a successful pull. A failed pull is not confirmed, so the peer resends its notification.
-    private static void end(NodeId peer, Pull pull, Outputs<ExchangeNotice> out) {
+    private static void confirmIfComplete(NodeId peer, Pull pull, Outputs<ExchangeNotice> out) {
         if (pull.hasFetchedAll()) {
-            out.send(peer, new SyncMessage.Pulled(pull.number()));
+            out.send(peer, new SyncMessage.Pulled(pull.notificationId()));
         }
     }
 
-    private void confirmed(NodeId from, SyncMessage.Pulled pulled, Now now, Outputs<ExchangeNotice> out) {
+    private void onConfirmation(NodeId from, SyncMessage.Pulled pulled, Now now, Outputs<ExchangeNotice> out) {
         PullNotice notice = notices.get(from);
-        long lag = notice == null ? -1 : notice.confirmed(pulled.correlation(), now, out);
+        long lagNanos = notice == null ? -1 : notice.onConfirmation(pulled.correlation(), now, out);
         // A negative value means that the confirmation matches no pending notification.
-        if (lag >= 0) {
-            out.publish(new ExchangeNotice.Pulled(from, lag));
+        if (lagNanos >= 0) {
+            out.publish(new ExchangeNotice.Pulled(from, lagNanos));
         }
     }
 
     /// Returns the age of the oldest write that `peer` has not fetched, as far as this node knows.
     ///
     /// @return the age in nanoseconds, or 0 if the peer has fetched all writes
-    public long behindNanos(NodeId peer, Now now) {
+    public long replicationLagNanos(NodeId peer, Now now) {
         PullNotice notice = notices.get(peer);
-        return notice == null ? 0 : notice.behindNanos(now);
+        return notice == null ? 0 : notice.replicationLagNanos(now);
     }
 }

@@ -23,45 +23,45 @@ final class PullNotice {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final NodeId peer;
-    private final Correlations numbers;
+    private final Correlations notificationIds;
     private final RetryPolicy retryPolicy;
-    private final TreeSet<Integer> unannounced = new TreeSet<>();
+    private final TreeSet<Integer> unannouncedPartitions = new TreeSet<>();
     private SyncMessage.@Nullable Unpushed pending;
     private Poll poll;
     private long unannouncedSinceNanos = NEVER;
     private long pendingSinceNanos = NEVER;
 
-    PullNotice(NodeId peer, Correlations numbers, RetryPolicy retryPolicy) {
+    PullNotice(NodeId peer, Correlations notificationIds, RetryPolicy retryPolicy) {
         this.peer = peer;
-        this.numbers = numbers;
+        this.notificationIds = notificationIds;
         this.retryPolicy = retryPolicy;
         this.poll = new Poll(List.of(peer), 1, retryPolicy);
     }
 
-    void written(List<Integer> partitions, ClusterState cluster, Now now, Outputs<?> out) {
+    void onWritten(List<Integer> partitions, ClusterState cluster, Now now, Outputs<?> out) {
         for (Integer partition : partitions) {
             if (cluster.isReplica(partition) && cluster.partitionMap().isReplica(peer, partition)) {
                 // Keep the time of the oldest unannounced write. The replication lag is measured from it.
-                unannouncedSinceNanos = unannounced.isEmpty() ? now.nanos() : unannouncedSinceNanos;
-                unannounced.add(partition);
+                unannouncedSinceNanos = unannouncedPartitions.isEmpty() ? now.nanos() : unannouncedSinceNanos;
+                unannouncedPartitions.add(partition);
             }
         }
         notifyPeer(now, out);
     }
 
     private void notifyPeer(Now now, Outputs<?> out) {
-        if (pending == null && !unannounced.isEmpty()) {
-            pending = new SyncMessage.Unpushed(numbers.next(), List.copyOf(unannounced));
+        if (pending == null && !unannouncedPartitions.isEmpty()) {
+            pending = new SyncMessage.Unpushed(notificationIds.next(), List.copyOf(unannouncedPartitions));
             poll = new Poll(List.of(peer), 1, retryPolicy);
             pendingSinceNanos = unannouncedSinceNanos;
-            unannounced.clear();
-            poll.ask(pending, now, out);
+            unannouncedPartitions.clear();
+            poll.send(pending, now, out);
         }
     }
 
     void tick(Now now, Outputs<?> out) {
         if (pending != null && poll.tick(now)) {
-            poll.ask(pending, now, out);
+            poll.send(pending, now, out);
         }
     }
 
@@ -69,23 +69,23 @@ final class PullNotice {
     ///
     /// @return the nanoseconds since the oldest confirmed write, or a negative number if that notification is not
     ///     pending
-    long confirmed(long confirmedNumber, Now now, Outputs<?> out) {
-        if (pending == null || confirmedNumber != pending.correlation()) {
+    long onConfirmation(long notificationId, Now now, Outputs<?> out) {
+        if (pending == null || notificationId != pending.correlation()) {
             return -1;
         }
         pending = null;
-        long lag = now.nanos() - pendingSinceNanos;
+        long lagNanos = now.nanos() - pendingSinceNanos;
         notifyPeer(now, out);
-        return lag;
+        return lagNanos;
     }
 
     /// Returns the age of the oldest write that the peer has not fetched, as far as this node knows.
     ///
     /// @return the age in nanoseconds, or 0 if the peer has fetched all writes
-    long behindNanos(Now now) {
+    long replicationLagNanos(Now now) {
         if (pending != null) {
             return now.nanos() - pendingSinceNanos;
         }
-        return unannounced.isEmpty() ? 0 : now.nanos() - unannouncedSinceNanos;
+        return unannouncedPartitions.isEmpty() ? 0 : now.nanos() - unannouncedSinceNanos;
     }
 }

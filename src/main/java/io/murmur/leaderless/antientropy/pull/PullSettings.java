@@ -11,6 +11,6 @@ public record PullSettings(long resendMillis, ExchangeSettings catchUp) {
 
     /// Creates the settings from those of anti-entropy, without the wait for writes in flight.
     public static PullSettings of(long resendMillis, ExchangeSettings exchange) {
-        return new PullSettings(resendMillis, exchange.settlingFor(0));
+        return new PullSettings(resendMillis, exchange.withSettleMillis(0));
     }
 }

@@ -13,11 +13,11 @@ import io.murmur.machine.Safeguards;
 public final class EnvelopeCheck {
 
     private final Peer self;
-    private final boolean checks;
+    private final boolean isEnabled;
 
     public EnvelopeCheck(Peer self, Safeguards safeguards) {
         this.self = self;
-        this.checks = safeguards.has(Safeguard.CHECK_TARGET);
+        this.isEnabled = safeguards.has(Safeguard.CHECK_TARGET);
     }
 
     public boolean accepts(Envelope envelope) {
@@ -27,6 +27,6 @@ public final class EnvelopeCheck {
     /// Returns whether `target` is this process. All messages of a frame have the same target, so one check covers
     /// them all.
     public boolean accepts(Peer target) {
-        return !checks || self.equals(target);
+        return !isEnabled || self.equals(target);
     }
 }

@@ -70,7 +70,7 @@ public enum Failure {
     }
 
     /// Returns the failure for a write whose event the local replica refused to create.
-    public static Failure ofCreate(Refusal refusal) {
+    public static Failure fromCreateRefusal(Refusal refusal) {
         return switch (refusal) {
             case OVERLOADED -> OVERLOADED;
             case NOT_AN_OWNER, BOOTSTRAPPING, SEEN_BEFORE, BEHIND, LOOKED_UP -> TRY_AGAIN;

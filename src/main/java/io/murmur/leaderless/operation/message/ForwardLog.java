@@ -15,7 +15,7 @@ public final class ForwardLog {
 
     /// The number of recent messages that are tracked per stream. Older messages count as duplicates. No coordinator
     /// has more operations in flight than this.
-    static final int WINDOW = 1 << 16;
+    static final int WINDOW_SIZE = 1 << 16;
 
     /// The maximum number of streams. Beyond this limit, the least recently used stream is forgotten. It usually
     /// belongs to a process that has ended.
@@ -28,40 +28,40 @@ public final class ForwardLog {
 
     /// A sliding window over one stream, with one bit for each message number that has been received.
     private static final class Window {
-        private final long[] seen = new long[WINDOW / Long.SIZE];
+        private final long[] receivedBits = new long[WINDOW_SIZE / Long.SIZE];
         private long highest = -1;
 
         boolean add(long number) {
             if (number > highest) {
-                forget(highest + 1, number);
+                clearRange(highest + 1, number);
                 highest = number;
-            } else if (number <= highest - WINDOW || has(number)) {
+            } else if (number <= highest - WINDOW_SIZE || contains(number)) {
                 return false;
             }
             // Java uses only the low six bits of the shift distance, which select the bit within the word.
-            seen[word(number)] |= 1L << number;
+            receivedBits[wordIndex(number)] |= 1L << number;
             return true;
         }
 
-        private boolean has(long number) {
-            return (seen[word(number)] & (1L << number)) != 0;
+        private boolean contains(long number) {
+            return (receivedBits[wordIndex(number)] & (1L << number)) != 0;
         }
 
         /// Clears the bits of the numbers that enter the window. They may still be set for the numbers one window
         /// earlier.
-        private void forget(long from, long to) {
-            for (long number = Math.max(from, to - WINDOW + 1); number <= to; number++) {
-                seen[word(number)] &= ~(1L << number);
+        private void clearRange(long from, long to) {
+            for (long number = Math.max(from, to - WINDOW_SIZE + 1); number <= to; number++) {
+                receivedBits[wordIndex(number)] &= ~(1L << number);
             }
         }
 
-        private static int word(long number) {
-            return (int) (number / Long.SIZE % (WINDOW / Long.SIZE));
+        private static int wordIndex(long number) {
+            return (int) (number / Long.SIZE % (WINDOW_SIZE / Long.SIZE));
         }
     }
 
     /// Returns whether a stream has been forgotten. After that, a duplicate may look like an original.
-    public boolean hasForgotten() {
+    public boolean hasEvictedStream() {
         return hasEvictedStream;
     }
 

@@ -9,7 +9,7 @@ package io.murmur.leaderless.operation.quorum;
 public final class AckTimes {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final int DEVIATIONS = 4;
+    private static final int DEVIATION_FACTOR = 4;
     private static final double MEAN_WEIGHT = 1.0 / 8;
     private static final double DEVIATION_WEIGHT = 1.0 / 4;
     /// The maximum timeout, as a multiple of the minimum. The timeout needs a limit, because frames can be lost under
@@ -36,7 +36,7 @@ public final class AckTimes {
 
     /// Returns how long to wait for a replica before a write is resent.
     public long resendTimeoutMillis() {
-        long millis = (long) (meanNanos + DEVIATIONS * deviationNanos) / NANOS_PER_MILLI;
+        long millis = (long) (meanNanos + DEVIATION_FACTOR * deviationNanos) / NANOS_PER_MILLI;
         return Math.clamp(millis, minMillis, BACKOFF_FACTOR_MAX * minMillis);
     }
 }

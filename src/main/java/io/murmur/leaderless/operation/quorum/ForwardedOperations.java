@@ -15,15 +15,15 @@ public final class ForwardedOperations {
 
     private final Safeguards safeguards;
     private final ForwardLog received = new ForwardLog();
-    private final long stream;
-    private long sent;
+    private final long streamId;
+    private long nextSerialNumber;
 
     /// Creates an instance that has not sent or received anything.
     ///
-    /// @param stream a random number that changes with each start of the coordinator
-    public ForwardedOperations(Safeguards safeguards, long stream) {
+    /// @param streamId a random number that changes with each start of the coordinator
+    public ForwardedOperations(Safeguards safeguards, long streamId) {
         this.safeguards = safeguards;
-        this.stream = stream;
+        this.streamId = streamId;
     }
 
     /// Returns the nodes that should execute an operation in preference to this node. The list is empty except in two
@@ -40,9 +40,9 @@ public final class ForwardedOperations {
     }
 
     /// Returns a message with the next serial number that forwards `operation`.
-    public PeerMessage.Forward next(long correlation, ClientOperation operation, boolean isDetailed) {
+    public PeerMessage.Forward newMessage(long correlation, ClientOperation operation, boolean isDetailed) {
         // The timeout of 0 is a placeholder. It is set when the message is sent.
-        return new PeerMessage.Forward(correlation, new PeerMessage.Serial(stream, sent++), operation, 0, isDetailed);
+        return new PeerMessage.Forward(correlation, new PeerMessage.Serial(streamId, nextSerialNumber++), operation, 0, isDetailed);
     }
 
     /// Records a received message.
@@ -58,10 +58,10 @@ public final class ForwardedOperations {
     /// the write is treated like a retry, and the replicas are first asked for earlier attempts. This is
     /// unnecessary if this node's replica learns of every retry.
     public ClientOperation operationOf(PeerMessage.Forward forward, Targets targets) {
-        return forward.operation() instanceof ClientOperation.OfKey ofKey
-                        && (!seesAllRetries(ofKey, targets.namespaces().of(ofKey.key()))
-                                || targets.of(ofKey, 0).isLeaving())
-                ? ofKey.afterForwarding()
+        return forward.operation() instanceof ClientOperation.OfKey keyOperation
+                        && (!seesAllRetries(keyOperation, targets.namespaces().of(keyOperation.key()))
+                                || targets.of(keyOperation, 0).isLeaving())
+                ? keyOperation.afterForwarding()
                 : forward.operation();
     }
 
@@ -72,6 +72,6 @@ public final class ForwardedOperations {
         int writeQuorum = operation.writeQuorum() > 0 ? operation.writeQuorum() : namespace.writeQuorum();
         return namespace.checksAllReplicasOnRetry()
                 && namespace.checksAllReplicasOnRetry(writeQuorum)
-                && !received.hasForgotten();
+                && !received.hasEvictedStream();
     }
 }

@@ -21,7 +21,7 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
     /// than a majority have no such guarantee.
     ///
     /// @param replicas N, the number of replicas
-    public int holders(int replicas) {
+    public int requiredHolders(int replicas) {
         int majority = Quorums.majorityOf(replicas);
         int overlapsEveryMajority = readQuorum >= majority ? Quorums.intersecting(replicas, majority) : 1;
         return Math.min(replicas, Math.max(writeQuorum, overlapsEveryMajority));
@@ -32,7 +32,7 @@ public record Level(int readQuorum, int writeQuorum, ConflictRule conflict, bool
     /// usual read quorum.
     ///
     /// @param replicas N, the number of replicas
-    public int witnesses(int replicas) {
+    public int requiredWitnesses(int replicas) {
         return Quorums.intersecting(
                 replicas, Math.min(Math.min(readQuorum, Quorums.majorityOf(replicas)), writeQuorum));
     }

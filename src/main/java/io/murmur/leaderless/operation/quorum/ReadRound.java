@@ -26,24 +26,24 @@ public final class ReadRound {
     private final int number;
     private final Target target;
     private final ReadRequest request;
-    private final int unaskedBytesMax;
+    private final int inlineObjectBytesMax;
     private final ObjectMerge merge;
     private final Map<NodeId, StoredObject> objects = new TreeMap<>();
     private final Map<NodeId, ObjectDigest> digests = new TreeMap<>();
     /// The replicas that have not applied all events that the session has seen.
-    private final Set<NodeId> behind = new TreeSet<>();
+    private final Set<NodeId> behindSession = new TreeSet<>();
     private StoredObject merged = StoredObject.ABSENT;
-    private int asked;
+    private int askedCount;
 
     /// Creates a round in which no replica has been asked yet.
     ///
     /// @param number the phase number of this round in the read's correlation ids
-    /// @param unaskedBytesMax the size up to which every replica sends the whole object
-    public ReadRound(int number, Target target, ReadRequest request, int unaskedBytesMax, ObjectMerge merge) {
+    /// @param inlineObjectBytesMax the size up to which every replica sends the whole object
+    public ReadRound(int number, Target target, ReadRequest request, int inlineObjectBytesMax, ObjectMerge merge) {
         this.number = number;
         this.target = target;
         this.request = request;
-        this.unaskedBytesMax = unaskedBytesMax;
+        this.inlineObjectBytesMax = inlineObjectBytesMax;
         this.merge = merge;
     }
 
@@ -52,8 +52,8 @@ public final class ReadRound {
     }
 
     /// Returns the number of replicas that have been asked.
-    public int asked() {
-        return asked;
+    public int askedCount() {
+        return askedCount;
     }
 
     /// Asks enough replicas to form the read quorum. While a replica moves, they must be a quorum of both the old and
@@ -62,25 +62,25 @@ public final class ReadRound {
         int quorum = request.level().readQuorum();
         askUpTo(quorum, timeoutMillis, out);
         while (target.voters().isJoint()
-                && asked < request.preferred().size()
-                && target.voters().count(request.preferred().subList(0, asked)::contains) < quorum) {
-            askUpTo(asked + 1, timeoutMillis, out);
+                && askedCount < request.preferred().size()
+                && target.voters().count(request.preferred().subList(0, askedCount)::contains) < quorum) {
+            askUpTo(askedCount + 1, timeoutMillis, out);
         }
     }
 
     /// Asks further replicas until `count` replicas have been asked.
     public void askUpTo(int count, int timeoutMillis, Outputs<?> out) {
-        for (; asked < count && asked < request.preferred().size(); asked++) {
+        for (; askedCount < count && askedCount < request.preferred().size(); askedCount++) {
             // Only the first replica must send a large object. The others send its digest.
-            ask(request.preferred().get(asked), asked == 0, timeoutMillis, out);
+            ask(request.preferred().get(askedCount), askedCount == 0, timeoutMillis, out);
         }
     }
 
     /// Asks all replicas that have not sent their object, or that were behind the session.
-    public void askSilent(int timeoutMillis, Outputs<?> out) {
-        asked = request.preferred().size();
+    public void askUnanswered(int timeoutMillis, Outputs<?> out) {
+        askedCount = request.preferred().size();
         for (NodeId replica : request.preferred()) {
-            if (!objects.containsKey(replica) || behind.contains(replica)) {
+            if (!objects.containsKey(replica) || behindSession.contains(replica)) {
                 // If a digest has arrived but has not settled the read, ask for the whole object.
                 ask(replica, digests.containsKey(replica), timeoutMillis, out);
             }
@@ -89,10 +89,10 @@ public final class ReadRound {
 
     /// Asks one replica.
     ///
-    /// @param isWhole whether the replica must send the object even if it is large
-    public void ask(NodeId replica, boolean isWhole, int timeoutMillis, Outputs<?> out) {
+    /// @param needsWholeObject whether the replica must send the object even if it is large
+    public void ask(NodeId replica, boolean needsWholeObject, int timeoutMillis, Outputs<?> out) {
         Routing routing = target.routing(number);
-        int fullBytesMax = isWhole ? Integer.MAX_VALUE : unaskedBytesMax;
+        int fullBytesMax = needsWholeObject ? Integer.MAX_VALUE : inlineObjectBytesMax;
         ReplicaRequest readRequest = request.seen().isEmpty()
                 ? new ReplicaRequest.Read(routing, request.key(), fullBytesMax)
                 : new ReplicaRequest.ReadAfter(routing, request.key(), fullBytesMax, request.seen());
@@ -106,9 +106,9 @@ public final class ReadRound {
         digests.remove(from);
         objects.put(from, object);
         if (isBehind) {
-            behind.add(from);
+            behindSession.add(from);
         } else {
-            behind.remove(from);
+            behindSession.remove(from);
         }
     }
 
@@ -117,7 +117,7 @@ public final class ReadRound {
     /// @return false if the digest is redundant, because the replica's object has already arrived
     public boolean addDigest(NodeId from, ObjectDigest digest) {
         // A digest replaces an earlier object only if the replica was behind the session then.
-        if (objects.containsKey(from) && !behind.remove(from)) {
+        if (objects.containsKey(from) && !behindSession.remove(from)) {
             return false;
         }
         objects.remove(from);
@@ -146,8 +146,8 @@ public final class ReadRound {
 
     /// Returns whether the replicas that have replied or are reachable can still form the read quorum.
     public boolean canReachQuorum(Predicate<NodeId> isReachable) {
-        int may = target.voters().count(replica -> hasAnswered(replica) || isReachable.test(replica));
-        return may >= request.level().readQuorum();
+        int possibleQuorum = target.voters().count(replica -> hasAnswered(replica) || isReachable.test(replica));
+        return possibleQuorum >= request.level().readQuorum();
     }
 
     /// Returns the replicas that have replied.
@@ -159,7 +159,7 @@ public final class ReadRound {
 
     /// Returns whether every replica that has replied lacks some of the events that the session has seen.
     public boolean areAllBehind() {
-        return behind.size() == count();
+        return behindSession.size() == count();
     }
 
     /// Returns whether the replica has sent its whole object.
@@ -205,17 +205,17 @@ public final class ReadRound {
     }
 
     /// Returns the number of replicas that hold the merged object.
-    public int holders() {
+    public int holderCount() {
         return digests.size()
                 + (int) objects.values().stream().filter(merged::equals).count();
     }
 
-    /// Returns whether the merged object contains a value that was already superseded in `known`. That is a value
-    /// that the context of `known` covers, but that `known` does not hold.
-    public boolean hasValueSupersededIn(StoredObject known) {
+    /// Returns whether the merged object contains a value that was already superseded in `earlierObject`. That is a
+    /// value that the context of `earlierObject` covers, but that `earlierObject` does not hold.
+    public boolean hasValueSupersededIn(StoredObject earlierObject) {
         return merged.siblings().stream()
                 .anyMatch(sibling ->
-                        sibling.isValue() && known.context().covers(sibling.dot()) && !known.holds(sibling.dot()));
+                        sibling.isValue() && earlierObject.context().covers(sibling.dot()) && !earlierObject.holds(sibling.dot()));
     }
 
     /// Returns whether the replica may have purged a delete that superseded a value of the merged object. The replica
@@ -232,12 +232,12 @@ public final class ReadRound {
 
     private boolean isOnlyBehind(StoredObject replicaObject, Dot dot) {
         return replicaObject.isKnown()
-                && ((!digests.isEmpty() && knowsAllOf(merged, replicaObject))
+                && ((!digests.isEmpty() && coversAllSiblingsOf(merged, replicaObject))
                         || objects.values().stream()
-                                .anyMatch(object -> object.holds(dot) && knowsAllOf(object, replicaObject)));
+                                .anyMatch(object -> object.holds(dot) && coversAllSiblingsOf(object, replicaObject)));
     }
 
-    private static boolean knowsAllOf(StoredObject object, StoredObject replicaObject) {
+    private static boolean coversAllSiblingsOf(StoredObject object, StoredObject replicaObject) {
         return replicaObject.siblings().stream()
                 .allMatch(sibling -> object.context().covers(sibling.dot()));
     }

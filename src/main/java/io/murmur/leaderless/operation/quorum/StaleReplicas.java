@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public final class StaleReplicas {
 
     /// The weight of the latest read in the moving average.
-    private static final double WEIGHT = 1.0 / 8;
+    private static final double SAMPLE_WEIGHT = 1.0 / 8;
 
     /// The share of outdated replies from which a replica counts as stale.
     private static final double STALE_SHARE = 1.0 / 4;
@@ -23,38 +23,38 @@ public final class StaleReplicas {
     /// its average. After this time it gets another chance.
     private static final int PENALTY_MILLIS = 1_000;
 
-    private record Lag(double share, long untilNanos) {
+    private record Staleness(double share, long penaltyEndNanos) {
         boolean isStale(Now now) {
-            return share >= STALE_SHARE && !now.hasReached(untilNanos);
+            return share >= STALE_SHARE && !now.hasReached(penaltyEndNanos);
         }
     }
 
-    private final Map<NodeId, Lag> lags = new TreeMap<>();
+    private final Map<NodeId, Staleness> stalenessByReplica = new TreeMap<>();
 
     /// Updates the average of each replica that replied to a read.
     public void observe(ReadRound replies, Now now) {
-        if (!lags.isEmpty() || replies.holders() < replies.count()) {
+        if (!stalenessByReplica.isEmpty() || replies.holderCount() < replies.count()) {
             replies.replicas().forEach(replica -> observe(replica, !replies.isHeldBy(replica), now));
         }
     }
 
     private void observe(NodeId replica, boolean isBehind, Now now) {
-        Lag before = lags.getOrDefault(replica, new Lag(0, 0));
+        Staleness previous = stalenessByReplica.getOrDefault(replica, new Staleness(0, 0));
         // Once the penalty has expired, the average is capped at the threshold. A single reply then decides whether
         // the replica is still stale.
-        double known = before.isStale(now) ? before.share() : Math.min(before.share(), STALE_SHARE);
-        double share = known + WEIGHT * ((isBehind ? 1 : 0) - known);
+        double previousShare = previous.isStale(now) ? previous.share() : Math.min(previous.share(), STALE_SHARE);
+        double share = previousShare + SAMPLE_WEIGHT * ((isBehind ? 1 : 0) - previousShare);
         // Forget a replica whose average is nearly zero, so that the map is empty in a healthy cluster.
-        if (share < WEIGHT / 2) {
-            lags.remove(replica);
+        if (share < SAMPLE_WEIGHT / 2) {
+            stalenessByReplica.remove(replica);
         } else {
-            lags.put(replica, new Lag(share, now.nanosAfterMillis(PENALTY_MILLIS)));
+            stalenessByReplica.put(replica, new Staleness(share, now.nanosAfterMillis(PENALTY_MILLIS)));
         }
     }
 
     /// Returns the replicas in the same order, but with the stale ones at the end.
-    public List<NodeId> staleLast(List<NodeId> replicas, Now now) {
-        if (lags.isEmpty()) {
+    public List<NodeId> withStaleLast(List<NodeId> replicas, Now now) {
+        if (stalenessByReplica.isEmpty()) {
             return replicas;
         }
         List<NodeId> ordered = new ArrayList<>(replicas);
@@ -64,7 +64,7 @@ public final class StaleReplicas {
     }
 
     private boolean isStaleReplica(NodeId replica, Now now) {
-        Lag lag = lags.get(replica);
-        return lag != null && lag.isStale(now);
+        Staleness staleness = stalenessByReplica.get(replica);
+        return staleness != null && staleness.isStale(now);
     }
 }

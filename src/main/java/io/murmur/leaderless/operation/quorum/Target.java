@@ -11,7 +11,7 @@ import java.util.List;
 /// @param voters the replicas of the partition, in order of preference. With a sloppy quorum, fallback nodes may
 ///     replace some replicas
 /// @param fallbacks the fallback nodes among `voters`
-/// @param awaitsRows whether a former replica has not yet handed over its rows, which may contain unacknowledged
+/// @param awaitsHandoff whether a former replica has not yet handed over its rows, which may contain unacknowledged
 ///     writes
 /// @param correlation the id that matches replies with the request. Its lowest [#PHASE_BITS] bits are zero. Each
 ///     message puts the number of its phase there
@@ -21,7 +21,7 @@ public record Target(
         long epoch,
         Voters voters,
         List<NodeId> fallbacks,
-        boolean awaitsRows,
+        boolean awaitsHandoff,
         long correlation) {
 
     /// The number of bits for the phase in a correlation id. A request therefore has at most 16 phases.

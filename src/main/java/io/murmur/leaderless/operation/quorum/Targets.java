@@ -24,39 +24,39 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     /// are the nodes of both the old and the new list of replicas.
     public Target of(int partition, long correlation) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
-        if (!replicas.isIn(Move.Stage.JOINT) || !safeguards.has(Safeguard.ASK_BOTH_LISTS)) {
+        if (!replicas.isInStage(Move.Stage.JOINT) || !safeguards.has(Safeguard.ASK_BOTH_LISTS)) {
             return ofCompleteReplicas(partition, correlation);
         }
-        List<NodeId> both = new ArrayList<>(replicas.nodes());
+        List<NodeId> oldAndNewReplicas = new ArrayList<>(replicas.nodes());
         NodeId joining = replicas.joining();
         if (joining != null) {
-            both.add(joining);
+            oldAndNewReplicas.add(joining);
         }
-        return targetOf(partition, new Voters(both, joining, replicas.leaving()), List.of(), correlation);
+        return targetOf(partition, new Voters(oldAndNewReplicas, joining, replicas.leaving()), List.of(), correlation);
     }
 
     /// Returns the replicas of the operation's key. If the namespace has sloppy quorums and too few replicas are
     /// reachable, fallback nodes replace unreachable replicas.
     public Target of(ClientOperation.OfKey operation, long correlation) {
         int partition = cluster.partitionOf(operation.key());
-        Target strict = of(partition, correlation);
+        Target strictTarget = of(partition, correlation);
         if (!namespaces.of(operation.key()).sloppy()) {
-            return strict;
+            return strictTarget;
         }
-        int needed = operation.isWrite() ? writeQuorum(operation, strict) : readQuorum(operation, strict);
-        if (canReach(needed, strict)) {
-            return strict;
+        int quorum = operation.isWrite() ? writeQuorum(operation, strictTarget) : readQuorum(operation, strictTarget);
+        if (canReach(quorum, strictTarget)) {
+            return strictTarget;
         }
-        List<NodeId> asked = cluster.sloppyReplicasOf(partition, needed);
-        List<NodeId> fallbacks = new ArrayList<>(asked);
+        List<NodeId> sloppyReplicas = cluster.sloppyReplicasOf(partition, quorum);
+        List<NodeId> fallbacks = new ArrayList<>(sloppyReplicas);
         fallbacks.removeAll(cluster.replicasOf(partition).nodes());
-        return fallbacks.isEmpty() ? strict : targetOf(partition, Voters.of(asked), fallbacks, correlation);
+        return fallbacks.isEmpty() ? strictTarget : targetOf(partition, Voters.of(sloppyReplicas), fallbacks, correlation);
     }
 
     private Target targetOf(int partition, Voters voters, List<NodeId> fallbacks, long correlation) {
-        boolean awaitsRows = cluster.replicasOf(partition).isIn(Move.Stage.LEAVING);
+        boolean awaitsHandoff = cluster.replicasOf(partition).isInStage(Move.Stage.LEAVING);
         return new Target(
-                cluster.self(), partition, cluster.epochOf(partition), voters, fallbacks, awaitsRows, correlation);
+                cluster.self(), partition, cluster.epochOf(partition), voters, fallbacks, awaitsHandoff, correlation);
     }
 
     /// Returns whether the epoch of the target's partition has changed since the target was created.
@@ -84,13 +84,13 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         return quorumOf(0, namespaces.current().readQuorumMax(), target);
     }
 
-    private static int quorumOf(int wanted, int usual, Target target) {
-        return Math.min(wanted > 0 ? wanted : usual, target.voters().size());
+    private static int quorumOf(int requestedQuorum, int defaultQuorum, Target target) {
+        return Math.min(requestedQuorum > 0 ? requestedQuorum : defaultQuorum, target.voters().size());
     }
 
-    /// Returns whether the reachable nodes of the target form a quorum of size `needed`.
-    public boolean canReach(int needed, Target target) {
-        return target.voters().count(cluster::isReachable) >= needed;
+    /// Returns whether the reachable nodes of the target form a quorum of size `quorum`.
+    public boolean canReach(int quorum, Target target) {
+        return target.voters().count(cluster::isReachable) >= quorum;
     }
 
     /// Returns whether this node may coordinate the operation. It may not if it is not a replica, or if its replica
@@ -102,7 +102,7 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     }
 
     /// Returns the target's nodes in order of preference: this node, then the reachable nodes, then the rest.
-    public List<NodeId> inOrder(Target target) {
+    public List<NodeId> inPreferenceOrder(Target target) {
         return cluster.reachableFirst(target.replicas());
     }
 
@@ -119,9 +119,9 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         if (cluster.firstContactOf(target.partition()).equals(cluster.self())) {
             return List.of();
         }
-        List<NodeId> all = inContactOrder(target);
+        List<NodeId> ordered = inContactOrder(target);
         // If this node is not in the list, the index is -1 and the result is empty.
-        return all.subList(0, Math.max(0, all.indexOf(cluster.self())));
+        return ordered.subList(0, Math.max(0, ordered.indexOf(cluster.self())));
     }
 
     /// Returns the reachable nodes in the order in which clients are directed to them, with fallback nodes last.

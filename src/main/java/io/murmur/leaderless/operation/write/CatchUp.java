@@ -28,8 +28,8 @@ import java.util.List;
 public final class CatchUp implements WritePhase {
 
     /// The phase numbers in correlation ids. The other phases of a write use the numbers 0 to 5.
-    private static final int ASKING = 6;
-    private static final int MERGING = 7;
+    private static final int READ_PHASE = 6;
+    private static final int MERGE_PHASE = 7;
 
     /// The state of the catch-up after a reply.
     public enum Progress {
@@ -45,22 +45,22 @@ public final class CatchUp implements WritePhase {
 
     private final Target target;
     private final Key key;
-    private final VersionVector seen;
-    private final ObjectMerge merge;
-    private final Tally behind;
+    private final VersionVector sessionEvents;
+    private final ObjectMerge objectMerge;
+    private final Tally behindReplicas;
     private StoredObject merged = StoredObject.ABSENT;
-    private int number = ASKING;
-    private boolean asksAll;
+    private int number = READ_PHASE;
+    private boolean asksAllReplicas;
 
     /// Creates the phase.
     ///
-    /// @param seen the events of the partition that the session has seen
-    public CatchUp(Target target, Key key, VersionVector seen, ObjectMerge merge) {
+    /// @param sessionEvents the events of the partition that the session has seen
+    public CatchUp(Target target, Key key, VersionVector sessionEvents, ObjectMerge objectMerge) {
         this.target = target;
         this.key = key;
-        this.seen = seen;
-        this.merge = merge;
-        this.behind = new Tally(target.replicas());
+        this.sessionEvents = sessionEvents;
+        this.objectMerge = objectMerge;
+        this.behindReplicas = new Tally(target.replicas());
     }
 
     @Override
@@ -72,13 +72,13 @@ public final class CatchUp implements WritePhase {
     /// that they are behind.
     @Override
     public void send(int timeoutMillis, Now now, Outputs<?> out) {
-        if (number == MERGING) {
-            out.send(target.self(), new ReplicaRequest.Merge(target.routing(MERGING), key, merged, List.of()));
+        if (number == MERGE_PHASE) {
+            out.send(target.self(), new ReplicaRequest.Merge(target.routing(MERGE_PHASE), key, merged, List.of()));
             return;
         }
         ask(target.self(), 0, timeoutMillis, out);
         for (NodeId replica : target.replicas()) {
-            if (asksAll && !replica.equals(target.self())) {
+            if (asksAllReplicas && !replica.equals(target.self())) {
                 ask(replica, Integer.MAX_VALUE, timeoutMillis, out);
             }
         }
@@ -87,7 +87,7 @@ public final class CatchUp implements WritePhase {
     /// Asks a replica whether it has applied the session's events. The local replica gets a size limit of 0, because
     /// its object is not needed if it is up to date.
     private void ask(NodeId replica, int fullBytesMax, int timeoutMillis, Outputs<?> out) {
-        out.send(replica, new ReplicaRequest.ReadAfter(target.routing(ASKING), key, fullBytesMax, seen), timeoutMillis);
+        out.send(replica, new ReplicaRequest.ReadAfter(target.routing(READ_PHASE), key, fullBytesMax, sessionEvents), timeoutMillis);
     }
 
     /// Handles the reply of a replica.
@@ -98,14 +98,14 @@ public final class CatchUp implements WritePhase {
             when isLocal -> Progress.CAUGHT_UP;
             // Another replica has all events of the session, so its object is enough.
             case ReplicaReply.Held(_, var object) -> {
-                merged = merge.merge(merged, object);
-                number = MERGING;
+                merged = objectMerge.merge(merged, object);
+                number = MERGE_PHASE;
                 yield Progress.NEXT_ROUND;
             }
             case ReplicaReply.HeldBehind(_, var object) -> onBehindReply(from, object);
             case ReplicaReply.Refused(_, var reason)
             when isLocal && reason == Refusal.SEEN_BEFORE -> {
-                askAgain(timeoutMillis, out);
+                restart(timeoutMillis, out);
                 yield Progress.WAITING;
             }
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ when isLocal -> Progress.REFUSED;
@@ -116,22 +116,22 @@ public final class CatchUp implements WritePhase {
     }
 
     private Progress onBehindReply(NodeId from, StoredObject object) {
-        merged = merge.merge(merged, object);
-        behind.add(from);
+        merged = objectMerge.merge(merged, object);
+        behindReplicas.add(from);
         // If all replicas are behind, the missing events no longer exist, unless a former replica still has them.
-        number = behind.count() == target.replicas().size() && !target.awaitsRows() ? MERGING : ASKING;
-        boolean isNext = number == MERGING || !asksAll;
-        asksAll = true;
-        return isNext ? Progress.NEXT_ROUND : Progress.WAITING;
+        number = behindReplicas.count() == target.replicas().size() && !target.awaitsHandoff() ? MERGE_PHASE : READ_PHASE;
+        boolean hasNewRequests = number == MERGE_PHASE || !asksAllReplicas;
+        asksAllReplicas = true;
+        return hasNewRequests ? Progress.NEXT_ROUND : Progress.WAITING;
     }
 
     /// Starts over after the local replica has refused the merge because of a purge. The local replica is asked at
     /// once, because it may have applied all events before the purge. The other replicas are asked at the next
     /// resend.
-    private void askAgain(int timeoutMillis, Outputs<?> out) {
-        number = ASKING;
+    private void restart(int timeoutMillis, Outputs<?> out) {
+        number = READ_PHASE;
         merged = StoredObject.ABSENT;
-        behind.clear();
+        behindReplicas.clear();
         ask(target.self(), 0, timeoutMillis, out);
     }
 }

@@ -16,15 +16,15 @@ import java.util.List;
 /// @param refusal the reason why the local replica refused the write
 public record Correction(Target target, Key key, StoredObject missingState, Failure refusal) implements WritePhase {
 
-    public static final int NUMBER = 5;
+    public static final int PHASE_NUMBER = 5;
 
     @Override
     public int number() {
-        return NUMBER;
+        return PHASE_NUMBER;
     }
 
     @Override
     public void send(int timeoutMillis, Now now, Outputs<?> out) {
-        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, missingState, List.of()));
+        out.send(target.self(), new ReplicaRequest.Merge(target.routing(PHASE_NUMBER), key, missingState, List.of()));
     }
 }

@@ -14,15 +14,15 @@ import java.util.List;
 /// @param missingState the state of the key that the other replicas have reported
 public record Learning(Target target, Key key, StoredObject missingState) implements WritePhase {
 
-    public static final int NUMBER = 3;
+    public static final int PHASE_NUMBER = 3;
 
     @Override
     public int number() {
-        return NUMBER;
+        return PHASE_NUMBER;
     }
 
     @Override
     public void send(int timeoutMillis, Now now, Outputs<?> out) {
-        out.send(target.self(), new ReplicaRequest.Merge(target.routing(NUMBER), key, missingState, List.of()));
+        out.send(target.self(), new ReplicaRequest.Merge(target.routing(PHASE_NUMBER), key, missingState, List.of()));
     }
 }

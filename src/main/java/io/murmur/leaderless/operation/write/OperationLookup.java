@@ -24,14 +24,14 @@ public final class OperationLookup implements WritePhase {
 
     private final ReplicaRequest request;
     private final Voters voters;
-    private final int needed;
-    private final ObjectMerge merge;
+    private final int requiredReplies;
+    private final ObjectMerge objectMerge;
     private final Poll poll;
     /// The replicas that have replied, but may have forgotten the operation.
-    private final Tally unsure;
+    private final Tally unsureReplicas;
     private final boolean ignoresUnsureReplicas;
     private StoredObject merged = StoredObject.ABSENT;
-    private boolean seen;
+    private boolean isSeen;
 
     /// Creates a lookup that waits for enough replicas that at least one of them must know of an earlier attempt.
     /// That number can exceed the write's own quorum, because a read that saw the attempt may have asked fewer
@@ -39,10 +39,10 @@ public final class OperationLookup implements WritePhase {
     public OperationLookup(Target target, ClientOperation.Put put, Level level, Safeguards safeguards) {
         this.request = new ReplicaRequest.Recall(target.routing(number()), put.key(), put.operation());
         this.voters = target.voters();
-        this.needed = level.witnesses(voters.size());
-        this.merge = new ObjectMerge(safeguards);
-        this.poll = new Poll(voters, needed, RetryPolicy.ENDLESS);
-        this.unsure = new Tally(voters);
+        this.requiredReplies = level.requiredWitnesses(voters.size());
+        this.objectMerge = new ObjectMerge(safeguards);
+        this.poll = new Poll(voters, requiredReplies, RetryPolicy.ENDLESS);
+        this.unsureReplicas = new Tally(voters);
         this.ignoresUnsureReplicas = safeguards.has(Safeguard.RETRY_CHECK_NEEDS_HISTORY);
     }
 
@@ -53,7 +53,7 @@ public final class OperationLookup implements WritePhase {
 
     @Override
     public void send(int timeoutMillis, Now now, Outputs<?> out) {
-        poll.ask(request, timeoutMillis, now, out);
+        poll.send(request, timeoutMillis, now, out);
     }
 
     /// Handles the reply of a replica.
@@ -61,10 +61,10 @@ public final class OperationLookup implements WritePhase {
     /// @return whether enough replicas have replied
     public boolean onReply(NodeId replica, ReplicaReply.Recalled reply) {
         if (poll.agree(replica)) {
-            merged = merge.merge(merged, reply.object());
-            seen |= reply.memory() == Memory.SEEN;
+            merged = objectMerge.merge(merged, reply.object());
+            isSeen |= reply.memory() == Memory.SEEN;
             if (reply.memory() == Memory.FORGOTTEN && ignoresUnsureReplicas) {
-                unsure.add(replica);
+                unsureReplicas.add(replica);
             }
         }
         return isComplete();
@@ -77,20 +77,20 @@ public final class OperationLookup implements WritePhase {
     /// (found by simulation).
     private boolean isComplete() {
         // Even if a replica remembers the operation, wait for enough replies, so that the merged object is current.
-        return seen ? poll.agreed() >= needed : isNew() || mayBeForgotten();
+        return isSeen ? poll.agreed() >= requiredReplies : isNew() || mayBeForgotten();
     }
 
     private boolean isNew() {
-        return voters.count(replica -> poll.hasAgreed(replica) && !unsure.has(replica)) >= needed;
+        return voters.count(replica -> poll.hasAgreed(replica) && !unsureReplicas.contains(replica)) >= requiredReplies;
     }
 
     private boolean mayBeForgotten() {
-        return unsure.quorumOfOthers() < needed;
+        return unsureReplicas.quorumOfUncounted() < requiredReplies;
     }
 
     /// Returns whether the operation was executed, was not executed, or may have been executed.
     public Memory memory() {
-        return seen ? Memory.SEEN : isNew() ? Memory.NEVER : Memory.FORGOTTEN;
+        return isSeen ? Memory.SEEN : isNew() ? Memory.NEVER : Memory.FORGOTTEN;
     }
 
     /// Returns the merged object of the replicas that have replied.

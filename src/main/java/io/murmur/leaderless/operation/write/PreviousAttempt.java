@@ -29,8 +29,8 @@ public record PreviousAttempt(OperationId operation, StoredObject object) {
     /// siblings of its own, it is unknown whether the write should have superseded those siblings. A new event
     /// could then hide a later write. The same risk exists for elements and increments that were added in the
     /// meantime.
-    public boolean mayBeFinished() {
-        return holdsOwnEvent() && object.siblings().stream().noneMatch(sibling -> sibling.amount() != null);
+    public boolean canFinishSafely() {
+        return holdsOwnEvent() && object.siblings().stream().noneMatch(sibling -> sibling.keyTotal() != null);
     }
 
     private boolean holdsOwnEvent() {

@@ -21,35 +21,35 @@ import org.jspecify.annotations.Nullable;
 /// could succeed, it can also be refused. This class is mutable.
 public final class RefusalCheck implements WritePhase {
 
-    public static final int NUMBER = 4;
+    public static final int PHASE_NUMBER = 4;
 
     private final NodeId self;
     private final ReplicaRequest request;
     private final Failure refusal;
-    private final ObjectMerge merge;
+    private final ObjectMerge objectMerge;
     private final Poll poll;
     private StoredObject merged = StoredObject.ABSENT;
     private @Nullable StoredObject localObject;
 
     /// Creates the check.
     ///
-    /// @param needed the number of replicas that must reply. The local replica must always be among them
-    public RefusalCheck(Target target, Key key, int needed, Failure refusal, ObjectMerge merge) {
+    /// @param requiredReplies the number of replicas that must reply. The local replica must always be among them
+    public RefusalCheck(Target target, Key key, int requiredReplies, Failure refusal, ObjectMerge objectMerge) {
         this.self = target.self();
-        this.request = new ReplicaRequest.Read(target.routing(NUMBER), key, Integer.MAX_VALUE);
+        this.request = new ReplicaRequest.Read(target.routing(PHASE_NUMBER), key, Integer.MAX_VALUE);
         this.refusal = refusal;
-        this.merge = merge;
-        this.poll = new Poll(target.voters(), needed, RetryPolicy.ENDLESS);
+        this.objectMerge = objectMerge;
+        this.poll = new Poll(target.voters(), requiredReplies, RetryPolicy.ENDLESS);
     }
 
     @Override
     public int number() {
-        return NUMBER;
+        return PHASE_NUMBER;
     }
 
     @Override
     public void send(int timeoutMillis, Now now, Outputs<?> out) {
-        poll.ask(request, timeoutMillis, now, out);
+        poll.send(request, timeoutMillis, now, out);
     }
 
     /// Records the object that a replica has sent.
@@ -57,10 +57,10 @@ public final class RefusalCheck implements WritePhase {
     /// @return whether enough replicas have replied
     public boolean onReply(NodeId replica, StoredObject object) {
         if (poll.agree(replica)) {
-            merged = merge.merge(merged, object);
+            merged = objectMerge.merge(merged, object);
             localObject = replica.equals(self) ? object : localObject;
         }
-        return localObject != null && poll.isEnough();
+        return localObject != null && poll.hasQuorum();
     }
 
     public Failure refusal() {

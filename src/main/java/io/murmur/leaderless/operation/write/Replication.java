@@ -38,10 +38,10 @@ public final class Replication implements WritePhase {
     private final Target target;
     private final Poll acks;
     /// The request with the whole object, or null until the local replica has created the event.
-    private ReplicaRequest.@Nullable Merge whole;
+    private ReplicaRequest.@Nullable Merge wholeObjectRequest;
     /// The request that the other replicas get next: a delta or the whole object. Null if they fetch the event
     /// themselves.
-    private ReplicaRequest.@Nullable KeyChange message;
+    private ReplicaRequest.@Nullable KeyChange nextRequest;
     private boolean repeated;
 
     /// Whether the replication continues in a new epoch. The local replica must then acknowledge the event again,
@@ -50,45 +50,45 @@ public final class Replication implements WritePhase {
 
     /// Creates the phase for an event that the local replica has not created yet.
     ///
-    /// @param needed the number of replicas that must make the event durable
-    public Replication(int number, Target target, int needed) {
+    /// @param requiredAcks the number of replicas that must make the event durable
+    public Replication(int number, Target target, int requiredAcks) {
         this.number = number;
         this.target = target;
-        this.acks = new Poll(target.voters(), needed, RetryPolicy.ENDLESS);
+        this.acks = new Poll(target.voters(), requiredAcks, RetryPolicy.ENDLESS);
     }
 
-    /// Records that the local replica has created the event. Unless [#push] is called next, the other replicas must
-    /// fetch the event themselves.
+    /// Records that the local replica has created the event. Unless [#preparePush] is called next, the other replicas
+    /// must fetch the event themselves.
     ///
     /// @param merge the object of the local replica after the event, with the events that were applied to it
-    public void created(ReplicaRequest.Merge merge) {
-        whole = merge;
+    public void recordCreated(ReplicaRequest.Merge merge) {
+        wholeObjectRequest = merge;
     }
 
     /// Prepares the message that [#send] sends to the other replicas: a delta or the whole object.
     ///
-    /// @param before the context of the object before the event, or empty if it is not known
-    /// @param savedBytesMin the number of bytes that the delta must save to be used
-    public void push(VersionVector before, int savedBytesMin) {
-        ReplicaRequest.Merge merge = Objects.requireNonNull(whole);
-        message = merge;
+    /// @param previousContext the context of the object before the event, or empty if it is not known
+    /// @param deltaSavingBytesMin the number of bytes that the delta must save to be used
+    public void preparePush(VersionVector previousContext, int deltaSavingBytesMin) {
+        ReplicaRequest.Merge merge = Objects.requireNonNull(wholeObjectRequest);
+        nextRequest = merge;
         int bytes = merge.object().encoded().length;
         // A delta cannot save more bytes than the object has, so small objects skip computing it.
-        if (!before.isEmpty() && bytes >= savedBytesMin) {
-            ReplicaRequest.MergeChange change = Changes.of(merge, before);
-            message = bytes - change.change().encoded().length < savedBytesMin ? merge : change;
+        if (!previousContext.isEmpty() && bytes >= deltaSavingBytesMin) {
+            ReplicaRequest.MergeChange delta = Changes.toDelta(merge, previousContext);
+            nextRequest = bytes - delta.change().encoded().length < deltaSavingBytesMin ? merge : delta;
         }
     }
 
     /// Returns a replication of the same event in another epoch. Earlier acknowledgements do not carry over, because
     /// a replica may have dropped its rows in the meantime.
-    public Replication inNewEpoch(Target next, int needed) {
-        Replication resumed = new Replication(number, next, needed);
+    public Replication inNewEpoch(Target newTarget, int requiredAcks) {
+        Replication resumed = new Replication(number, newTarget, requiredAcks);
         resumed.repeated = repeated;
-        if (whole != null) {
-            resumed.whole =
-                    new ReplicaRequest.Merge(next.routing(number), whole.key(), whole.object(), whole.applied());
-            resumed.message = resumed.whole;
+        if (wholeObjectRequest != null) {
+            resumed.wholeObjectRequest =
+                    new ReplicaRequest.Merge(newTarget.routing(number), wholeObjectRequest.key(), wholeObjectRequest.object(), wholeObjectRequest.applied());
+            resumed.nextRequest = resumed.wholeObjectRequest;
             resumed.isResumed = true;
         }
         return resumed;
@@ -106,14 +106,14 @@ public final class Replication implements WritePhase {
 
     @Override
     public void send(int timeoutMillis, Now now, Outputs<?> out) {
-        if (message != null) {
+        if (nextRequest != null) {
             for (NodeId replica : target.replicas()) {
                 if ((isResumed || !replica.equals(target.self())) && !acks.hasAgreed(replica)) {
-                    out.send(replica, message);
+                    out.send(replica, nextRequest);
                 }
             }
             // A resend always carries the whole object.
-            message = whole;
+            nextRequest = wholeObjectRequest;
         }
     }
 
@@ -126,12 +126,12 @@ public final class Replication implements WritePhase {
 
     /// Returns whether enough replicas have made the event durable.
     public boolean isStored() {
-        return acks.isEnough();
+        return acks.hasQuorum();
     }
 
     /// Returns whether enough replicas have made the event durable or are reachable.
     public boolean canBeStored(Predicate<NodeId> isReachable) {
-        return acks.canBeEnough(isReachable);
+        return acks.canReachQuorum(isReachable);
     }
 
     /// Records that a replica has refused the event.
@@ -143,7 +143,7 @@ public final class Replication implements WritePhase {
     }
 
     public boolean isCreated() {
-        return whole != null;
+        return wholeObjectRequest != null;
     }
 
     public boolean isRepeated() {
@@ -151,19 +151,19 @@ public final class Replication implements WritePhase {
     }
 
     public StoredObject object() {
-        return whole == null ? StoredObject.ABSENT : whole.object();
+        return wholeObjectRequest == null ? StoredObject.ABSENT : wholeObjectRequest.object();
     }
 
     public List<Dot> applied() {
-        return whole == null ? List.of() : whole.applied();
+        return wholeObjectRequest == null ? List.of() : wholeObjectRequest.applied();
     }
 
     /// Handles a refusal that is only temporary. Sends the whole object if the replica could not apply the delta.
     ///
     /// @return true if the refusal is temporary, and so does not count against the write
     public boolean resolveRefusal(@Nullable Refusal refusal, NodeId from, Outputs<?> out) {
-        if (refusal == Refusal.BEHIND && whole != null && message != null) {
-            out.send(from, whole);
+        if (refusal == Refusal.BEHIND && wholeObjectRequest != null && nextRequest != null) {
+            out.send(from, wholeObjectRequest);
             return true;
         }
         // The replica has purged an event that this node still holds. It accepts the object after anti-entropy has

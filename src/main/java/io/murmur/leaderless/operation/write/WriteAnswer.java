@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 public final class WriteAnswer {
 
     /// The elements named by the write that the local replica already held.
-    private final Set<Value> found = new TreeSet<>();
-    private long number;
+    private final Set<Value> existingElements = new TreeSet<>();
+    private long replyNumber;
     private boolean existed;
-    private @Nullable Effect first;
+    private @Nullable Effect firstEffect;
 
     /// Records the result of an event that the local replica has created.
-    public void created(ReplicaReply.EventCreated event) {
+    public void recordCreated(ReplicaReply.EventCreated event) {
         existed |= event.existed();
-        found.addAll(event.found());
+        existingElements.addAll(event.found());
     }
 
     /// Sets whether the key had a visible value before.
@@ -33,13 +33,13 @@ public final class WriteAnswer {
     /// Computes the number in the reply, such as the new value of a counter, from the state of W replicas.
     ///
     /// @param isFirst whether `effect` belongs to the write's first event
-    public void count(Effect effect, ConflictRule rule, boolean isFirst) {
+    public void updateReplyNumber(Effect effect, ConflictRule rule, boolean isFirst) {
         if (isFirst) {
-            first = effect;
-            number = effect.replyNumber(rule, found);
+            firstEffect = effect;
+            replyNumber = effect.replyNumber(rule, existingElements);
         // If the first event still counts after the second round, its number remains correct.
-        } else if (first == null || !first.isStillCountedIn(effect)) {
-            number = effect.replyNumberAfterSecondRound(number, rule, found);
+        } else if (firstEffect == null || !firstEffect.isStillCountedIn(effect)) {
+            replyNumber = effect.replyNumberAfterSecondRound(replyNumber, rule, existingElements);
         }
     }
 
@@ -47,6 +47,6 @@ public final class WriteAnswer {
     ///
     /// @param past the causal history that the client receives
     public Outcome outcome(CausalPast past) {
-        return new Outcome.Written(past, existed, number);
+        return new Outcome.Written(past, existed, replyNumber);
     }
 }

@@ -40,11 +40,11 @@ final class KeyRestore {
     private final Correlations correlations;
     /// The time after which no write that was in flight when the damage was found can still be acknowledged.
     private final long settledNanos;
-    private final ObjectMerge merge;
+    private final ObjectMerge objectMerge;
     private Phase phase = Phase.WAITING;
     private Poll poll = new Poll(List.of(), 0, RetryPolicy.fixedInterval(0, 0));
     private StoredObject merged = StoredObject.ABSENT;
-    private int needed;
+    private int requiredReplies;
     private long epoch;
     private long correlation;
     private long dueNanos;
@@ -55,7 +55,7 @@ final class KeyRestore {
         this.key = row.key();
         this.settings = settings;
         this.correlations = correlations;
-        this.merge = new ObjectMerge(settings.safeguards());
+        this.objectMerge = new ObjectMerge(settings.safeguards());
         this.settledNanos = now.nanosAfterMillis(settings.settleMillis());
         this.dueNanos = now.nanos();
     }
@@ -68,7 +68,7 @@ final class KeyRestore {
         return phase == Phase.WAITING && now.hasReached(dueNanos);
     }
 
-    boolean isUnderWay() {
+    boolean isInFlight() {
         return phase == Phase.ASKING || phase == Phase.STORING;
     }
 
@@ -77,45 +77,45 @@ final class KeyRestore {
     }
 
     /// Returns whether a reply with this correlation id belongs to the pending request.
-    boolean isAsked(long replyCorrelation) {
-        return isUnderWay() && replyCorrelation == correlation;
+    boolean isWaitingFor(long replyCorrelation) {
+        return isInFlight() && replyCorrelation == correlation;
     }
 
     /// Starts an attempt.
     ///
     /// @param replicas the replicas of the key's partition, including this node
     void begin(PartitionMap.ReplicaSet replicas, Now now, Outputs<?> out) {
-        List<NodeId> others =
+        List<NodeId> otherReplicas =
                 replicas.nodes().stream().filter(node -> !node.equals(self)).toList();
-        int enough = settings.safeguards().has(Safeguard.RESTORE_FROM_ENOUGH)
+        int intersectingQuorum = settings.safeguards().has(Safeguard.RESTORE_FROM_ENOUGH)
                 ? Quorums.intersecting(
                         replicas.nodes().size(), settings.namespaces().of(key).writeQuorum())
                 : 1;
-        needed = Math.min(others.size(), Math.max(1, enough));
-        poll = new Poll(others, needed, RetryPolicy.fixedInterval(settings.answerMillis(), 1));
+        requiredReplies = Math.min(otherReplicas.size(), Math.max(1, intersectingQuorum));
+        poll = new Poll(otherReplicas, requiredReplies, RetryPolicy.fixedInterval(settings.requestTimeoutMillis(), 1));
         epoch = replicas.epoch();
         phase = Phase.ASKING;
         merged = StoredObject.ABSENT;
-        poll.ask(new ReplicaRequest.Read(routing(), key, Integer.MAX_VALUE), now, out);
+        poll.send(new ReplicaRequest.Read(newRouting(), key, Integer.MAX_VALUE), now, out);
     }
 
-    private Routing routing() {
+    private Routing newRouting() {
         correlation = correlations.next();
         return new Routing(correlation, partition, epoch);
     }
 
-    void on(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
+    void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
         if (phase == Phase.ASKING && poll.includes(from)) {
             onReplicaReply(from, reply, now, out);
         } else if (phase == Phase.STORING && from.equals(self)) {
-            stored(reply, now, out);
+            onStoreReply(reply, now, out);
         }
     }
 
     private void onReplicaReply(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
         if (reply instanceof ReplicaReply.Held(_, var object)) {
             poll.agree(from);
-            merged = merge.merge(merged, object);
+            merged = objectMerge.merge(merged, object);
         } else {
             poll.decline(from);
         }
@@ -125,12 +125,12 @@ final class KeyRestore {
     /// Stores the merged object once every replica has replied or timed out. It waits for more than the required
     /// number, because only the replies of all replicas show everything that is left of the row.
     private void storeWhenAnswered(Now now, Outputs<RestoreNotice> out) {
-        if (poll.isOver() && poll.isEnough()) {
+        if (poll.isOver() && poll.hasQuorum()) {
             // Only then may the lane treat an event that no replica has sent as lost.
-            boolean isAll = poll.isUnanimous() && now.hasReached(settledNanos);
+            boolean isFinal = poll.isUnanimous() && now.hasReached(settledNanos);
             phase = Phase.STORING;
-            dueNanos = now.nanosAfterMillis(settings.answerMillis());
-            out.send(self, new ReplicaRequest.Restore(routing(), key, merged, isAll));
+            dueNanos = now.nanosAfterMillis(settings.requestTimeoutMillis());
+            out.send(self, new ReplicaRequest.Restore(newRouting(), key, merged, isFinal));
         } else if (poll.isOver()) {
             retryLater(now, out);
         }
@@ -138,7 +138,7 @@ final class KeyRestore {
 
     /// Handles the lane's reply. `BOOTSTRAPPING` counts as success: a node that lacks other data stores the object,
     /// but does not acknowledge it.
-    private void stored(ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
+    private void onStoreReply(ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
         boolean isRefused = reply instanceof ReplicaReply.Refused(_, var reason) && reason != Refusal.BOOTSTRAPPING;
         if (isRefused || reply instanceof ReplicaReply.StaleEpoch) {
             retryLater(now, out);
@@ -151,7 +151,7 @@ final class KeyRestore {
     private void retryLater(Now now, Outputs<RestoreNotice> out) {
         phase = Phase.WAITING;
         dueNanos = now.nanosAfterMillis(settings.retryDelayMillis());
-        out.publish(new RestoreNotice.Deferred(partition, key, poll.agreed(), needed));
+        out.publish(new RestoreNotice.Deferred(partition, key, poll.agreed(), requiredReplies));
     }
 
     void tick(Now now, Outputs<RestoreNotice> out) {

@@ -20,7 +20,7 @@ public final class RestoreMachine implements ClusterMachine<RestoreInput, Restor
     private final Correlations correlations;
     /// The damaged keys in the order of their turns. A key is added at the end when it is found, and moves to the
     /// end with each attempt.
-    private final LinkedHashMap<Key, KeyRestore> keys = new LinkedHashMap<>();
+    private final LinkedHashMap<Key, KeyRestore> restores = new LinkedHashMap<>();
 
     /// Creates a machine that knows no damaged rows.
     public RestoreMachine(RestoreSettings settings, Correlations correlations) {
@@ -30,34 +30,34 @@ public final class RestoreMachine implements ClusterMachine<RestoreInput, Restor
 
     @Override
     public void on(RestoreInput input, ClusterState cluster, Now now, Outputs<RestoreNotice> out) {
-        keys.values().removeIf(key -> !cluster.isReplica(key.partition()));
+        restores.values().removeIf(restore -> !cluster.isReplica(restore.partition()));
         switch (input) {
-            case RestoreInput.Damaged row -> damaged(row, cluster, now);
-            case RestoreInput.Replied(var from, var reply) -> replied(from, reply, now, out);
+            case RestoreInput.Damaged row -> onDamaged(row, cluster, now);
+            case RestoreInput.Replied(var from, var reply) -> onReply(from, reply, now, out);
             case RestoreInput.Ticked(var mayAct) -> tick(mayAct, cluster, now, out);
         }
-        keys.values().removeIf(KeyRestore::isRestored);
+        restores.values().removeIf(KeyRestore::isRestored);
     }
 
     /// Returns the number of keys that are waiting or are being restored.
-    public int waiting() {
-        return keys.size();
+    public int pendingCount() {
+        return restores.size();
     }
 
     /// Queues a damaged key. A key without other replicas stays damaged, because reporting it as missing would be
     /// wrong.
-    private void damaged(RestoreInput.Damaged row, ClusterState cluster, Now now) {
+    private void onDamaged(RestoreInput.Damaged row, ClusterState cluster, Now now) {
         boolean isHeldByOthers =
                 cluster.isReplica(row.partition()) && cluster.partitionMap().replicationFactor() > 1;
-        if (isHeldByOthers && keys.size() < settings.keysMax()) {
-            keys.computeIfAbsent(row.key(), _ -> new KeyRestore(cluster.self(), row, settings, correlations, now));
+        if (isHeldByOthers && restores.size() < settings.keysMax()) {
+            restores.computeIfAbsent(row.key(), _ -> new KeyRestore(cluster.self(), row, settings, correlations, now));
         }
     }
 
-    private void replied(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
-        for (KeyRestore key : keys.values()) {
-            if (key.isAsked(reply.correlation())) {
-                key.on(from, reply, now, out);
+    private void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<RestoreNotice> out) {
+        for (KeyRestore restore : restores.values()) {
+            if (restore.isWaitingFor(reply.correlation())) {
+                restore.onReply(from, reply, now, out);
                 return;
             }
         }
@@ -65,26 +65,26 @@ public final class RestoreMachine implements ClusterMachine<RestoreInput, Restor
 
     private void tick(boolean mayAct, ClusterState cluster, Now now, Outputs<RestoreNotice> out) {
         int inFlight = 0;
-        for (KeyRestore key : keys.values()) {
-            key.tick(now, out);
-            inFlight += key.isUnderWay() ? 1 : 0;
+        for (KeyRestore restore : restores.values()) {
+            restore.tick(now, out);
+            inFlight += restore.isInFlight() ? 1 : 0;
         }
-        if (mayAct && inFlight < Math.min(settings.keysInFlightMax(), keys.size())) {
-            begin(settings.keysInFlightMax() - inFlight, cluster, now, out);
+        if (mayAct && inFlight < Math.min(settings.keysInFlightMax(), restores.size())) {
+            startAttempts(settings.keysInFlightMax() - inFlight, cluster, now, out);
         }
     }
 
     /// Starts attempts for at most `max` keys, and moves these keys to the end of the queue. Otherwise keys that
     /// wait for unreachable replicas would starve the other keys.
-    private void begin(int max, ClusterState cluster, Now now, Outputs<?> out) {
-        List<Map.Entry<Key, KeyRestore>> due = keys.entrySet().stream()
+    private void startAttempts(int max, ClusterState cluster, Now now, Outputs<?> out) {
+        List<Map.Entry<Key, KeyRestore>> due = restores.entrySet().stream()
                 .filter(entry -> entry.getValue().isDue(now))
                 .limit(max)
                 .toList();
         for (var entry : due) {
-            KeyRestore key = entry.getValue();
-            keys.putLast(entry.getKey(), key);
-            key.begin(cluster.replicasOf(key.partition()), now, out);
+            KeyRestore restore = entry.getValue();
+            restores.putLast(entry.getKey(), restore);
+            restore.begin(cluster.replicasOf(restore.partition()), now, out);
         }
     }
 }

@@ -6,7 +6,7 @@ import io.murmur.machine.Safeguards;
 /// The settings for restoring damaged rows.
 ///
 /// @param namespaces the namespaces, which define the write quorum of each key
-/// @param answerMillis the timeout of a request to a replica
+/// @param requestTimeoutMillis the timeout of a request to a replica
 /// @param retryDelayMillis the pause after a failed attempt
 /// @param settleMillis the time after which no write that was in flight when the damage was found can still be
 ///     acknowledged
@@ -15,7 +15,7 @@ import io.murmur.machine.Safeguards;
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record RestoreSettings(
         NamespaceSource namespaces,
-        long answerMillis,
+        long requestTimeoutMillis,
         long retryDelayMillis,
         long settleMillis,
         int keysInFlightMax,

@@ -23,7 +23,7 @@ import java.util.List;
 public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotice> {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final long ANSWER_MILLIS_MAX = 60_000;
+    private static final long REQUEST_TIMEOUT_MILLIS = 60_000;
 
     private final NodeId self;
     private final ScrubSettings settings;
@@ -33,7 +33,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
     private int partitionIndex;
     private int segment;
     private boolean isStarted;
-    private long partitionBegunNanos;
+    private long partitionStartNanos;
     private long dueNanos;
 
     /// Creates the machine when the process starts.
@@ -45,7 +45,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
         this.partitions = cluster.partitions();
         this.settings = settings;
         this.budget = new Budget(settings.bytesPerSecond());
-        this.requests = new RequestSender(ANSWER_MILLIS_MAX, 1, correlations);
+        this.requests = new RequestSender(REQUEST_TIMEOUT_MILLIS, 1, correlations);
         this.partitionIndex = partitions.isEmpty() ? 0 : (int) Long.remainderUnsigned(seed, partitions.size());
     }
 
@@ -62,39 +62,39 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
                 budget.tick(clients);
                 tick(now, out);
             }
-            case ScrubInput.Answered(var reply) -> answered(reply, now, out);
+            case ScrubInput.Answered(var reply) -> onReply(reply, now, out);
         }
     }
 
     private void tick(Now now, Outputs<ScrubNotice> out) {
         if (!isStarted) {
             isStarted = true;
-            partitionBegunNanos = now.nanos();
-            dueNanos = now.nanosAfterMillis(settings.everyMillis() / Math.max(1, partitions.size()));
+            partitionStartNanos = now.nanos();
+            dueNanos = now.nanosAfterMillis(settings.cycleMillis() / Math.max(1, partitions.size()));
         }
         boolean isDue = !requests.isWaiting(now) && now.hasReached(dueNanos) && budget.mayProceed(now);
         if (isDue && !partitions.isEmpty()) {
-            ask(now, out);
+            requestPage(now, out);
         }
     }
 
-    private void ask(Now now, Outputs<ScrubNotice> out) {
+    private void requestPage(Now now, Outputs<ScrubNotice> out) {
         if (segment == 0) {
-            partitionBegunNanos = now.nanos();
+            partitionStartNanos = now.nanos();
         }
         int partition = partitions.get(partitionIndex % partitions.size());
         int bytes = budget.begin(settings.pageBytes(), now);
-        requests.ask(self, new SyncRequest.Inspect(requests.correlation(), partition, segment, bytes), now, out);
+        requests.send(self, new SyncRequest.Inspect(requests.nextCorrelation(), partition, segment, bytes), now, out);
     }
 
-    private void answered(SyncReply reply, Now now, Outputs<ScrubNotice> out) {
-        if (!requests.isAnsweredBy(self, reply)) {
+    private void onReply(SyncReply reply, Now now, Outputs<ScrubNotice> out) {
+        if (!requests.acceptReply(self, reply)) {
             return;
         }
         budget.end(now);
         dueNanos = now.nanos();
         if (reply instanceof SyncReply.Inspected page && page.nextSegment() > segment) {
-            take(page, now, out);
+            reportPage(page, now, out);
         } else {
             // The reply is unusable. Leave this partition unread, and continue with the next one.
             nextPartition(now);
@@ -102,7 +102,7 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
         tick(now, out);
     }
 
-    private void take(SyncReply.Inspected page, Now now, Outputs<ScrubNotice> out) {
+    private void reportPage(SyncReply.Inspected page, Now now, Outputs<ScrubNotice> out) {
         budget.spend(page.bytes());
         out.publish(new ScrubNotice.Read(page.rows(), page.bytes()));
         for (Flaw flaw : page.flaws()) {
@@ -119,8 +119,8 @@ public final class ScrubMachine implements ClusterMachine<ScrubInput, ScrubNotic
         partitionIndex++;
         segment = 0;
         // Each partition gets an equal share of the cycle. The next partition starts when this share has passed.
-        long share = settings.everyMillis() / Math.max(1, partitions.size()) * NANOS_PER_MILLI;
-        long due = partitionBegunNanos + share;
-        dueNanos = now.hasReached(due) ? now.nanos() : due;
+        long nanosPerPartition = settings.cycleMillis() / Math.max(1, partitions.size()) * NANOS_PER_MILLI;
+        long nextStartNanos = partitionStartNanos + nanosPerPartition;
+        dueNanos = now.hasReached(nextStartNanos) ? now.nanos() : nextStartNanos;
     }
 }

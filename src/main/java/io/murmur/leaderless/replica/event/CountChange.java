@@ -22,9 +22,9 @@ public record CountChange(int database, int delta) {
     }
 
     static CountChange readFrom(BytesReader in) {
-        int both = in.u8();
-        int delta = (both & (1 << DELTA_BITS) - 1) - 1;
-        int database = both >>> DELTA_BITS;
+        int packed = in.u8();
+        int delta = (packed & (1 << DELTA_BITS) - 1) - 1;
+        int database = packed >>> DELTA_BITS;
         if (delta > DELTA_MAX) {
             throw new MalformedBytes(
                     "one key changes the number of living keys by " + delta + ", at most 1 is allowed");

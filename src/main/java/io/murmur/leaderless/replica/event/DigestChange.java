@@ -16,7 +16,7 @@ public record DigestChange(boolean isBeforeKnown, long before, long after) {
     }
 
     /// Returns the change for an event that contains only the new digest.
-    public static DigestChange to(long after) {
+    public static DigestChange withUnknownBefore(long after) {
         return new DigestChange(false, 0, after);
     }
 

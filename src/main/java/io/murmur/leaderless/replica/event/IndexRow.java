@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 /// @param expiresAt the wall-clock time in milliseconds from which no value is visible. It is [#DELETED_AT] if the
 ///     key has no value, and [Expiry#NEVER] if a value does not expire
 /// @param size the length of the encoded object
-/// @param arrival how the object reached this replica, or null if that was not recorded. This is the only field in
+/// @param provenance how the object reached this replica, or null if that was not recorded. This is the only field in
 ///     which replicas with the same object may differ
 public record IndexRow(
         long expiresAt,
         ObjectDigest digest,
         int size,
-        @Nullable Provenance arrival) {
+        @Nullable Provenance provenance) {
 
     /// The value of `expiresAt` for a key without a value.
     public static final long DELETED_AT = Long.MIN_VALUE;
@@ -39,14 +39,14 @@ public record IndexRow(
         return of(object, null);
     }
 
-    /// Returns the index row of `object`, which has reached this replica as `arrival` says.
-    public static IndexRow of(StoredObject object, @Nullable Provenance arrival) {
+    /// Returns the index row of `object`, which has reached this replica as `provenance` says.
+    public static IndexRow of(StoredObject object, @Nullable Provenance provenance) {
         long expiresAt = object.isAlive() ? object.expiresAt() : DELETED_AT;
-        return new IndexRow(expiresAt, ObjectDigest.of(object), object.encoded().length, arrival);
+        return new IndexRow(expiresAt, ObjectDigest.of(object), object.encoded().length, provenance);
     }
 
     /// Returns whether the key has a visible value at the given time.
-    public boolean isLivingAt(long wallMillis) {
+    public boolean isLiveAt(long wallMillis) {
         return expiresAt > wallMillis;
     }
 
@@ -60,8 +60,8 @@ public record IndexRow(
         if (expires) {
             out.i64(expiresAt);
         }
-        if (arrival != null) {
-            arrival.writeTo(out);
+        if (provenance != null) {
+            provenance.writeTo(out);
         }
         return out.toByteArray();
     }
@@ -79,8 +79,8 @@ public record IndexRow(
         int size = in.count(Integer.MAX_VALUE);
         long expiresAt = state == EXPIRING ? in.i64() : state == LIVING ? Expiry.NEVER : DELETED_AT;
         // The provenance is optional, and comes last.
-        Provenance arrival = in.remaining() > 0 ? Provenance.readFrom(in) : null;
-        IndexRow decoded = new IndexRow(expiresAt, digest, size, arrival);
+        Provenance provenance = in.remaining() > 0 ? Provenance.readFrom(in) : null;
+        IndexRow decoded = new IndexRow(expiresAt, digest, size, provenance);
         in.expectEnd();
         return decoded;
     }

@@ -23,11 +23,11 @@ public final class JournalRecord {
     private static final int LEASE_EXTENDED = 1;
     private static final int GAP_VOIDED = 2;
     /// A change of an object without its old digest. Versions without Merkle trees write this kind.
-    private static final int OBJECT_CHANGED_TO = 3;
+    private static final int OBJECT_CHANGED_WITHOUT_OLD_DIGEST = 3;
 
     private static final int OBJECT_CHANGED = 4;
     /// The start of an incarnation, without a sequence number up to which operations are forgotten.
-    private static final int INCARNATION_BEGUN_ONLY = 5;
+    private static final int INCARNATION_BEGUN_SHORT = 5;
 
     private static final int TREE_CORRECTED = 6;
     private static final int VOTED = 7;
@@ -63,15 +63,15 @@ public final class JournalRecord {
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.Purged _ -> {}
-                case ReplicaEvent.GapVoided gap -> addOnce(actors, gap.actor());
+                case ReplicaEvent.GapVoided gap -> addIfAbsent(actors, gap.actor());
                 case ReplicaEvent.ObjectChanged changed ->
-                    changed.applied().forEach(dot -> addOnce(actors, dot.actor()));
+                    changed.applied().forEach(dot -> addIfAbsent(actors, dot.actor()));
             }
         }
         return actors;
     }
 
-    private static void addOnce(List<ActorId> actors, ActorId actor) {
+    private static void addIfAbsent(List<ActorId> actors, ActorId actor) {
         if (!actors.contains(actor)) {
             actors.add(actor);
         }
@@ -80,7 +80,7 @@ public final class JournalRecord {
     private static void write(ReplicaEvent event, List<ActorId> actors, BytesWriter out) {
         switch (event) {
             case ReplicaEvent.IncarnationBegun(var partition, var incarnation, var forgottenUpTo) ->
-                writeBegun(partition, incarnation, forgottenUpTo, out);
+                writeIncarnationBegun(partition, incarnation, forgottenUpTo, out);
             case ReplicaEvent.LeaseExtended(var partition, var ceiling) ->
                 out.u8(LEASE_EXTENDED).varint(partition).varint(ceiling);
             case ReplicaEvent.GapVoided(var partition, var actor, var from, var to) ->
@@ -103,21 +103,21 @@ public final class JournalRecord {
                                 .i64(purged.keyHash())
                                 .i64(purged.digest())
                                 .i64(purged.hybridTime()));
-            case ReplicaEvent.ObjectChanged changed -> writeChanged(changed, actors, out);
+            case ReplicaEvent.ObjectChanged changed -> writeObjectChanged(changed, actors, out);
         }
     }
 
-    private static void writeBegun(int partition, long incarnation, long forgottenUpTo, BytesWriter out) {
-        out.u8(forgottenUpTo == 0 ? INCARNATION_BEGUN_ONLY : INCARNATION_BEGUN);
+    private static void writeIncarnationBegun(int partition, long incarnation, long forgottenUpTo, BytesWriter out) {
+        out.u8(forgottenUpTo == 0 ? INCARNATION_BEGUN_SHORT : INCARNATION_BEGUN);
         out.varint(partition).i64(incarnation);
         if (forgottenUpTo != 0) {
             out.i64(forgottenUpTo);
         }
     }
 
-    private static void writeChanged(ReplicaEvent.ObjectChanged changed, List<ActorId> actors, BytesWriter out) {
+    private static void writeObjectChanged(ReplicaEvent.ObjectChanged changed, List<ActorId> actors, BytesWriter out) {
         DigestChange digest = changed.digest();
-        out.u8(digest.isBeforeKnown() ? OBJECT_CHANGED : OBJECT_CHANGED_TO);
+        out.u8(digest.isBeforeKnown() ? OBJECT_CHANGED : OBJECT_CHANGED_WITHOUT_OLD_DIGEST);
         out.varint(changed.partition()).i64(changed.keyHash());
         out.varint(changed.applied().size());
         for (Dot dot : changed.applied()) {
@@ -160,7 +160,7 @@ public final class JournalRecord {
         int kind = in.u8();
         int partition = in.count(PARTITION_MAX);
         return switch (kind) {
-            case INCARNATION_BEGUN_ONLY -> new ReplicaEvent.IncarnationBegun(partition, in.i64(), 0);
+            case INCARNATION_BEGUN_SHORT -> new ReplicaEvent.IncarnationBegun(partition, in.i64(), 0);
             case INCARNATION_BEGUN -> new ReplicaEvent.IncarnationBegun(partition, in.i64(), in.i64());
             case LEASE_EXTENDED -> new ReplicaEvent.LeaseExtended(partition, in.varint());
             case GAP_VOIDED -> readGap(in, partition, actors);
@@ -170,13 +170,13 @@ public final class JournalRecord {
             case VOTED -> new ReplicaEvent.Voted(partition);
             case EVENTS_LOST -> new ReplicaEvent.EventsLost(partition, in.i64());
             case PURGED -> new ReplicaEvent.Purged(partition, in.i64(), in.i64(), in.i64(), CountChange.readFrom(in));
-            case OBJECT_CHANGED, OBJECT_CHANGED_TO -> readChanged(in, partition, actors, kind == OBJECT_CHANGED);
+            case OBJECT_CHANGED, OBJECT_CHANGED_WITHOUT_OLD_DIGEST -> readObjectChanged(in, partition, actors, kind == OBJECT_CHANGED);
             default -> throw new MalformedBytes("events of kind " + kind + " are not known to this version");
         };
     }
 
     private static ReplicaEvent.GapVoided readGap(BytesReader in, int partition, List<ActorId> actors) {
-        ActorId actor = actorAt(in, actors);
+        ActorId actor = readActor(in, actors);
         long from = in.varint();
         long to = in.varint();
         if (from <= 0 || to < from) {
@@ -185,13 +185,13 @@ public final class JournalRecord {
         return new ReplicaEvent.GapVoided(partition, actor, from, to);
     }
 
-    private static ReplicaEvent.ObjectChanged readChanged(
-            BytesReader in, int partition, List<ActorId> actors, boolean withBefore) {
+    private static ReplicaEvent.ObjectChanged readObjectChanged(
+            BytesReader in, int partition, List<ActorId> actors, boolean hasOldDigest) {
         long keyHash = in.i64();
         int dotCount = in.count(in.remaining());
         List<Dot> applied = new ArrayList<>(dotCount);
         for (int i = 0; i < dotCount; i++) {
-            ActorId actor = actorAt(in, actors);
+            ActorId actor = readActor(in, actors);
             long counter = in.varint();
             if (counter <= 0) {
                 throw new MalformedBytes("a counter is " + counter + ", counters start at 1");
@@ -205,14 +205,14 @@ public final class JournalRecord {
             operations.add(OperationId.readFrom(in));
         }
         return new ReplicaEvent.ObjectChanged(
-                partition, keyHash, applied, hybridTime, operations, CountChange.readFrom(in), digest(in, withBefore));
+                partition, keyHash, applied, hybridTime, operations, CountChange.readFrom(in), digest(in, hasOldDigest));
     }
 
-    private static DigestChange digest(BytesReader in, boolean withBefore) {
-        return withBefore ? new DigestChange(true, in.i64(), in.i64()) : DigestChange.to(in.i64());
+    private static DigestChange digest(BytesReader in, boolean hasOldDigest) {
+        return hasOldDigest ? new DigestChange(true, in.i64(), in.i64()) : DigestChange.withUnknownBefore(in.i64());
     }
 
-    private static ActorId actorAt(BytesReader in, List<ActorId> actors) {
+    private static ActorId readActor(BytesReader in, List<ActorId> actors) {
         if (actors.isEmpty()) {
             throw new MalformedBytes("a record names an actor but has no table of actors");
         }

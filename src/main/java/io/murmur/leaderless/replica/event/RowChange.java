@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// superseded, and asks for the dot that superseded it.
 ///
 /// @param staleDots further dots to delete from the dot index, because the index did not match `before`
-/// @param arrival how the change reached this replica, or null if that is not recorded
+/// @param provenance how the change reached this replica, or null if that is not recorded
 public record RowChange(
         int partition,
         Key key,
         StoredObject before,
         StoredObject after,
         List<Dot> staleDots,
-        @Nullable Provenance arrival) {
+        @Nullable Provenance provenance) {
 
     public RowChange {
         staleDots = List.copyOf(staleDots);
@@ -60,10 +60,10 @@ public record RowChange(
         return new CountChange(key.database(), (after.isAlive() ? 1 : 0) - (before.isAlive() ? 1 : 0));
     }
 
-    /// Returns the dots of the siblings that `holder` has and `other` does not have.
-    private static List<Dot> missingFrom(StoredObject holder, StoredObject other) {
-        List<Dot> dots = new ArrayList<>(holder.siblings().size());
-        for (Sibling sibling : holder.siblings()) {
+    /// Returns the dots of the siblings that `object` has and `other` does not have.
+    private static List<Dot> missingFrom(StoredObject object, StoredObject other) {
+        List<Dot> dots = new ArrayList<>(object.siblings().size());
+        for (Sibling sibling : object.siblings()) {
             if (!other.holds(sibling.dot())) {
                 dots.add(sibling.dot());
             }

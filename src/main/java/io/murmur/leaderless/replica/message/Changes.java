@@ -25,40 +25,40 @@ public final class Changes {
 
     /// Returns the delta of `whole`, which must be the request that replicates one write.
     ///
-    /// @param before the context of the object before the write
-    public static ReplicaRequest.MergeChange of(ReplicaRequest.Merge whole, VersionVector before) {
-        List<Sibling> written = new ArrayList<>(1);
+    /// @param previousContext the context of the object before the write
+    public static ReplicaRequest.MergeChange toDelta(ReplicaRequest.Merge whole, VersionVector previousContext) {
+        List<Sibling> addedSiblings = new ArrayList<>(1);
         for (Dot dot : new TreeSet<>(whole.applied())) {
             Sibling sibling = whole.object().find(dot);
             if (sibling != null) {
-                written.add(sibling);
+                addedSiblings.add(sibling);
             }
         }
         return new ReplicaRequest.MergeChange(
-                whole.routing(), whole.key(), before, whole.object().only(written), whole.applied());
+                whole.routing(), whole.key(), previousContext, whole.object().withSiblings(addedSiblings), whole.applied());
     }
 
     /// Returns whether a replica that holds `current` can apply the delta.
-    public static boolean isApplicable(ReplicaRequest.MergeChange change, StoredObject current) {
-        return current.context().dominates(change.before());
+    public static boolean isApplicable(ReplicaRequest.MergeChange delta, StoredObject current) {
+        return current.context().dominates(delta.before());
     }
 
     /// Expands a delta to a request that has the same effect on `current` as the whole object. Call this only if
     /// [#isApplicable] is true.
-    public static ReplicaRequest.Merge wholeFor(StoredObject current, ReplicaRequest.MergeChange change) {
-        Set<Dot> applied = new TreeSet<>(change.applied());
+    public static ReplicaRequest.Merge expand(StoredObject current, ReplicaRequest.MergeChange delta) {
+        Set<Dot> applied = new TreeSet<>(delta.applied());
         List<Sibling> siblings = new ArrayList<>(current.siblings().size() + 1);
         // Rebuild the sender's object from the local siblings that the sender knew and that the write did not
         // supersede.
         for (Sibling sibling : current.siblings()) {
-            if (change.before().covers(sibling.dot()) && !applied.contains(sibling.dot())) {
+            if (delta.before().covers(sibling.dot()) && !applied.contains(sibling.dot())) {
                 siblings.add(sibling);
             }
         }
-        siblings.addAll(change.change().siblings());
+        siblings.addAll(delta.change().siblings());
         siblings.sort(BY_DOT);
-        StoredObject after = change.change();
+        StoredObject after = delta.change();
         StoredObject whole = StoredObject.of(after.context(), siblings, after.superseded());
-        return new ReplicaRequest.Merge(change.routing(), change.key(), whole, change.applied());
+        return new ReplicaRequest.Merge(delta.routing(), delta.key(), whole, delta.applied());
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 ///     database that has keys
 public record KeyCounts(List<Long> byDatabase) {
 
-    public static final KeyCounts NONE = new KeyCounts(List.of(0L));
+    public static final KeyCounts EMPTY = new KeyCounts(List.of(0L));
 
     public KeyCounts {
         byDatabase = List.copyOf(byDatabase);
@@ -25,15 +25,15 @@ public record KeyCounts(List<Long> byDatabase) {
     }
 
     /// Returns the counts for an array that is indexed by database.
-    public static KeyCounts of(long[] all) {
-        int count = all.length;
+    public static KeyCounts of(long[] countsByDatabase) {
+        int count = countsByDatabase.length;
         // Drop trailing zeros, but always keep database 0.
-        while (count > 1 && all[count - 1] == 0) {
+        while (count > 1 && countsByDatabase[count - 1] == 0) {
             count--;
         }
         List<Long> counts = new ArrayList<>(count);
         for (int database = 0; database < count; database++) {
-            counts.add(all[database]);
+            counts.add(countsByDatabase[database]);
         }
         return new KeyCounts(counts);
     }

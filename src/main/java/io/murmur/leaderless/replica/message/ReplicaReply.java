@@ -18,8 +18,8 @@ public sealed interface ReplicaReply extends Message {
     /// Returns the estimated memory size of the object in a reply to a read, or 0 if the reply has no such object.
     default long objectBytes() {
         return this instanceof Held held
-                ? held.object().weight()
-                : this instanceof HeldBehind behind ? behind.object().weight() : 0;
+                ? held.object().memoryBytes()
+                : this instanceof HeldBehind behind ? behind.object().memoryBytes() : 0;
     }
 
     /// A reply to a request that writes a key, or that asks whether a write was executed.

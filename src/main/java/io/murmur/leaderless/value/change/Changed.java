@@ -6,11 +6,11 @@ import java.util.List;
 
 /// The state of a key on one replica before and after a change.
 ///
-/// @param found the elements named by the change that already existed
-public record Changed(StoredObject before, StoredObject after, List<Value> found) {
+/// @param existingElements the elements named by the change that already existed
+public record Changed(StoredObject before, StoredObject after, List<Value> existingElements) {
 
     public Changed {
-        found = List.copyOf(found);
+        existingElements = List.copyOf(existingElements);
     }
 
     /// Creates the result of a change that names no elements.

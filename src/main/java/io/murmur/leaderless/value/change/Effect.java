@@ -23,18 +23,18 @@ public final class Effect {
     private final TypeChange change;
     private final OperationId operation;
     private final StoredObject object;
-    private final StoredObject beyond;
-    private final StoredObject known;
+    private final StoredObject extraState;
+    private final StoredObject mergedState;
     private final List<Dot> applied;
     private final long wallMillis;
 
     /// The state of the key that the replicas have reported.
     ///
     /// @param object the object as the coordinator's replica stored it
-    /// @param beyond the additional state that the other replicas hold. With it, every write that was acknowledged
+    /// @param extraState the additional state that the other replicas hold. With it, every write that was acknowledged
     ///     earlier is known
     /// @param applied the events of the change, and the events that they superseded
-    public record Reported(StoredObject object, StoredObject beyond, List<Dot> applied) {
+    public record Reported(StoredObject object, StoredObject extraState, List<Dot> applied) {
         public Reported {
             applied = List.copyOf(applied);
         }
@@ -47,8 +47,8 @@ public final class Effect {
         this.change = change;
         this.operation = operation;
         this.object = reported.object();
-        this.beyond = reported.beyond();
-        this.known = merge.merge(object, beyond);
+        this.extraState = reported.extraState();
+        this.mergedState = merge.merge(object, extraState);
         this.applied = reported.applied();
         this.wallMillis = wallMillis;
     }
@@ -63,13 +63,13 @@ public final class Effect {
     }
 
     /// Returns the state that other replicas hold in addition to [#object].
-    public StoredObject beyond() {
-        return beyond;
+    public StoredObject extraState() {
+        return extraState;
     }
 
-    /// Returns the merge of [#object] and [#beyond].
-    public StoredObject known() {
-        return known;
+    /// Returns the merge of [#object] and [#extraState].
+    public StoredObject mergedState() {
+        return mergedState;
     }
 
     public long wallMillis() {
@@ -78,9 +78,9 @@ public final class Effect {
 
     /// Returns whether the change expired immediately, because of an expiry event that the coordinator's replica had
     /// not received.
-    public boolean hasExpiredAtOnce() {
-        return known.siblings().stream()
-                .anyMatch(sibling -> containsChange(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
+    public boolean hasExpiredImmediately() {
+        return mergedState.siblings().stream()
+                .anyMatch(sibling -> containsChange(sibling) && mergedState.expiryTimeOf(sibling) <= wallMillis);
     }
 
     /// Returns whether a second round must execute the change again on the merged state.
@@ -90,23 +90,23 @@ public final class Effect {
 
     /// Returns whether the key has another type, according to events that the coordinator's replica had not received.
     public boolean isOfWrongType(ConflictRule rule) {
-        return beyond.isKnown()
+        return extraState.isKnown()
                 && change.hasWrongType(
-                        knownWithout(sibling -> containsChange(sibling) || isLater(sibling)), rule, wallMillis);
+                        mergedStateWithout(sibling -> containsChange(sibling) || isLater(sibling)), rule, wallMillis);
     }
 
     /// Returns the number for the client's reply after the first round.
     ///
-    /// @param found the elements named by the change that the coordinator's replica already held
-    public long replyNumber(ConflictRule rule, Collection<Value> found) {
-        return change.replyNumber(this, rule, found);
+    /// @param existingElements the elements named by the change that the coordinator's replica already held
+    public long replyNumber(ConflictRule rule, Collection<Value> existingElements) {
+        return change.replyNumber(this, rule, existingElements);
     }
 
     /// Returns the number for the client's reply after the second round.
     ///
-    /// @param first the number that the first round computed
-    public long replyNumberAfterSecondRound(long first, ConflictRule rule, Collection<Value> found) {
-        return change.replyNumberAfterSecondRound(first, this, rule, found);
+    /// @param firstRoundNumber the number that the first round computed
+    public long replyNumberAfterSecondRound(long firstRoundNumber, ConflictRule rule, Collection<Value> existingElements) {
+        return change.replyNumberAfterSecondRound(firstRoundNumber, this, rule, existingElements);
     }
 
     /// Returns the causal history that the client receives with the reply.
@@ -126,10 +126,10 @@ public final class Effect {
 
     /// Returns whether this change is an increment to which the second round has added nothing. The reply then keeps
     /// the number of the first round, because other increments may have been added between the rounds.
-    public boolean isStillCountedIn(Effect second) {
+    public boolean isStillCountedIn(Effect secondRound) {
         return change.isIncrement()
-                && !hasExpiredAtOnce()
-                && second.object.siblings().stream().anyMatch(this::containsChange);
+                && !hasExpiredImmediately()
+                && secondRound.object.siblings().stream().anyMatch(this::containsChange);
     }
 
     /// Returns whether the coordinator's replica wrote this sibling after the change.
@@ -139,41 +139,41 @@ public final class Effect {
                 && !object.context().covers(sibling.dot());
     }
 
-    /// Returns whether `other` precedes this change in the order of concurrent writers ([Sibling#compareAsWriters]).
+    /// Returns whether `other` precedes this change in the order of concurrent writers ([Sibling#compareByWriteOrder]).
     public boolean isEarlier(Sibling other) {
         return object.siblings().stream()
-                .anyMatch(own -> containsChange(own) && Sibling.compareAsWriters(other, own) < 0);
+                .anyMatch(ownSibling -> containsChange(ownSibling) && Sibling.compareByWriteOrder(other, ownSibling) < 0);
     }
 
     /// Returns whether one of the siblings that `selector` selects has expired according to the merged state.
     public boolean hasExpired(Predicate<Sibling> selector) {
         return object.siblings().stream()
-                .anyMatch(sibling -> selector.test(sibling) && known.expiryTimeOf(sibling) <= wallMillis);
+                .anyMatch(sibling -> selector.test(sibling) && mergedState.expiryTimeOf(sibling) <= wallMillis);
     }
 
     /// Returns the state before the change. Concurrent changes that see each other are ordered by timestamp, so the
     /// state includes only those with an earlier timestamp.
-    public StoredObject before() {
-        return knownWithout(
+    public StoredObject stateBeforeChange() {
+        return mergedStateWithout(
                 sibling -> containsChange(sibling) || (!object.context().covers(sibling.dot()) && !isEarlier(sibling)));
     }
 
-    private StoredObject knownWithout(Predicate<Sibling> without) {
-        return known.only(known.siblings().stream().filter(without.negate()).toList());
+    private StoredObject mergedStateWithout(Predicate<Sibling> isExcluded) {
+        return mergedState.withSiblings(mergedState.siblings().stream().filter(isExcluded.negate()).toList());
     }
 
     /// Returns the merged state without the later increments of the coordinator's replica, so that each increment on
     /// that replica returns a different number. If another event has already superseded this increment, returns the
     /// state of the coordinator's replica instead.
     public StoredObject withoutLaterIncrements() {
-        Sibling own = applied.isEmpty() ? null : object.find(applied.getFirst());
-        if (own == null) {
-            return known;
+        Sibling ownSibling = applied.isEmpty() ? null : object.find(applied.getFirst());
+        if (ownSibling == null) {
+            return mergedState;
         }
-        List<Sibling> siblings = new ArrayList<>(known.siblings());
+        List<Sibling> siblings = new ArrayList<>(mergedState.siblings());
         // A later running total of the same writer includes this increment. Put this increment's own total in its
         // place.
-        siblings.replaceAll(sibling -> containsChange(sibling) ? own : sibling);
-        return siblings.contains(own) ? known.only(siblings) : object;
+        siblings.replaceAll(sibling -> containsChange(sibling) ? ownSibling : sibling);
+        return siblings.contains(ownSibling) ? mergedState.withSiblings(siblings) : object;
     }
 }

@@ -14,18 +14,18 @@ public record NewEvents(List<Dot> dots, long hybridTime) {
         return dots.getFirst();
     }
 
-    /// Returns the same events with a timestamp later than those of the siblings that `others` selects. Otherwise one
+    /// Returns the same events with a timestamp later than those of the siblings that `selector` selects. Otherwise one
     /// of those siblings would be the last writer, and would determine the type of the key.
     ///
     /// Only these events get the later timestamp. The replica's hybrid clock does not change, so it does not adopt
     /// times that are far ahead of its wall clock.
-    public NewEvents laterThan(StoredObject current, Predicate<Sibling> others) {
-        long later = hybridTime;
+    public NewEvents laterThan(StoredObject current, Predicate<Sibling> selector) {
+        long timestamp = hybridTime;
         for (Sibling sibling : current.siblings()) {
-            if (others.test(sibling) && Long.compareUnsigned(sibling.hybridTime(), later) >= 0) {
-                later = sibling.hybridTime() + 1;
+            if (selector.test(sibling) && Long.compareUnsigned(sibling.hybridTime(), timestamp) >= 0) {
+                timestamp = sibling.hybridTime() + 1;
             }
         }
-        return new NewEvents(dots, later);
+        return new NewEvents(dots, timestamp);
     }
 }

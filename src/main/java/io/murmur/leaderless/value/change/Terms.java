@@ -35,7 +35,7 @@ public record Terms(
     public record Rules(int siblingsMax, int elementsMax, ObjectMerge merge, Safeguards safeguards) {}
 
     /// Returns whether a rule of the protocol is enabled. Only tests disable rules.
-    public boolean has(Safeguard safeguard) {
+    public boolean isEnabled(Safeguard safeguard) {
         return rules.safeguards().has(safeguard);
     }
 
@@ -45,7 +45,7 @@ public record Terms(
 
     /// Returns the current expiry of the key, which a new sibling inherits, or null if the key does not expire.
     public @Nullable Expiry expiryOf(StoredObject current) {
-        long end = current.isAliveAt(wallMillis) ? current.expiresAt() : Expiry.NEVER;
-        return end == Expiry.NEVER ? null : Expiry.at(end);
+        long expiresAtMillis = current.isAliveAt(wallMillis) ? current.expiresAt() : Expiry.NEVER;
+        return expiresAtMillis == Expiry.NEVER ? null : Expiry.at(expiresAtMillis);
     }
 }

@@ -38,25 +38,25 @@ public non-sealed interface TypeChange extends Mutation {
 
     /// Returns whether the key has another type, so that the change must be reverted.
     ///
-    /// @param others the known state of the key without this change
+    /// @param stateWithoutChange the known state of the key without this change
     /// @param rule decides which of several plain values readers see
     /// @param wallMillis the time that decides whether a value has expired
-    default boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
+    default boolean hasWrongType(StoredObject stateWithoutChange, ConflictRule rule, long wallMillis) {
         return false;
     }
 
     /// Returns the number for the client's reply, based on the combined state after the first round.
     ///
     /// @param rule decides which of several plain values readers see
-    /// @param found the elements named by the change that the coordinator's replica already held
-    long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found);
+    /// @param existingElements the elements named by the change that the coordinator's replica already held
+    long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements);
 
     /// Returns the number for the client's reply after the second round, when the replicas hold the result of the
     /// first round.
     ///
-    /// @param first the number that the first round computed
-    default long replyNumberAfterSecondRound(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
-        return isIncrement() ? replyNumber(effect, rule, found) : first;
+    /// @param firstRoundNumber the number that the first round computed
+    default long replyNumberAfterSecondRound(long firstRoundNumber, Effect effect, ConflictRule rule, Collection<Value> existingElements) {
+        return isIncrement() ? replyNumber(effect, rule, existingElements) : firstRoundNumber;
     }
 
     /// Returns the causal history that the client receives with the reply.

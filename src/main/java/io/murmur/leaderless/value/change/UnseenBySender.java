@@ -31,39 +31,39 @@ public final class UnseenBySender {
     /// - After a change of elements, the sender needs the whole object if the replica has unseen events of the same
     ///   elements, an expiry of the whole key, or a value of another type. Otherwise the sender needs nothing.
     ///
-    /// @param after the object that the replica holds after the merge
+    /// @param merged the object that the replica holds after the merge
     /// @param applied the new events of `sent`, and the events that they superseded
-    public static StoredObject of(StoredObject after, StoredObject sent, Collection<Dot> applied) {
-        for (Sibling sibling : after.siblings()) {
+    public static StoredObject of(StoredObject merged, StoredObject sent, Collection<Dot> applied) {
+        for (Sibling sibling : merged.siblings()) {
             if (!sent.context().covers(sibling.dot())) {
-                return unseen(after, sent, applied);
+                return selectUnseenState(merged, sent, applied);
             }
         }
         return StoredObject.ABSENT;
     }
 
-    private static StoredObject unseen(StoredObject after, StoredObject sent, Collection<Dot> applied) {
+    private static StoredObject selectUnseenState(StoredObject merged, StoredObject sent, Collection<Dot> applied) {
         // The object has an increment of the key or an addition to a HyperLogLog.
         if (sent.siblings().stream().anyMatch(sibling -> sibling.part() != null && sibling.element() == null)) {
-            return after;
+            return merged;
         }
         if (applied.stream().map(sent::find).anyMatch(sibling -> sibling != null && sibling.isDelete())) {
-            return after;
+            return merged;
         }
-        List<Element> changed = changedBy(sent, applied);
-        if (!changed.isEmpty()) {
-            return knowsMoreOf(changed, after, sent) || hasSuperseded(changed, after, sent, applied)
-                    ? after
+        List<Element> changedElements = elementsChangedBy(sent, applied);
+        if (!changedElements.isEmpty()) {
+            return hasUnseenEventsFor(changedElements, merged, sent) || hasUnseenSupersedingEvent(changedElements, merged, sent, applied)
+                    ? merged
                     : StoredObject.ABSENT;
         }
         // The normal case: only the causal history, without any siblings.
-        CausalPast past = after.past();
+        CausalPast past = merged.past();
         return StoredObject.of(past.context(), List.of(), past.totals());
     }
 
     /// Returns the elements that the message changes. The list is empty for a repair, and for a change of anything
     /// but elements.
-    private static List<Element> changedBy(StoredObject sent, Collection<Dot> applied) {
+    private static List<Element> elementsChangedBy(StoredObject sent, Collection<Dot> applied) {
         Set<Dot> events = new TreeSet<>(applied);
         return sent.siblings().stream()
                 .filter(sibling -> sibling.element() != null && events.contains(sibling.dot()))
@@ -74,35 +74,35 @@ public final class UnseenBySender {
     /// Returns whether the change is an increment of an element, and the replica knows of a removal or overwrite that
     /// the sender has not seen. The sender then needs the whole object. Its reply must not include increments whose
     /// removal or overwrite was acknowledged earlier.
-    private static boolean hasSuperseded(
-            List<Element> changed, StoredObject after, StoredObject sent, Collection<Dot> applied) {
+    private static boolean hasUnseenSupersedingEvent(
+            List<Element> changedElements, StoredObject merged, StoredObject sent, Collection<Dot> applied) {
         boolean isIncrement = applied.stream()
                 .map(sent::find)
-                .anyMatch(sibling -> sibling != null && sibling.amountInElement() != null);
+                .anyMatch(sibling -> sibling != null && sibling.elementTotal() != null);
         return isIncrement
-                && (after.siblings().stream()
+                && (merged.siblings().stream()
                                 .anyMatch(sibling ->
                                         !sibling.isValue() && !sent.context().covers(sibling.dot()))
-                        || after.superseded().ofElements().entries().stream()
-                                .anyMatch(entry -> changed.contains(entry.element())
+                        || merged.superseded().ofElements().entries().stream()
+                                .anyMatch(entry -> changedElements.contains(entry.element())
                                         && !sent.context().covers(entry.by())));
     }
 
     /// Returns whether the replica has unseen events that affect the changed elements. A removal does not name its
     /// elements, so any element counts as changed by it.
-    private static boolean knowsMoreOf(List<Element> changed, StoredObject after, StoredObject sent) {
-        boolean isRemoval = changed.stream().anyMatch(Element::isRemoval);
+    private static boolean hasUnseenEventsFor(List<Element> changedElements, StoredObject merged, StoredObject sent) {
+        boolean isRemoval = changedElements.stream().anyMatch(Element::isRemoval);
         Set<Value> names = new TreeSet<>();
-        for (Element element : changed) {
+        for (Element element : changedElements) {
             if (element.name() != null) {
                 names.add(element.name());
             }
         }
-        return after.siblings().stream()
+        return merged.siblings().stream()
                 .filter(sibling -> !sent.context().covers(sibling.dot()))
                 .anyMatch(sibling -> sibling.isExpiry()
                         || isOneOf(names, isRemoval, sibling.element())
-                        || hasOtherType(changed.getFirst().type(), sibling));
+                        || hasOtherType(changedElements.getFirst().type(), sibling));
     }
 
     private static boolean hasOtherType(KeyType type, Sibling sibling) {
@@ -110,8 +110,8 @@ public final class UnseenBySender {
         return sibling.isValue() && (element == null || element.type() != type);
     }
 
-    private static boolean isOneOf(Set<Value> names, boolean isAny, @Nullable Element element) {
+    private static boolean isOneOf(Set<Value> names, boolean matchesAnyName, @Nullable Element element) {
         Value name = element == null ? null : element.name();
-        return name != null && (isAny || names.contains(name));
+        return name != null && (matchesAnyName || names.contains(name));
     }
 }

@@ -21,42 +21,42 @@ final class WholeKey {
         if (isExpiry && terms.attempt().isFirst() && !current.isAliveAt(terms.wallMillis())) {
             return Refusal.NO_SUCH_KEY;
         }
-        return siblingsLeft(current, terms.past().context()) >= terms.rules().siblingsMax()
+        return countConcurrentSiblings(current, terms.past().context()) >= terms.rules().siblingsMax()
                 ? Refusal.TOO_MANY_SIBLINGS
                 : null;
     }
 
-    private static int siblingsLeft(StoredObject current, VersionVector known) {
+    private static int countConcurrentSiblings(StoredObject current, VersionVector writerContext) {
         int remaining = 0;
         for (Sibling sibling : current.siblings()) {
-            remaining += sibling.isOneOfMany() || known.covers(sibling.dot()) ? 0 : 1;
+            remaining += sibling.isOneOfMany() || writerContext.covers(sibling.dot()) ? 0 : 1;
         }
         return remaining;
     }
 
     static StoredObject applyTo(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
-        Sibling written = written(write, current, events, terms);
-        if (written.isExpiry()) {
-            return terms.merge().expire(current, written, terms.wallMillis());
+        Sibling newSibling = newSibling(write, current, events, terms);
+        if (newSibling.isExpiry()) {
+            return terms.merge().expire(current, newSibling, terms.wallMillis());
         }
         CausalPast past = terms.past();
         // This branch runs only in tests that switch the safeguard off: the delete leaves no sibling.
-        if (written.isDelete() && !terms.has(Safeguard.DELETE_HAS_DOT)) {
+        if (newSibling.isDelete() && !terms.isEnabled(Safeguard.DELETE_HAS_DOT)) {
             List<Sibling> remaining = new ArrayList<>(current.siblings());
             remaining.removeIf(sibling -> past.context().covers(sibling.dot()));
             return StoredObject.of(current.context().merge(past.context()), remaining);
         }
-        return terms.merge().write(current, past, written);
+        return terms.merge().write(current, past, newSibling);
     }
 
-    private static Sibling written(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
+    private static Sibling newSibling(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
         Value value = write.value();
-        long end = write.end();
-        boolean expires = value != null && end != Lifetime.PLAIN;
-        Expiry expiry = !expires ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
+        long lifetime = write.end();
+        boolean expires = value != null && lifetime != Lifetime.PLAIN;
+        Expiry expiry = !expires ? null : lifetime == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(lifetime);
         if (write instanceof Mutation.Expire) {
             VersionVector appliesTo = current.context().merge(terms.past().context());
-            expiry = new Expiry(end, issuedMillis(current, appliesTo, terms.wallMillis()), appliesTo);
+            expiry = new Expiry(lifetime, issuedMillis(current, appliesTo, terms.wallMillis()), appliesTo);
         }
         return new Sibling(events.first(), events.hybridTime(), terms.operation(), value, expiry);
     }
@@ -66,10 +66,10 @@ final class WholeKey {
     private static long issuedMillis(StoredObject current, VersionVector appliesTo, long wallMillis) {
         long issued = wallMillis;
         for (Sibling sibling : current.siblings()) {
-            Expiry before = sibling.expiry();
-            boolean isFollowed = before != null && !before.hasPassed(wallMillis);
-            if (sibling.isExpiry() && before != null && isFollowed && appliesTo.covers(sibling.dot())) {
-                issued = Math.min(issued, before.issuedMillis());
+            Expiry earlierExpiry = sibling.expiry();
+            boolean isStillPending = earlierExpiry != null && !earlierExpiry.hasPassed(wallMillis);
+            if (sibling.isExpiry() && earlierExpiry != null && isStillPending && appliesTo.covers(sibling.dot())) {
+                issued = Math.min(issued, earlierExpiry.issuedMillis());
             }
         }
         return issued;

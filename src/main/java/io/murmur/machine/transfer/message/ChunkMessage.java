@@ -32,17 +32,17 @@ public sealed interface ChunkMessage extends Message {
         public static final int UNLIMITED = -1;
 
         /// Returns the number of pieces.
-        public int pieces() {
+        public int pieceCount() {
             return (bytes - 1) / pieceBytes + 1;
         }
 
         /// Returns the length of the piece `index`.
         public int lengthOf(int index) {
-            return index == pieces() - 1 ? bytes - index * pieceBytes : pieceBytes;
+            return index == pieceCount() - 1 ? bytes - index * pieceBytes : pieceBytes;
         }
 
         /// Returns the same offer with another remaining time.
-        public Offered within(int millis) {
+        public Offered withRemainingMillis(int millis) {
             return new Offered(transfer, targetBoot, bytes, pieceBytes, checksum, millis);
         }
     }

@@ -18,48 +18,48 @@ public final class NodeWarnings {
     /// The maximum number of programs that one warning names.
     private static final int PROGRAMS_MAX = 3;
 
-    private final List<String> found = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     private NodeWarnings() {}
 
     /// Returns the warnings for these nodes, grouped by kind of problem.
     public static List<String> of(List<NodeStatus> nodes) {
         NodeWarnings warnings = new NodeWarnings();
-        nodes.forEach(warnings::handoff);
-        nodes.forEach(warnings::fetching);
+        nodes.forEach(warnings::checkHandoff);
+        nodes.forEach(warnings::checkFetching);
         nodes.forEach(warnings::disk);
         nodes.forEach(warnings::clock);
         nodes.forEach(warnings::integrity);
         nodes.forEach(warnings::databases);
         nodes.forEach(warnings::certificates);
-        return List.copyOf(warnings.found);
+        return List.copyOf(warnings.messages);
     }
 
     /// Returns a warning that says which node the transactions are waiting for, and what to do.
     public static String of(NodeStatus.BlockedTransactions blocked) {
-        boolean isOne = blocked.count() == 1;
-        return blocked.count() + (isOne ? " transaction of " : " transactions of ") + blocked.coordinator()
-                + (isOne ? " is" : " are") + " blocked in namespace " + blocked.namespace()
-                + (isOne ? ", for " : ", the oldest for ") + Texts.span(blocked.oldestSeconds())
+        boolean isSingular = blocked.count() == 1;
+        return blocked.count() + (isSingular ? " transaction of " : " transactions of ") + blocked.coordinator()
+                + (isSingular ? " is" : " are") + " blocked in namespace " + blocked.namespace()
+                + (isSingular ? ", for " : ", the oldest for ") + Texts.duration(blocked.oldestSeconds())
                 + "; start that node, or run murmur transactions --resolve " + blocked.coordinator();
     }
 
-    private void handoff(NodeStatus status) {
+    private void checkHandoff(NodeStatus status) {
         if (status.keys().kept() > 0) {
-            found.add(status.node().name() + " keeps " + status.keys().kept()
+            messages.add(status.node().name() + " keeps " + status.keys().kept()
                     + " keys for replicas that it could not reach; it hands them off when enough of those"
                     + " replicas are reachable again");
         }
     }
 
-    private void fetching(NodeStatus status) {
+    private void checkFetching(NodeStatus status) {
         // `led` is the JSON name of the section on `raft` and `paxos` partitions.
         NodeStatus.ConsensusPartitions consensus = status.led();
         if (consensus != null && consensus.fetching() > 0) {
             NodeStatus.Cluster cluster = status.cluster();
             boolean hasPaxos = cluster != null
                     && cluster.namespaces().stream().anyMatch(namespace -> "paxos".equals(namespace.protocol()));
-            found.add(status.node().name() + " fetches rows of " + consensus.fetching()
+            messages.add(status.node().name() + " fetches rows of " + consensus.fetching()
                     + (consensus.fetching() == 1 ? " partition" : " partitions")
                     + (hasPaxos ? " from other replicas" : " from their leaders")
                     + "; until it has them, the cluster tolerates fewer node failures");
@@ -69,24 +69,24 @@ public final class NodeWarnings {
     private void disk(NodeStatus status) {
         NodeStatus.Disk disk = status.disk();
         if (!disk.hasRoom()) {
-            found.add(status.node().name() + " refuses writes: its disk has " + Texts.bytes(disk.freeBytes())
+            messages.add(status.node().name() + " refuses writes: its disk has " + Texts.bytes(disk.freeBytes())
                     + " free, and keeps " + Texts.bytes(disk.reserveBytes()) + " in reserve");
         }
     }
 
     private void clock(NodeStatus status) {
         NodeStatus.Clock clock = status.clock();
-        double lead = clock.leadSeconds();
-        double guard = clock.guardSeconds();
+        double leadSeconds = clock.leadSeconds();
+        double guardSeconds = clock.guardSeconds();
         // The guard is the clock offset at which the node refuses writes.
-        if (guard > 0 && Math.abs(lead) > guard * CLOCK_WARNING_FRACTION) {
-            found.add("the clock of " + status.node().name() + " runs " + Texts.seconds(Math.abs(lead))
-                    + (lead > 0 ? " ahead of" : " behind") + " its peers'; it refuses writes at a difference of "
-                    + Texts.seconds(guard));
+        if (guardSeconds > 0 && Math.abs(leadSeconds) > guardSeconds * CLOCK_WARNING_FRACTION) {
+            messages.add("the clock of " + status.node().name() + " runs " + Texts.seconds(Math.abs(leadSeconds))
+                    + (leadSeconds > 0 ? " ahead of" : " behind") + " its peers'; it refuses writes at a difference of "
+                    + Texts.seconds(guardSeconds));
         }
-        Double unsure = clock.unsureSeconds();
-        if (unsure != null) {
-            found.add(status.node().name() + " finds clocks " + Texts.seconds(unsure)
+        Double unsureSeconds = clock.unsureSeconds();
+        if (unsureSeconds != null) {
+            messages.add(status.node().name() + " finds clocks " + Texts.seconds(unsureSeconds)
                     + " apart and cannot tell which is right: keys that expire live that much longer");
         }
     }
@@ -94,12 +94,12 @@ public final class NodeWarnings {
     private void integrity(NodeStatus status) {
         NodeStatus.Integrity integrity = status.integrity();
         if (integrity != null && integrity.flaws() > 0) {
-            found.add(status.node().name() + " has read corrupt rows " + integrity.flaws()
+            messages.add(status.node().name() + " has read corrupt rows " + integrity.flaws()
                     + " times since it started; murmur verify lists them");
         }
         if (integrity != null && integrity.behindSeconds() > LAG_WARNING_SECONDS) {
-            found.add("other replicas have not fetched passive writes of "
-                    + status.node().name() + " for " + Texts.span(integrity.behindSeconds())
+            messages.add("other replicas have not fetched passive writes of "
+                    + status.node().name() + " for " + Texts.duration(integrity.behindSeconds())
                     + ": they are only on its disk");
         }
     }
@@ -107,7 +107,7 @@ public final class NodeWarnings {
     private void databases(NodeStatus status) {
         NodeStatus.Databases databases = status.databases();
         if (databases != null && !databases.on() && !databases.refused().isEmpty()) {
-            found.add(Texts.and(programs(databases.refused()))
+            messages.add(Texts.joinWithAnd(describePrograms(databases.refused()))
                     + " selected numbered databases at " + status.node().name()
                     + ", which are not enabled, and probably use database 0; murmur databases says what to do");
         }
@@ -117,12 +117,12 @@ public final class NodeWarnings {
         NodeStatus.Certificates certificates = status.certificates();
         if (certificates != null) {
             Stream.concat(certificates.errors().stream(), certificates.warnings().stream())
-                    .forEach(message -> found.add(status.node().name() + ": " + message));
+                    .forEach(message -> messages.add(status.node().name() + ": " + message));
         }
     }
 
     /// Describes the most recent programs by name and host, followed by the number of further programs.
-    private static List<String> programs(List<NodeStatus.RefusedProgram> refused) {
+    private static List<String> describePrograms(List<NodeStatus.RefusedProgram> refused) {
         List<String> names = new ArrayList<>();
         for (NodeStatus.RefusedProgram program : refused.subList(0, Math.min(refused.size(), PROGRAMS_MAX))) {
             names.add((program.client().isEmpty() ? "a program" : program.client()) + " at " + program.host());

@@ -21,27 +21,27 @@ public final class StatusJson {
     private StatusJson() {}
 
     public static byte[] write(NodeStatus status) {
-        return bytes(status);
+        return toJson(status);
     }
 
     public static byte[] write(Health health) {
-        return bytes(health);
+        return toJson(health);
     }
 
     public static byte[] write(Overview overview) {
-        return bytes(overview);
+        return toJson(overview);
     }
 
     public static byte[] write(CommandsDocument commands) {
-        return bytes(commands);
+        return toJson(commands);
     }
 
     public static byte[] write(Liveness liveness) {
-        return bytes(liveness);
+        return toJson(liveness);
     }
 
     public static byte[] write(Verification verification) {
-        return bytes(verification);
+        return toJson(verification);
     }
 
     /// Parses a [Verification].
@@ -52,7 +52,7 @@ public final class StatusJson {
     }
 
     public static byte[] write(Explanation explanation) {
-        return bytes(explanation);
+        return toJson(explanation);
     }
 
     /// Parses an [Explanation].
@@ -63,7 +63,7 @@ public final class StatusJson {
     }
 
     public static byte[] write(OutageDocument outages) {
-        return bytes(outages);
+        return toJson(outages);
     }
 
     /// Parses an [OutageDocument].
@@ -74,7 +74,7 @@ public final class StatusJson {
     }
 
     public static byte[] write(RecoveryDocument recovery) {
-        return bytes(recovery);
+        return toJson(recovery);
     }
 
     /// Parses a [RecoveryDocument].
@@ -85,7 +85,7 @@ public final class StatusJson {
     }
 
     public static byte[] write(PlanDocument plan) {
-        return bytes(plan);
+        return toJson(plan);
     }
 
     /// Parses a [PlanDocument].
@@ -96,7 +96,7 @@ public final class StatusJson {
     }
 
     public static byte[] write(TransactionsDocument transactions) {
-        return bytes(transactions);
+        return toJson(transactions);
     }
 
     /// Parses a [TransactionsDocument].
@@ -115,7 +115,7 @@ public final class StatusJson {
         return document;
     }
 
-    private static byte[] bytes(Object document) {
+    private static byte[] toJson(Object document) {
         try {
             return MAPPER.writeValueAsBytes(document);
         } catch (IOException impossible) {

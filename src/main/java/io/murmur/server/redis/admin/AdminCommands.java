@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 public final class AdminCommands {
 
     private static final List<String> CLUSTER_ONLY_COMMANDS = List.of("READONLY", "READWRITE", "ASKING");
-    private static final Reply NO_CLUSTER = Reply.error("This instance has cluster support disabled");
+    private static final Reply CLUSTER_DISABLED = Reply.error("This instance has cluster support disabled");
 
     private final ServerFacts server;
     private final CommandTable table;
-    private final BiConsumer<Call, Consumer<@Nullable String>> keyspace;
+    private final BiConsumer<Call, Consumer<@Nullable String>> keyspaceLines;
 
-    /// @param keyspace computes the lines of `INFO keyspace` and passes them to the consumer, or passes null if the
-    ///     keys cannot be counted
+    /// @param keyspaceLines computes the lines of `INFO keyspace` and passes them to the consumer, or passes null if
+    ///     the keys cannot be counted
     public AdminCommands(
-            ServerFacts server, CommandTable table, BiConsumer<Call, Consumer<@Nullable String>> keyspace) {
-        this.keyspace = keyspace;
+            ServerFacts server, CommandTable table, BiConsumer<Call, Consumer<@Nullable String>> keyspaceLines) {
+        this.keyspaceLines = keyspaceLines;
         this.server = server;
         this.table = table;
     }
@@ -37,7 +37,7 @@ public final class AdminCommands {
         registerConnectionCommands(registry);
         registerClientCommands(registry);
         var facts = new IntrospectionCommands(table);
-        registry.serve("COMMAND", facts::all)
+        registry.serve("COMMAND", facts::allCommands)
                 .serve("COMMAND COUNT", facts::count)
                 .serve("COMMAND DOCS", facts::docs)
                 .serve("COMMAND GETKEYS", facts::keys)
@@ -45,13 +45,13 @@ public final class AdminCommands {
                 .serve("COMMAND INFO", facts::info)
                 .serve("COMMAND LIST", facts::list);
         var commands = new ServerCommands(server);
-        registry.serve("MODULE LIST", call -> call.answer(Replies.EMPTY))
+        registry.serve("MODULE LIST", call -> call.answer(Replies.EMPTY_ARRAY))
                 .serve("CONFIG GET", commands::configGet)
-                .serveAfterEarlier("CONFIG SET", commands::configSet)
+                .serveExclusively("CONFIG SET", commands::configSet)
                 .serve("KV.TOPOLOGY", this::topology)
                 .serve("TIME", commands::time)
                 .serve("LOLWUT", commands::version)
-                .serveAfterEarlier("INFO", new InfoCommand(server, keyspace)::info);
+                .serveExclusively("INFO", new InfoCommand(server, keyspaceLines)::info);
         if (server.cluster().mode() == ServerMode.CLUSTER) {
             registerClusterCommands(registry);
         } else {
@@ -62,15 +62,15 @@ public final class AdminCommands {
 
     private void topology(Call call) {
         // A client that knows the topology can move to another node by itself.
-        call.session().noteFindsNodes();
-        call.answer(TopologyCommand.replyOf(server.topology().topology()));
+        call.session().markUsedForDiscovery();
+        call.answer(TopologyCommand.buildReply(server.topology().topology()));
     }
 
     private void registerConnectionCommands(CommandRegistry registry) {
         var connection = new ConnectionCommands(server);
         registry.serve("PING", connection::ping)
                 .serve("ECHO", connection::echo)
-                .serveInTransaction("QUIT", connection::quit)
+                .serveUnqueued("QUIT", connection::quit)
                 .serve("SELECT", connection::select);
     }
 
@@ -113,7 +113,7 @@ public final class AdminCommands {
             boolean isClusterCommand =
                     facts.name().startsWith("CLUSTER ") || CLUSTER_ONLY_COMMANDS.contains(facts.name());
             if (facts.isServed() && isClusterCommand) {
-                registry.serve(facts.name(), call -> call.answer(NO_CLUSTER));
+                registry.serve(facts.name(), call -> call.answer(CLUSTER_DISABLED));
             }
         }
     }

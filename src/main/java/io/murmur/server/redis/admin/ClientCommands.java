@@ -26,7 +26,7 @@ final class ClientCommands {
         String name = call.request().text(2);
         String error = Session.validateName(name, "Client names");
         if (error == null) {
-            call.session().rename(name);
+            call.session().setName(name);
         }
         call.answer(error == null ? Replies.OK : Reply.error(error));
     }
@@ -58,26 +58,26 @@ final class ClientCommands {
     }
 
     void info(Call call) {
-        call.answer(new Reply.Verbatim(call.session().describe(now()) + "\n"));
+        call.answer(new Reply.Verbatim(call.session().describe(nowMillis()) + "\n"));
     }
 
     void list(Call call) {
         Request request = call.request();
-        List<Session> chosen = server.sessions().all();
+        List<Session> sessions = server.sessions().all();
         if (request.size() > 3 && request.is(2, "ID")) {
             TreeSet<Long> ids = new TreeSet<>();
             for (int i = 3; i < request.size(); i++) {
                 ids.add(request.number(i, "Invalid client ID"));
             }
-            chosen.removeIf(session -> !ids.contains(session.id()));
+            sessions.removeIf(session -> !ids.contains(session.id()));
         } else if (request.size() == 4 && request.is(2, "TYPE")) {
-            filterByType(chosen, request, 3);
+            filterByType(sessions, request, 3);
         } else if (request.size() > 2) {
             call.answer(SYNTAX_ERROR);
             return;
         }
         StringBuilder lines = new StringBuilder();
-        chosen.forEach(session -> lines.append(session.describe(now())).append('\n'));
+        sessions.forEach(session -> lines.append(session.describe(nowMillis())).append('\n'));
         call.answer(new Reply.Verbatim(lines.toString()));
     }
 
@@ -86,67 +86,67 @@ final class ClientCommands {
     void kill(Call call) {
         Request request = call.request();
         if (request.size() == 3) {
-            List<Session> found = server.sessions().all();
-            found.removeIf(session -> !session.remote().equals(request.text(2)));
-            close(found, call);
-            call.answer(found.isEmpty() ? Reply.error("No such client") : Replies.OK);
+            List<Session> matchingSessions = server.sessions().all();
+            matchingSessions.removeIf(session -> !session.remoteAddress().equals(request.text(2)));
+            close(matchingSessions, call);
+            call.answer(matchingSessions.isEmpty() ? Reply.error("No such client") : Replies.OK);
             return;
         }
-        List<Session> chosen = new ArrayList<>(server.sessions().all());
+        List<Session> sessions = new ArrayList<>(server.sessions().all());
         boolean skipsSelf = true;
         // Filters are pairs of a name and a value. As in Redis, the caller's own connection is spared by default.
-        for (int at = 2; at < request.size(); at += 2) {
-            if (at + 1 == request.size() || !applyFilter(chosen, request, at)) {
+        for (int index = 2; index < request.size(); index += 2) {
+            if (index + 1 == request.size() || !applyFilter(sessions, request, index)) {
                 call.answer(SYNTAX_ERROR);
                 return;
             }
-            skipsSelf = request.is(at, "SKIPME") ? !request.is(at + 1, "no") : skipsSelf;
+            skipsSelf = request.is(index, "SKIPME") ? !request.is(index + 1, "no") : skipsSelf;
         }
         if (skipsSelf) {
-            chosen.remove(call.session());
+            sessions.remove(call.session());
         }
-        close(chosen, call);
-        call.answer(Reply.number(chosen.size()));
+        close(sessions, call);
+        call.answer(Reply.number(sessions.size()));
     }
 
-    /// Removes the sessions that do not match the filter at argument `at`.
+    /// Removes the sessions that do not match the filter at argument `index`.
     ///
     /// @return false if the filter is invalid
-    private static boolean applyFilter(List<Session> chosen, Request request, int at) {
-        String wanted = request.text(at + 1);
-        if (request.is(at, "TYPE")) {
-            filterByType(chosen, request, at + 1);
-        } else if (request.is(at, "USER")) {
-            chosen.removeIf(session -> !session.user().name().equals(wanted));
-        } else if (request.is(at, "ID")) {
-            long id = request.number(at + 1, "client-id should be greater than 0");
-            chosen.removeIf(session -> session.id() != id);
-        } else if (request.is(at, "ADDR")) {
-            chosen.removeIf(session -> !session.remote().equals(wanted));
-        } else if (request.is(at, "LADDR")) {
-            chosen.removeIf(session -> !session.local().equals(wanted));
+    private static boolean applyFilter(List<Session> sessions, Request request, int index) {
+        String filterValue = request.text(index + 1);
+        if (request.is(index, "TYPE")) {
+            filterByType(sessions, request, index + 1);
+        } else if (request.is(index, "USER")) {
+            sessions.removeIf(session -> !session.user().name().equals(filterValue));
+        } else if (request.is(index, "ID")) {
+            long id = request.number(index + 1, "client-id should be greater than 0");
+            sessions.removeIf(session -> session.id() != id);
+        } else if (request.is(index, "ADDR")) {
+            sessions.removeIf(session -> !session.remoteAddress().equals(filterValue));
+        } else if (request.is(index, "LADDR")) {
+            sessions.removeIf(session -> !session.localAddress().equals(filterValue));
         } else {
             // SKIPME removes nothing here. `kill` evaluates it.
-            return request.is(at, "SKIPME") && (request.is(at + 1, "yes") || request.is(at + 1, "no"));
+            return request.is(index, "SKIPME") && (request.is(index + 1, "yes") || request.is(index + 1, "no"));
         }
         return true;
     }
 
-    /// Removes the sessions that do not have the client type at argument `at`. Every client has the type `normal` or
+    /// Removes the sessions that do not have the client type at argument `index`. Every client has the type `normal` or
     /// `pubsub`, because replicas do not use this port.
-    private static void filterByType(List<Session> chosen, Request request, int at) {
-        if (REPLICATION_CLIENT_TYPES.stream().anyMatch(type -> request.is(at, type))) {
-            chosen.clear();
-        } else if (request.is(at, "normal") || request.is(at, "pubsub")) {
-            chosen.removeIf(session -> session.isSubscribed() != request.is(at, "pubsub"));
+    private static void filterByType(List<Session> sessions, Request request, int index) {
+        if (REPLICATION_CLIENT_TYPES.stream().anyMatch(type -> request.is(index, type))) {
+            sessions.clear();
+        } else if (request.is(index, "normal") || request.is(index, "pubsub")) {
+            sessions.removeIf(session -> session.isSubscribed() != request.is(index, "pubsub"));
         } else {
-            throw new CommandError("Unknown client type '" + request.text(at) + "'");
+            throw new CommandError("Unknown client type '" + request.text(index) + "'");
         }
     }
 
     /// Closes the chosen connections. The connection that sent the command is closed only after its reply is sent.
-    private static void close(List<Session> chosen, Call call) {
-        for (Session session : chosen) {
+    private static void close(List<Session> sessions, Call call) {
+        for (Session session : sessions) {
             if (session == call.session()) {
                 session.link().drain();
             } else {
@@ -177,7 +177,7 @@ final class ClientCommands {
         call.answer(call.request().is(2, "ON") || call.request().is(2, "OFF") ? Replies.OK : SYNTAX_ERROR);
     }
 
-    private long now() {
+    private long nowMillis() {
         return server.wallClock().millis();
     }
 }

@@ -32,29 +32,29 @@ final class ClusterCommands {
             ranges.add(Reply.array(
                     Reply.number(range.first()),
                     Reply.number(range.last()),
-                    Reply.array(Reply.bulk(node.host()), Reply.number(node.port()), Reply.bulk(node.shownId()))));
+                    Reply.array(Reply.bulk(node.host()), Reply.number(node.port()), Reply.bulk(node.redisNodeId()))));
         }
         call.answer(new Reply.Array(ranges));
     }
 
     void shards(Call call) {
-        ShownCluster shown = cluster.readBy(call.session().mapReader());
+        ShownCluster assignment = cluster.readBy(call.session().mapReader());
         List<Reply> shards = new ArrayList<>();
-        for (ClusterNode node : shown.snapshot().nodes()) {
+        for (ClusterNode node : assignment.snapshot().nodes()) {
             List<Reply> slots = new ArrayList<>();
-            for (SlotRange range : shown.rangesOf(node)) {
+            for (SlotRange range : assignment.rangesOf(node)) {
                 slots.add(Reply.number(range.first()));
                 slots.add(Reply.number(range.last()));
             }
             shards.add(Reply.map(
-                    Reply.bulk("slots"), new Reply.Array(slots), Reply.bulk("nodes"), Reply.array(member(node))));
+                    Reply.bulk("slots"), new Reply.Array(slots), Reply.bulk("nodes"), Reply.array(describeNode(node))));
         }
         call.answer(new Reply.Array(shards));
     }
 
-    private static Reply member(ClusterNode node) {
+    private static Reply describeNode(ClusterNode node) {
         return Reply.map(
-                Reply.bulk("id"), Reply.bulk(node.shownId()),
+                Reply.bulk("id"), Reply.bulk(node.redisNodeId()),
                 Reply.bulk("port"), Reply.number(node.port()),
                 Reply.bulk("ip"), Reply.bulk(node.host()),
                 Reply.bulk("endpoint"), Reply.bulk(node.host()),
@@ -66,10 +66,10 @@ final class ClusterCommands {
     /// Implements `CLUSTER NODES`. The reply has one line per node, with these fields: id, address, flags, master,
     /// ping sent, pong received, epoch, link state and slots.
     void nodes(Call call) {
-        ShownCluster shown = cluster.readBy(call.session().mapReader());
+        ShownCluster assignment = cluster.readBy(call.session().mapReader());
         StringBuilder lines = new StringBuilder();
-        for (ClusterNode node : shown.snapshot().nodes()) {
-            lines.append(node.shownId())
+        for (ClusterNode node : assignment.snapshot().nodes()) {
+            lines.append(node.redisNodeId())
                     .append(' ')
                     .append(node.host())
                     .append(':')
@@ -79,9 +79,9 @@ final class ClusterCommands {
             lines.append(node.isUsable() ? "" : ",fail")
                     .append(node.port() == 0 ? ",noaddr" : "")
                     .append(" - 0 0 ")
-                    .append(shown.snapshot().configEpoch());
+                    .append(assignment.snapshot().configEpoch());
             lines.append(node.isUsable() ? " connected" : " disconnected");
-            for (SlotRange range : shown.rangesOf(node)) {
+            for (SlotRange range : assignment.rangesOf(node)) {
                 lines.append(' ').append(range.first());
                 lines.append(range.first() == range.last() ? "" : "-" + range.last());
             }
@@ -94,25 +94,25 @@ final class ClusterCommands {
     /// although the node still serves every key that it can. The field `cluster_slots_fail` has the number of slots
     /// without a quorum.
     void info(Call call) {
-        ShownCluster shown = cluster.current();
-        int failedSlots = shown.slotsWithoutMajority();
-        long epoch = shown.snapshot().configEpoch();
+        ShownCluster assignment = cluster.current();
+        int failedSlots = assignment.slotsWithoutMajority();
+        long epoch = assignment.snapshot().configEpoch();
         call.answer(new Reply.Verbatim("cluster_enabled:1\r\ncluster_state:ok\r\ncluster_slots_assigned:"
                 + SlotHash.SLOTS
                 + "\r\ncluster_slots_ok:" + (SlotHash.SLOTS - failedSlots)
                 + "\r\ncluster_slots_pfail:0\r\ncluster_slots_fail:"
                 + failedSlots + "\r\ncluster_known_nodes:"
-                + shown.snapshot().nodes().size() + "\r\ncluster_size:"
-                + shown.mastersWithSlots() + "\r\ncluster_current_epoch:" + epoch + "\r\ncluster_my_epoch:" + epoch
+                + assignment.snapshot().nodes().size() + "\r\ncluster_size:"
+                + assignment.mastersWithSlots() + "\r\ncluster_current_epoch:" + epoch + "\r\ncluster_my_epoch:" + epoch
                 + "\r\n"));
     }
 
     void myId(Call call) {
-        call.answer(Reply.bulk(cluster.current().self().shownId()));
+        call.answer(Reply.bulk(cluster.current().self().redisNodeId()));
     }
 
     void keySlot(Call call) {
-        call.answer(Reply.number(SlotHash.slotOf(call.request().at(2))));
+        call.answer(Reply.number(SlotHash.slotOf(call.request().bytesAt(2))));
     }
 
     void ok(Call call) {
@@ -120,23 +120,23 @@ final class ClusterCommands {
     }
 
     void emptyList(Call call) {
-        call.answer(Replies.EMPTY);
+        call.answer(Replies.EMPTY_ARRAY);
     }
 
     void replicas(Call call) {
         // Every node is shown as a master without replicas. The lookup only rejects an unknown id.
-        nodeNamed(call.request());
-        call.answer(Replies.EMPTY);
+        requireNode(call.request());
+        call.answer(Replies.EMPTY_ARRAY);
     }
 
     void failureReports(Call call) {
-        call.answer(Reply.number(nodeNamed(call.request()).isUsable() ? 0 : 1));
+        call.answer(Reply.number(requireNode(call.request()).isUsable() ? 0 : 1));
     }
 
-    private ClusterNode nodeNamed(Request request) {
+    private ClusterNode requireNode(Request request) {
         String id = request.text(2);
         return cluster.current().snapshot().nodes().stream()
-                .filter(node -> node.shownId().equals(id))
+                .filter(node -> node.redisNodeId().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new CommandError("Unknown node " + id));
     }

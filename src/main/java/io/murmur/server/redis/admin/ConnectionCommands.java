@@ -28,14 +28,14 @@ final class ConnectionCommands {
         } else if (call.session().isInSubscriberMode()) {
             // A subscribed RESP2 client expects every reply in the format of a message.
             call.answer(
-                    Reply.array(Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.at(1)) : Reply.bulk("")));
+                    Reply.array(Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.bytesAt(1)) : Reply.bulk("")));
         } else {
-            call.answer(request.size() == 2 ? Reply.bulk(request.at(1)) : PONG);
+            call.answer(request.size() == 2 ? Reply.bulk(request.bytesAt(1)) : PONG);
         }
     }
 
     void echo(Call call) {
-        call.answer(Reply.bulk(call.request().at(1)));
+        call.answer(Reply.bulk(call.request().bytesAt(1)));
     }
 
     void quit(Call call) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// because an empty section would mean that there are no keys.
 final class InfoCommand {
 
-    private static final List<String> EVERYTHING = List.of("all", "everything");
+    private static final List<String> ALL_SECTIONS_KEYWORDS = List.of("all", "everything");
     /// The long sections that `INFO` omits by default, as in Redis.
     private static final List<String> NON_DEFAULT_SECTIONS = List.of("Commandstats", "Latencystats");
     /// The `Persistence` section, which is constant. A node accepts clients only after it has loaded its data. It
@@ -36,68 +36,68 @@ final class InfoCommand {
     private static final String KEYSPACE = "Keyspace";
 
     private final ServerFacts server;
-    private final BiConsumer<Call, Consumer<@Nullable String>> keyspace;
+    private final BiConsumer<Call, Consumer<@Nullable String>> keyspaceLines;
 
-    /// @param keyspace computes the lines of the `Keyspace` section and passes them to the consumer, or passes null
-    ///     if the keys cannot be counted
-    InfoCommand(ServerFacts server, BiConsumer<Call, Consumer<@Nullable String>> keyspace) {
+    /// @param keyspaceLines computes the lines of the `Keyspace` section and passes them to the consumer, or passes
+    ///     null if the keys cannot be counted
+    InfoCommand(ServerFacts server, BiConsumer<Call, Consumer<@Nullable String>> keyspaceLines) {
         this.server = server;
-        this.keyspace = keyspace;
+        this.keyspaceLines = keyspaceLines;
     }
 
     void info(Call call) {
         Request request = call.request();
-        List<String> wanted = new ArrayList<>();
+        List<String> requestedSections = new ArrayList<>();
         for (int i = 1; i < request.size(); i++) {
-            wanted.add(request.text(i).toLowerCase(Locale.ROOT));
+            requestedSections.add(request.text(i).toLowerCase(Locale.ROOT));
         }
         StringBuilder text = new StringBuilder();
-        appendSection(text, wanted, "Server", () -> serverLines(call.session()));
-        appendSection(text, wanted, "Clients", this::clientLines);
-        appendSection(text, wanted, "Memory", this::memoryLines);
-        appendSection(text, wanted, "Persistence", () -> PERSISTENCE);
-        appendSection(text, wanted, "Stats", () -> StatsSection.lines(server));
-        appendSection(text, wanted, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
-        appendSection(text, wanted, "CPU", ProcessUsage::cpuLines);
-        appendSection(text, wanted, "Commandstats", server.statistics().byCommand()::callLines);
-        appendSection(text, wanted, "Errorstats", server.statistics().byError()::lines);
-        appendSection(text, wanted, "Latencystats", server.statistics().byCommand()::latencyLines);
-        appendSection(text, wanted, "Cluster", this::clusterLines);
-        if (!isWanted(wanted, KEYSPACE)) {
+        appendSection(text, requestedSections, "Server", () -> serverLines(call.session()));
+        appendSection(text, requestedSections, "Clients", this::clientLines);
+        appendSection(text, requestedSections, "Memory", this::memoryLines);
+        appendSection(text, requestedSections, "Persistence", () -> PERSISTENCE);
+        appendSection(text, requestedSections, "Stats", () -> StatsSection.lines(server));
+        appendSection(text, requestedSections, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
+        appendSection(text, requestedSections, "CPU", ProcessUsage::cpuLines);
+        appendSection(text, requestedSections, "Commandstats", server.statistics().byCommand()::callLines);
+        appendSection(text, requestedSections, "Errorstats", server.statistics().byError()::lines);
+        appendSection(text, requestedSections, "Latencystats", server.statistics().byCommand()::latencyLines);
+        appendSection(text, requestedSections, "Cluster", this::clusterLines);
+        if (!isRequested(requestedSections, KEYSPACE)) {
             call.answer(new Reply.Verbatim(text.toString()));
             return;
         }
         // Counting the keys is asynchronous, so this section comes last and its callback sends the reply.
-        keyspace.accept(call, lines -> {
+        keyspaceLines.accept(call, lines -> {
             if (lines != null) {
-                appendSection(text, wanted, KEYSPACE, () -> lines);
+                appendSection(text, requestedSections, KEYSPACE, () -> lines);
             }
             call.answer(new Reply.Verbatim(text.toString()));
         });
     }
 
-    private static boolean isWanted(List<String> wanted, String name) {
-        return ((wanted.isEmpty() || wanted.contains("default")) && !NON_DEFAULT_SECTIONS.contains(name))
-                || wanted.contains(name.toLowerCase(Locale.ROOT))
-                || wanted.stream().anyMatch(EVERYTHING::contains);
+    private static boolean isRequested(List<String> requestedSections, String name) {
+        return ((requestedSections.isEmpty() || requestedSections.contains("default")) && !NON_DEFAULT_SECTIONS.contains(name))
+                || requestedSections.contains(name.toLowerCase(Locale.ROOT))
+                || requestedSections.stream().anyMatch(ALL_SECTIONS_KEYWORDS::contains);
     }
 
-    private static void appendSection(StringBuilder text, List<String> wanted, String name, Supplier<String> lines) {
-        if (isWanted(wanted, name)) {
+    private static void appendSection(StringBuilder text, List<String> requestedSections, String name, Supplier<String> lines) {
+        if (isRequested(requestedSections, name)) {
             text.append(text.isEmpty() ? "" : "\r\n");
             text.append("# ").append(name).append("\r\n").append(lines.get());
         }
     }
 
     private String serverLines(Session session) {
-        long upSeconds = (server.wallClock().millis() - server.startedMillis()) / 1000;
+        long uptimeSeconds = (server.wallClock().millis() - server.startedMillis()) / 1000;
         return "redis_version:" + ServerFacts.REDIS_VERSION + "\r\nmurmur_version:" + server.version()
                 + "\r\nserver_name:murmur\r\nredis_mode:"
-                + server.cluster().mode().word() + "\r\nos:" + System.getProperty("os.name", "")
+                + server.cluster().mode().displayName() + "\r\nos:" + System.getProperty("os.name", "")
                 + "\r\narch_bits:64\r\nprocess_id:" + ProcessHandle.current().pid() + "\r\nrun_id:"
-                + server.cluster().current().self().shownId() + "\r\ntcp_port:"
-                + session.localPort() + "\r\nuptime_in_seconds:" + upSeconds
-                + "\r\nuptime_in_days:" + upSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads() + "\r\n";
+                + server.cluster().current().self().redisNodeId() + "\r\ntcp_port:"
+                + session.localPort() + "\r\nuptime_in_seconds:" + uptimeSeconds
+                + "\r\nuptime_in_days:" + uptimeSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads() + "\r\n";
     }
 
     /// Returns the `Clients` section. `cluster_connections` counts two connections for each reachable node, one in
@@ -123,8 +123,8 @@ final class InfoCommand {
     }
 
     private String clusterLines() {
-        ShownCluster shown = server.cluster().current();
+        ShownCluster assignment = server.cluster().current();
         return "cluster_enabled:" + (server.cluster().mode() == ServerMode.CLUSTER ? 1 : 0) + "\r\ncluster_id:"
-                + shown.snapshot().clusterId() + "\r\nnode_name:" + shown.self().name() + "\r\n";
+                + assignment.snapshot().clusterId() + "\r\nnode_name:" + assignment.self().name() + "\r\n";
     }
 }

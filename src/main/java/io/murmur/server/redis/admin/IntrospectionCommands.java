@@ -23,21 +23,21 @@ import java.util.stream.Stream;
 final class IntrospectionCommands {
 
     private final CommandTable table;
-    private final Reply all;
+    private final Reply allCommands;
     private final Reply allDocs;
 
     IntrospectionCommands(CommandTable table) {
         this.table = table;
-        this.all = new Reply.Array(table.commands().stream().map(this::describe).toList());
+        this.allCommands = new Reply.Array(table.commands().stream().map(this::describe).toList());
         this.allDocs = docsOf(table.served());
     }
 
-    private static Reply flags(String... words) {
-        return new Reply.Set(Stream.of(words).<Reply>map(Reply.Simple::new).toList());
+    private static Reply flags(String... names) {
+        return new Reply.Set(Stream.of(names).<Reply>map(Reply.Simple::new).toList());
     }
 
-    void all(Call call) {
-        call.answer(all);
+    void allCommands(Call call) {
+        call.answer(allCommands);
     }
 
     void count(Call call) {
@@ -47,16 +47,16 @@ final class IntrospectionCommands {
     void info(Call call) {
         Request request = call.request();
         if (request.size() == 2) {
-            call.answer(all);
+            call.answer(allCommands);
             return;
         }
-        List<Reply> found = new ArrayList<>();
+        List<Reply> results = new ArrayList<>();
         for (int i = 2; i < request.size(); i++) {
             // Clients write a subcommand as `client|list`. The table calls it `CLIENT LIST`.
             CommandFacts facts = table.find(request.text(i).replace('|', ' '));
-            found.add(facts == null || !facts.isServed() ? Replies.NULL : describe(facts));
+            results.add(facts == null || !facts.isServed() ? Replies.NULL : describe(facts));
         }
-        call.answer(new Reply.Array(found));
+        call.answer(new Reply.Array(results));
     }
 
     void docs(Call call) {
@@ -65,14 +65,14 @@ final class IntrospectionCommands {
             call.answer(allDocs);
             return;
         }
-        List<CommandFacts> found = new ArrayList<>();
+        List<CommandFacts> results = new ArrayList<>();
         for (int i = 2; i < request.size(); i++) {
             CommandFacts facts = table.find(request.text(i).replace('|', ' '));
-            if (facts != null && facts.isServed() && !found.contains(facts)) {
-                found.add(facts);
+            if (facts != null && facts.isServed() && !results.contains(facts)) {
+                results.add(facts);
             }
         }
-        call.answer(docsOf(found));
+        call.answer(docsOf(results));
     }
 
     void list(Call call) {
@@ -80,7 +80,7 @@ final class IntrospectionCommands {
         GlobPattern pattern = null;
         String category = null;
         if (request.size() == 5 && request.is(2, "FILTERBY") && request.is(3, "PATTERN")) {
-            pattern = new GlobPattern(request.at(4));
+            pattern = new GlobPattern(request.bytesAt(4));
         } else if (request.size() == 5 && request.is(2, "FILTERBY") && request.is(3, "ACLCAT")) {
             category = request.text(4);
         } else if (request.size() > 2) {
@@ -100,11 +100,11 @@ final class IntrospectionCommands {
     }
 
     void keys(Call call) {
-        answerKeys(call, (_, key) -> key);
+        replyWithKeys(call, (_, key) -> key);
     }
 
     void keysAndFlags(Call call) {
-        answerKeys(call, (use, key) -> Reply.array(key, flagsOf(use)));
+        replyWithKeys(call, (use, key) -> Reply.array(key, flagsOf(use)));
     }
 
     private static Reply flagsOf(KeyPositions.Use use) {
@@ -117,21 +117,21 @@ final class IntrospectionCommands {
     }
 
     /// Replies with the keys of the command that follows `COMMAND GETKEYS`. `toReply` formats each key.
-    private void answerKeys(Call call, BiFunction<KeyPositions.Use, Reply, Reply> toReply) {
-        Request inner = call.request().from(2);
-        CommandFacts subcommand = table.findSubcommand(inner);
-        CommandFacts facts = subcommand == null ? table.find(inner.at(0)) : subcommand;
+    private void replyWithKeys(Call call, BiFunction<KeyPositions.Use, Reply, Reply> toReply) {
+        Request innerRequest = call.request().subRequest(2);
+        CommandFacts subcommand = table.findSubcommand(innerRequest);
+        CommandFacts facts = subcommand == null ? table.find(innerRequest.bytesAt(0)) : subcommand;
         if (facts == null) {
             call.answer(Reply.error("Invalid command specified"));
-        } else if (!facts.accepts(inner.size())) {
+        } else if (!facts.acceptsArgumentCount(innerRequest.size())) {
             call.answer(Reply.error("Invalid number of arguments specified for command"));
-        } else if (!facts.keys().hasAny()) {
+        } else if (!facts.keys().hasKeys()) {
             call.answer(Reply.error("The command has no key arguments"));
         } else {
             List<Reply> keys = new ArrayList<>();
-            for (int at : facts.keys().in(inner)) {
+            for (int keyIndex : facts.keys().positionsIn(innerRequest)) {
                 // `keys.size()` is the position of this key among the keys of the command.
-                keys.add(toReply.apply(facts.useOfKey(keys.size(), inner), Reply.bulk(inner.at(at))));
+                keys.add(toReply.apply(facts.useOfKey(keys.size(), innerRequest), Reply.bulk(innerRequest.bytesAt(keyIndex))));
             }
             call.answer(new Reply.Array(keys));
         }
@@ -149,7 +149,7 @@ final class IntrospectionCommands {
         facts.categories().forEach(category -> categories.add(new Reply.Simple("@" + category)));
         List<Reply> subcommands = new ArrayList<>();
         if (!facts.isSubcommand()) {
-            table.subcommandsOf(facts).forEach(sub -> subcommands.add(describe(sub)));
+            table.subcommandsOf(facts).forEach(subcommand -> subcommands.add(describe(subcommand)));
         }
         return Reply.array(
                 Reply.bulk(facts.displayName()),

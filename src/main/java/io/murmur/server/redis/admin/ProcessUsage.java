@@ -17,24 +17,24 @@ final class ProcessUsage {
     private static final double TICKS_PER_SECOND = 100;
     /// The index of the user CPU time among the fields of `/proc/self/stat`. Counting starts after the program name,
     /// because that name may contain spaces.
-    private static final int USER_TICKS_AT = 12;
+    private static final int USER_TICKS_INDEX = 12;
 
     private ProcessUsage() {}
 
     /// Returns the lines for `INFO memory`. `used_memory` must come first, because `redis-cli --stat` takes the first
     /// field whose name contains that text.
     static String memoryLines() {
-        String status = read("self/status");
+        String status = readProcFile("self/status");
         return sizeLines("used_memory", status, "VmRSS")
                 + sizeLines("used_memory_rss", status, "VmRSS")
                 + sizeLines("used_memory_peak", status, "VmHWM")
-                + sizeLines("total_system_memory", read("meminfo"), "MemTotal");
+                + sizeLines("total_system_memory", readProcFile("meminfo"), "MemTotal");
     }
 
     /// Finds a line such as `VmRSS: 1024 kB`, and returns its size as two `INFO` lines: in bytes and
     /// human-readable.
-    private static String sizeLines(String field, String file, String label) {
-        Matcher size = Pattern.compile(label + ":\\s+(\\d+) kB").matcher(file);
+    private static String sizeLines(String field, String fileContent, String label) {
+        Matcher size = Pattern.compile(label + ":\\s+(\\d+) kB").matcher(fileContent);
         if (!size.find()) {
             return "";
         }
@@ -44,16 +44,16 @@ final class ProcessUsage {
 
     /// Returns the lines for `INFO cpu`.
     static String cpuLines() {
-        String line = read("self/stat");
-        String[] words = line.substring(line.lastIndexOf(')') + 1).split(" ", -1);
+        String line = readProcFile("self/stat");
+        String[] fields = line.substring(line.lastIndexOf(')') + 1).split(" ", -1);
         // The system CPU time follows the user CPU time.
-        return words.length <= USER_TICKS_AT + 1
+        return fields.length <= USER_TICKS_INDEX + 1
                 ? ""
-                : "used_cpu_sys:" + seconds(words[USER_TICKS_AT + 1]) + "\r\nused_cpu_user:"
-                        + seconds(words[USER_TICKS_AT]) + "\r\n";
+                : "used_cpu_sys:" + ticksToSeconds(fields[USER_TICKS_INDEX + 1]) + "\r\nused_cpu_user:"
+                        + ticksToSeconds(fields[USER_TICKS_INDEX]) + "\r\n";
     }
 
-    private static String seconds(String ticks) {
+    private static String ticksToSeconds(String ticks) {
         return String.format(Locale.ROOT, "%.6f", Long.parseLong(ticks) / TICKS_PER_SECOND);
     }
 
@@ -68,7 +68,7 @@ final class ProcessUsage {
         return unit == 0 ? bytes + "B" : String.format(Locale.ROOT, "%.2f%c", number, "BKMGT".charAt(unit));
     }
 
-    private static String read(String name) {
+    private static String readProcFile(String name) {
         try {
             return Files.readString(PROC.resolve(name), StandardCharsets.ISO_8859_1);
         } catch (IOException _) {

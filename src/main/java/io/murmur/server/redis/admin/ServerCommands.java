@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 /// Implements `CONFIG GET`, `CONFIG SET`, `TIME` and `LOLWUT`.
 final class ServerCommands {
 
-    private static final String EVENTS = "notify-keyspace-events";
-    private static final Reply ONLY_EVENTS = new Reply.Failure(
+    private static final String EVENTS_SETTING = "notify-keyspace-events";
+    private static final Reply UNSUPPORTED_SETTING = new Reply.Failure(
             "NOTSUPPORTED",
-            "CONFIG SET supports only " + EVENTS
+            "CONFIG SET supports only " + EVENTS_SETTING
                     + ". Change other settings in the node's configuration file or with bin/murmur.");
 
     private final ServerFacts server;
@@ -44,19 +44,19 @@ final class ServerCommands {
         settings.put("timeout", () -> "0");
         settings.put("cluster-enabled", () -> server.cluster().mode() == ServerMode.CLUSTER ? "yes" : "no");
         settings.put("cluster-require-full-coverage", () -> "no");
-        settings.put(EVENTS, () -> server.broker().events().text());
+        settings.put(EVENTS_SETTING, () -> server.broker().events().text());
     }
 
     void configGet(Call call) {
         Request request = call.request();
-        LookupTable<String, String> seen = new LookupTable<>();
+        LookupTable<String, String> matchedNames = new LookupTable<>();
         List<Reply> pairs = new ArrayList<>();
         for (int i = 2; i < request.size(); i++) {
             var pattern =
                     new GlobPattern(request.text(i).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
             settings.forEach((name, value) -> {
                 // A setting that matches several patterns is listed once.
-                if (pattern.matches(name.getBytes(StandardCharsets.UTF_8)) && seen.put(name, name) == null) {
+                if (pattern.matches(name.getBytes(StandardCharsets.UTF_8)) && matchedNames.put(name, name) == null) {
                     pairs.add(Reply.bulk(name));
                     pairs.add(Reply.bulk(value.get()));
                 }
@@ -70,24 +70,24 @@ final class ServerCommands {
         // After `CONFIG SET` come pairs of a name and a value.
         if (request.size() % 2 != 0) {
             call.answer(Reply.error("syntax error"));
-        } else if (request.size() > 4 || !request.is(2, EVENTS)) {
-            call.answer(ONLY_EVENTS);
+        } else if (request.size() > 4 || !request.is(2, EVENTS_SETTING)) {
+            call.answer(UNSUPPORTED_SETTING);
         } else {
             call.await(
                     server.broker()
                             .setEvents(
-                                    eventClasses(request.text(3)),
+                                    parseEventClasses(request.text(3)),
                                     server.wallClock().millis()),
                     _ -> call.answer(Replies.OK));
         }
     }
 
-    private static EventClasses eventClasses(String letters) {
+    private static EventClasses parseEventClasses(String letters) {
         try {
             return EventClasses.parse(letters);
         } catch (MalformedBytes cause) {
             throw new CommandError(
-                    "CONFIG SET failed (possibly related to argument '" + EVENTS + "') - " + cause.getMessage());
+                    "CONFIG SET failed (possibly related to argument '" + EVENTS_SETTING + "') - " + cause.getMessage());
         }
     }
 

@@ -17,7 +17,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 /// commands belong to the session.
 final class SessionCommands {
 
-    private static final int TOKEN_AT = 2;
+    private static final int TOKEN_INDEX = 2;
 
     private final ShownClusterCache cluster;
 
@@ -28,28 +28,28 @@ final class SessionCommands {
 
     /// Registers the handlers of these commands in `registry`.
     void registerIn(CommandRegistry registry) {
-        registry.serveAfterEarlier("KV.SESSION BEGIN", this::begin)
-                .serveAfterEarlier("KV.SESSION TOKEN", this::token)
-                .serveAfterEarlier("KV.SESSION END", SessionCommands::end);
+        registry.serveExclusively("KV.SESSION BEGIN", this::begin)
+                .serveExclusively("KV.SESSION TOKEN", this::token)
+                .serveExclusively("KV.SESSION END", SessionCommands::end);
     }
 
     private void begin(Call call) {
         Request request = call.request();
-        if (request.size() > TOKEN_AT + 1) {
+        if (request.size() > TOKEN_INDEX + 1) {
             call.answer(Reply.error("syntax error: KV.SESSION BEGIN [token]"));
             return;
         }
         ClusterSnapshot snapshot = cluster.current().snapshot();
         call.session()
                 .setCausalSession(
-                        request.size() > TOKEN_AT
-                                ? SessionToken.decode(snapshot.clusterId(), snapshot.partitions(), request.at(TOKEN_AT))
+                        request.size() > TOKEN_INDEX
+                                ? SessionToken.decode(snapshot.clusterId(), snapshot.partitions(), request.bytesAt(TOKEN_INDEX))
                                 : new CausalSession(snapshot.partitions()));
         call.answer(Replies.OK);
     }
 
     private void token(Call call) {
-        CausalSession session = call.session().causal();
+        CausalSession session = call.session().causalSession();
         call.answer(
                 session == null
                         ? Reply.error("this connection has no session: begin one with KV.SESSION BEGIN")

@@ -31,16 +31,16 @@ final class StatsSection {
     }
 
     private void addTraffic(ServerStatistics server) {
-        add("total_connections_received", server.accepted().sum());
+        add("total_connections_received", server.acceptedConnections().sum());
         add("total_commands_processed", server.commands().sum());
         add("instantaneous_ops_per_sec", Math.round(server.commandsPerSecond()));
         add("total_net_input_bytes", server.bytesIn().sum());
         add("total_net_output_bytes", server.bytesOut().sum());
         add("instantaneous_input_kbps", kibibytes(server.bytesInPerSecond()));
         add("instantaneous_output_kbps", kibibytes(server.bytesOutPerSecond()));
-        add("rejected_connections", server.rejected().sum());
+        add("rejected_connections", server.rejectedConnections().sum());
         add("total_error_replies", server.errors().sum());
-        add("client_output_buffer_limit_disconnections", server.evicted().sum());
+        add("client_output_buffer_limit_disconnections", server.evictedConnections().sum());
         add("protocol_error_disconnections", server.protocolErrors().sum());
     }
 
@@ -60,15 +60,15 @@ final class StatsSection {
     }
 
     private void addPubSub(Broker broker) {
-        BrokerStatistics messages = broker.statistics();
-        add("pubsub_channels", broker.topicsHere(Topic.Kind.CHANNEL));
-        add("pubsub_patterns", broker.topicsHere(Topic.Kind.PATTERN));
-        add("pubsubshard_channels", broker.topicsHere(Topic.Kind.SHARD_CHANNEL));
-        add("pubsub_subscriptions", messages.subscriptions());
-        add("pubsub_published", messages.published());
-        add("pubsub_delivered", messages.delivered());
-        add("pubsub_dropped", messages.dropped());
-        add("pubsub_unread_bytes", messages.unreadBytes());
+        BrokerStatistics brokerStatistics = broker.statistics();
+        add("pubsub_channels", broker.localTopicCount(Topic.Kind.CHANNEL));
+        add("pubsub_patterns", broker.localTopicCount(Topic.Kind.PATTERN));
+        add("pubsubshard_channels", broker.localTopicCount(Topic.Kind.SHARD_CHANNEL));
+        add("pubsub_subscriptions", brokerStatistics.subscriptions());
+        add("pubsub_published", brokerStatistics.published());
+        add("pubsub_delivered", brokerStatistics.delivered());
+        add("pubsub_dropped", brokerStatistics.dropped());
+        add("pubsub_unread_bytes", brokerStatistics.unreadBytes());
     }
 
     private void addTracking(Tracking.Figures tracking) {

@@ -21,29 +21,29 @@ final class TopologyCommand {
     private final Topology topology;
     /// The index of each member in the list `nodes` of the reply. The rest of the reply refers to nodes by this
     /// index.
-    private final Map<NodeId, Integer> indexes = new TreeMap<>();
+    private final Map<NodeId, Integer> indexesById = new TreeMap<>();
 
     private TopologyCommand(Topology topology) {
         this.topology = topology;
-        topology.members().forEach(member -> indexes.put(member.node().id(), indexes.size()));
+        topology.members().forEach(member -> indexesById.put(member.node().id(), indexesById.size()));
     }
 
-    static Reply replyOf(Topology topology) {
+    static Reply buildReply(Topology topology) {
         return new TopologyCommand(topology).reply();
     }
 
     private Reply reply() {
         List<Topology.Member> members = topology.members();
-        int self = IntStream.range(0, members.size())
+        int selfIndex = IntStream.range(0, members.size())
                 .filter(index -> members.get(index).node().self())
                 .findFirst()
                 .orElseThrow();
         return Reply.map(
                 Reply.bulk("cluster"), Reply.bulk(topology.clusterId()),
                 Reply.bulk("epoch"), Reply.number(topology.epoch()),
-                Reply.bulk("self"), Reply.number(self),
+                Reply.bulk("self"), Reply.number(selfIndex),
                 Reply.bulk("partitions"), Reply.number(topology.replicas().size()),
-                Reply.bulk("features"), listOf(topology.features(), TopologyCommand::word),
+                Reply.bulk("features"), listOf(topology.features(), TopologyCommand::enumName),
                 Reply.bulk("nodes"), listOf(members, TopologyCommand::member),
                 Reply.bulk("replicas"), listOf(topology.replicas(), this::replicas),
                 Reply.bulk("namespaces"), listOf(topology.namespaces(), this::namespace));
@@ -68,15 +68,15 @@ final class TopologyCommand {
         Namespace namespace = groups.namespace();
         return Reply.map(
                 Reply.bulk("name"), Reply.bulk(namespace.name()),
-                Reply.bulk("protocol"), Reply.bulk(namespace.protocol().word()),
+                Reply.bulk("protocol"), Reply.bulk(namespace.protocol().settingName()),
                 Reply.bulk("together"), flag(namespace.together()),
-                Reply.bulk("commit"), Reply.bulk(namespace.commit().word()),
-                Reply.bulk("conflict"), word(namespace.conflict()),
-                Reply.bulk("leaders"), listOf(groups.candidates(), this::leader));
+                Reply.bulk("commit"), Reply.bulk(namespace.commit().settingName()),
+                Reply.bulk("conflict"), enumName(namespace.conflict()),
+                Reply.bulk("leaders"), listOf(groups.candidates(), this::leaderIndex));
     }
 
     /// Returns the index of the first usable candidate, or [#NO_NODE] if there is none.
-    private Reply leader(List<NodeId> candidates) {
+    private Reply leaderIndex(List<NodeId> candidates) {
         return Reply.number(indexesOf(candidates)
                 .filter(index -> topology.members().get(index).node().isUsable())
                 .findFirst()
@@ -86,7 +86,7 @@ final class TopologyCommand {
     /// Returns the indexes of `nodes`, skipping nodes that are not members. While a new epoch is being applied, a
     /// list of replicas may name a node that is not yet in the list of members.
     private IntStream indexesOf(List<NodeId> nodes) {
-        return nodes.stream().map(indexes::get).filter(Objects::nonNull).mapToInt(Integer::intValue);
+        return nodes.stream().map(indexesById::get).filter(Objects::nonNull).mapToInt(Integer::intValue);
     }
 
     private static <T> Reply listOf(List<T> elements, Function<T, Reply> reply) {
@@ -97,7 +97,7 @@ final class TopologyCommand {
         return Reply.number(isSet ? 1 : 0);
     }
 
-    private static Reply word(Enum<?> constant) {
+    private static Reply enumName(Enum<?> constant) {
         return Reply.bulk(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 }

@@ -33,7 +33,7 @@ public final class TrackingCommands {
 
     private static final int PREFIX_OVERHEAD_BYTES = 200;
 
-    private static final String SWITCH_OFF_FIRST =
+    private static final String DISABLE_FIRST_HINT =
             " before disabling tracking for this client, and then re-enabling it with a different mode.";
 
     /// The parsed arguments of `CLIENT TRACKING`. They may still contradict each other.
@@ -41,7 +41,7 @@ public final class TrackingCommands {
         private final Set<Mode> modes = EnumSet.noneOf(Mode.class);
         private final List<Value> prefixes = new ArrayList<>();
         private boolean skipsOwnWrites;
-        private @Nullable Session target;
+        private @Nullable Session redirectTarget;
     }
 
     private final Tracking tracking;
@@ -54,12 +54,12 @@ public final class TrackingCommands {
 
     /// Registers the handlers of these commands in `registry`.
     public void registerIn(CommandRegistry registry) {
-        registry.serveAfterEarlier("CLIENT TRACKING", this::tracking)
-                .serve("CLIENT CACHING", TrackingCommands::caching)
-                .serve("CLIENT TRACKINGINFO", TrackingCommands::info)
+        registry.serveExclusively("CLIENT TRACKING", this::tracking)
+                .serve("CLIENT CACHING", TrackingCommands::handleCaching)
+                .serve("CLIENT TRACKINGINFO", TrackingCommands::handleTrackingInfo)
                 .serve(
                         "CLIENT GETREDIR",
-                        call -> call.answer(Reply.number(call.session().redirect())));
+                        call -> call.answer(Reply.number(call.session().redirectTargetId())));
     }
 
     private void tracking(Call call) {
@@ -70,7 +70,7 @@ public final class TrackingCommands {
             Reader reader = session.reader();
             TrackingOptions options = optionsOf(parsed, reader == null ? null : reader.options());
             call.await(tracking.prepare(), _ -> {
-                session.track(tracking, options, parsed.target == null ? session : parsed.target);
+                session.track(tracking, options, parsed.redirectTarget == null ? session : parsed.redirectTarget);
                 call.answer(Replies.OK);
             });
         } else if (call.request().is(2, "OFF")) {
@@ -84,20 +84,20 @@ public final class TrackingCommands {
     private ParsedArguments parse(Request request) {
         ParsedArguments parsed = new ParsedArguments();
         // The options follow `CLIENT TRACKING ON|OFF`.
-        int at = 3;
-        while (at < request.size()) {
-            int option = at++;
-            if (request.is(option, "REDIRECT") && at < request.size()) {
-                require(parsed.target == null, "A client can only redirect to a single other client");
-                parsed.target = sessions.find(request.number(at++));
-                require(parsed.target != null, "The client ID you want redirect to does not exist");
-            } else if (request.is(option, "PREFIX") && at < request.size()) {
-                parsed.prefixes.add(Value.ofOwned(request.at(at++)));
-            } else if (request.is(option, "NOLOOP")) {
+        int nextIndex = 3;
+        while (nextIndex < request.size()) {
+            int optionIndex = nextIndex++;
+            if (request.is(optionIndex, "REDIRECT") && nextIndex < request.size()) {
+                require(parsed.redirectTarget == null, "A client can only redirect to a single other client");
+                parsed.redirectTarget = sessions.find(request.number(nextIndex++));
+                require(parsed.redirectTarget != null, "The client ID you want redirect to does not exist");
+            } else if (request.is(optionIndex, "PREFIX") && nextIndex < request.size()) {
+                parsed.prefixes.add(Value.ofOwned(request.bytesAt(nextIndex++)));
+            } else if (request.is(optionIndex, "NOLOOP")) {
                 parsed.skipsOwnWrites = true;
             } else {
                 parsed.modes.add(Stream.of(Mode.BCAST, Mode.OPTIN, Mode.OPTOUT)
-                        .filter(mode -> request.is(option, mode.name()))
+                        .filter(mode -> request.is(optionIndex, mode.name()))
                         .findFirst()
                         .orElseThrow(Arguments::syntaxError));
             }
@@ -107,13 +107,13 @@ public final class TrackingCommands {
 
     /// Validates the arguments and converts them to tracking options.
     ///
-    /// @param before the current options of the connection, or null if tracking is off
-    private static TrackingOptions optionsOf(ParsedArguments parsed, @Nullable TrackingOptions before) {
+    /// @param currentOptions the current options of the connection, or null if tracking is off
+    private static TrackingOptions optionsOf(ParsedArguments parsed, @Nullable TrackingOptions currentOptions) {
         boolean isBroadcast = parsed.modes.contains(Mode.BCAST);
         require(isBroadcast || parsed.prefixes.isEmpty(), "PREFIX option requires BCAST mode to be enabled");
         require(
-                before == null || (before.mode() == Mode.BCAST) == isBroadcast,
-                "You can't switch BCAST mode on/off" + SWITCH_OFF_FIRST);
+                currentOptions == null || (currentOptions.mode() == Mode.BCAST) == isBroadcast,
+                "You can't switch BCAST mode on/off" + DISABLE_FIRST_HINT);
         require(
                 parsed.modes.size() <= 1,
                 isBroadcast
@@ -121,20 +121,20 @@ public final class TrackingCommands {
                         : "You can't specify both OPTIN mode and OPTOUT mode");
         Mode mode = parsed.modes.stream().findFirst().orElse(Mode.DEFAULT);
         require(
-                before == null || before.mode() == mode || before.mode() == Mode.DEFAULT || mode == Mode.DEFAULT,
-                "You can't switch OPTIN/OPTOUT mode" + SWITCH_OFF_FIRST);
+                currentOptions == null || currentOptions.mode() == mode || currentOptions.mode() == Mode.DEFAULT || mode == Mode.DEFAULT,
+                "You can't switch OPTIN/OPTOUT mode" + DISABLE_FIRST_HINT);
         List<Value> prefixes = isBroadcast
-                ? mergePrefixes(before == null ? List.of() : before.prefixes(), parsed.prefixes)
+                ? mergePrefixes(currentOptions == null ? List.of() : currentOptions.prefixes(), parsed.prefixes)
                 : List.of();
         return new TrackingOptions(
-                mode, parsed.target == null ? 0 : parsed.target.id(), parsed.skipsOwnWrites, prefixes);
+                mode, parsed.redirectTarget == null ? 0 : parsed.redirectTarget.id(), parsed.skipsOwnWrites, prefixes);
     }
 
     /// Returns the existing and the added prefixes together, after checking their size and that none overlap. If no
     /// prefix is added, the empty prefix is added, which matches every key.
     private static List<Value> mergePrefixes(List<Value> existing, List<Value> added) {
-        Set<Value> all = new TreeSet<>(existing);
-        all.addAll(added.isEmpty() ? List.of(Value.EMPTY) : added);
+        Set<Value> merged = new TreeSet<>(existing);
+        merged.addAll(added.isEmpty() ? List.of(Value.EMPTY) : added);
         long bytes = Stream.concat(existing.stream(), added.stream())
                 .mapToLong(prefix -> PREFIX_OVERHEAD_BYTES + prefix.length())
                 .sum();
@@ -146,7 +146,7 @@ public final class TrackingCommands {
             requireNoOverlap(added.get(i), existing, "an existing");
             requireNoOverlap(added.get(i), added.subList(i + 1, added.size()), "another provided");
         }
-        return List.copyOf(all);
+        return List.copyOf(merged);
     }
 
     private static void requireNoOverlap(Value prefix, List<Value> others, String kind) {
@@ -158,7 +158,7 @@ public final class TrackingCommands {
         }
     }
 
-    private static void caching(Call call) {
+    private static void handleCaching(Call call) {
         Reader reader = call.session().reader();
         if (reader == null) {
             throw new CommandError("CLIENT CACHING can be called only when the client is in tracking mode with OPTIN"
@@ -177,7 +177,7 @@ public final class TrackingCommands {
         call.answer(Replies.OK);
     }
 
-    private static void info(Call call) {
+    private static void handleTrackingInfo(Call call) {
         Session session = call.session();
         Reader reader = session.reader();
         List<String> flags = reader == null ? List.of("off") : flagsOf(reader, session.isCachingMarked());
@@ -186,7 +186,7 @@ public final class TrackingCommands {
                 Reply.bulk("flags"),
                 new Reply.Set(flags.stream().map(Reply::bulk).toList()),
                 Reply.bulk("redirect"),
-                Reply.number(session.redirect()),
+                Reply.number(session.redirectTargetId()),
                 Reply.bulk("prefixes"),
                 new Reply.Array(prefixes.stream()
                         .map(prefix -> Reply.bulk(prefix.bytes()))

@@ -31,37 +31,37 @@ import org.jspecify.annotations.Nullable;
 /// Handles the subcommands of `KV.BACKUP`, which `bin/murmur` sends to back up, export or restore a cluster.
 public final class BackupCommands {
 
-    private static final int READS_AT_ONCE_MAX = 256;
-    private static final int CUT_STEP_AT = 3;
+    private static final int CONCURRENT_READS_MAX = 256;
+    private static final int CUT_STEP_INDEX = 3;
     private static final Reply NEEDS_ALL_KEYS =
             new Reply.Failure("NOPERM", "a backup reads all keys, so its user needs the rule allkeys");
 
     private final DataDependencies dependencies;
     private final ServerFacts server;
     private final @Nullable GroupQueries queries;
-    private final Runnable backedUp;
+    private final Runnable onBackupComplete;
 
     /// @param queries null if the node runs no Raft or Paxos groups
-    /// @param backedUp called when a client reports that a backup is complete
+    /// @param onBackupComplete called when a client reports that a backup is complete
     public BackupCommands(
-            DataDependencies dependencies, ServerFacts server, @Nullable GroupQueries queries, Runnable backedUp) {
+            DataDependencies dependencies, ServerFacts server, @Nullable GroupQueries queries, Runnable onBackupComplete) {
         this.dependencies = dependencies;
         this.server = server;
         this.queries = queries;
-        this.backedUp = backedUp;
+        this.onBackupComplete = onBackupComplete;
     }
 
     /// Registers the handlers of the subcommands.
-    public void writeInto(CommandRegistry registry) {
+    public void registerIn(CommandRegistry registry) {
         registry.serve("KV.BACKUP LAYOUT", requireAllKeys(this::layout))
                 .serve("KV.BACKUP CUT", requireAllKeys(this::cut))
-                .serveAfterEarlier("KV.BACKUP KEYS", requireAllKeys(this::keys))
+                .serveExclusively("KV.BACKUP KEYS", requireAllKeys(this::keys))
                 .serve("KV.BACKUP FENCES", requireAllKeys(this::fences))
                 .serve("KV.BACKUP TOKEN", requireAllKeys(this::token))
                 .serve("KV.BACKUP RAISE", requireAllKeys(this::raise))
                 .serve("KV.BACKUP SCRIPTS", requireAllKeys(this::scripts))
                 .serve("KV.BACKUP DONE", requireAllKeys(call -> {
-                    backedUp.run();
+                    onBackupComplete.run();
                     call.answer(Replies.OK);
                 }));
     }
@@ -105,27 +105,27 @@ public final class BackupCommands {
 
     /// Returns the settings of a namespace in the syntax of `bin/murmur plan namespace`.
     private static List<String> settingsOf(Namespace namespace) {
-        String protocol = "protocol=" + namespace.protocol().word();
+        String protocol = "protocol=" + namespace.protocol().settingName();
         return switch (namespace.kind()) {
             case NamespaceKind.Raft(var together) ->
                 List.of(
                         protocol,
                         "together=" + (together ? "on" : "off"),
-                        "commit=" + namespace.commit().word());
+                        "commit=" + namespace.commit().settingName());
             case NamespaceKind.Paxos _ -> List.of(protocol);
             case NamespaceKind.Leaderless _ ->
                 List.of(
                         protocol,
                         "write-quorum=" + namespace.writeQuorum(),
                         "read-quorum=" + namespace.readQuorum(),
-                        "conflict=" + word(namespace.conflict()),
+                        "conflict=" + enumName(namespace.conflict()),
                         "durability=" + (namespace.synced() ? "fsync" : "os"),
-                        "read-repair=" + word(namespace.repair()),
+                        "read-repair=" + enumName(namespace.repair()),
                         "sloppy=" + (namespace.sloppy() ? "on" : "off"));
         };
     }
 
-    private static String word(Enum<?> constant) {
+    private static String enumName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -159,10 +159,10 @@ public final class BackupCommands {
     /// step to the leaders of the groups, and replies with an array of their replies.
     private void cut(Call call) {
         Request request = call.request();
-        Stream<byte[]> words = Stream.concat(
+        Stream<byte[]> arguments = Stream.concat(
                 Stream.of(Value.of(CutStep.COMMAND).bytes()),
-                IntStream.range(CUT_STEP_AT, request.size()).mapToObj(request::at));
-        var step = new GroupOperation.Cut(Request.ofBytes(words.toArray(byte[][]::new)));
+                IntStream.range(CUT_STEP_INDEX, request.size()).mapToObj(request::bytesAt));
+        var step = new GroupOperation.Cut(Request.ofBytes(arguments.toArray(byte[][]::new)));
         List<GroupId> groups = Stream.of(request.text(2).split(",", -1))
                 .map(this::group)
                 .distinct()
@@ -172,7 +172,7 @@ public final class BackupCommands {
             throw new CommandError("only the groups of raft namespaces have cuts");
         }
         call.await(
-                GroupQueries.all(groups.stream()
+                GroupQueries.allOf(groups.stream()
                         .map(group -> queries().send(group, 0, step))
                         .toList()),
                 call::answer);
@@ -185,7 +185,7 @@ public final class BackupCommands {
         Request request = call.request();
         String name = request.text(2);
         Namespace namespace = dependencies.namespaces().current().all().stream()
-                .filter(one -> one.name().equals(name))
+                .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CommandError("there is no such namespace"));
         KeyPage.Source source = switch (namespace.kind()) {
@@ -194,8 +194,8 @@ public final class BackupCommands {
             case NamespaceKind.Raft _ -> throw new CommandError("a raft namespace must be read with KV.BACKUP CUT");
         };
         // Argument 6 is `reads-at-once`, and argument 4 is `hash`.
-        new KeyPage(call, source, request.number(6, 1, READS_AT_ONCE_MAX))
-                .answer(server.cluster().databases(), request.number(4));
+        new KeyPage(call, source, request.number(6, 1, CONCURRENT_READS_MAX))
+                .readAndReply(server.cluster().databases(), request.number(4));
     }
 
     private KeyPage.Source leaderlessKeys(Call call, String namespace) {
@@ -213,7 +213,7 @@ public final class BackupCommands {
             throw new CommandError("a raft namespace must be read with KV.BACKUP CUT");
         }
         byte[] name = Value.of(FenceListing.COMMAND).bytes();
-        sendTokenCommand(call, request.size() > 3 ? Request.ofBytes(name, request.at(3)) : Request.ofBytes(name));
+        sendTokenCommand(call, request.size() > 3 ? Request.ofBytes(name, request.bytesAt(3)) : Request.ofBytes(name));
     }
 
     /// Handles `TOKEN group`, which returns the last fencing token of a Raft group.

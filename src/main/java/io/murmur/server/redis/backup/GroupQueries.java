@@ -19,7 +19,7 @@ public final class GroupQueries {
 
     /// Generates a separate connection id for each request, so that no request waits for another. The ids are below
     /// those of client connections and of `GroupListing`.
-    private final AtomicLong connections = new AtomicLong(Long.MIN_VALUE);
+    private final AtomicLong nextConnectionId = new AtomicLong(Long.MIN_VALUE);
 
     private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
@@ -38,34 +38,34 @@ public final class GroupQueries {
     /// Sends an operation to a group. The result completes with the reply, or with an error after which the client
     /// may retry.
     CompletableFuture<Reply> send(GroupId group, int database, GroupOperation operation) {
-        CompletableFuture<Reply> answer = new CompletableFuture<>();
-        var request = new GroupRequest(0, connections.incrementAndGet(), database, operation);
+        CompletableFuture<Reply> result = new CompletableFuture<>();
+        var request = new GroupRequest(0, nextConnectionId.incrementAndGet(), database, operation);
         commands.submit(group, request, timeoutMillis, new ClientCommands.Receiver() {
             @Override
-            public void answered(Reply reply, Served served) {
-                answer.complete(reply);
+            public void onReply(Reply reply, Served served) {
+                result.complete(reply);
             }
 
             @Override
-            public void gaveUp(boolean mayHaveRun) {
-                answer.complete(new Reply.Failure("CLUSTERDOWN", "no majority of group " + group + " has replied"));
+            public void onNoReply(boolean mayHaveRun) {
+                result.complete(new Reply.Failure("CLUSTERDOWN", "no majority of group " + group + " has replied"));
             }
 
             @Override
-            public void overloaded() {
-                answer.complete(FailureReplies.of(Failure.OVERLOADED));
+            public void onOverloaded() {
+                result.complete(FailureReplies.of(Failure.OVERLOADED));
             }
         });
-        return answer;
+        return result;
     }
 
     /// Combines several replies. The result completes with an array of all replies, or with the first error among
     /// them.
-    static CompletableFuture<Reply> all(List<CompletableFuture<Reply>> answers) {
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+    static CompletableFuture<Reply> allOf(List<CompletableFuture<Reply>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> {
                     List<Reply> replies =
-                            answers.stream().map(CompletableFuture::join).toList();
+                            futures.stream().map(CompletableFuture::join).toList();
                     return replies.stream()
                             .filter(Reply.Failure.class::isInstance)
                             .findFirst()

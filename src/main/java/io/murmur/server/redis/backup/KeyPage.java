@@ -17,17 +17,17 @@ import java.util.function.Consumer;
 /// namespace, across all databases, and reads each key. Used only on the connection's event loop.
 final class KeyPage {
 
-    private static final int LISTED_KEYS = 500;
-    private static final int PAGE_BYTES = 256 << 10;
+    private static final int LISTED_KEYS_MAX = 500;
+    private static final int PAGE_BYTES_TARGET = 256 << 10;
 
     /// Lists and reads keys. Leaderless and `paxos` namespaces each have their own implementation.
     interface Source {
 
-        /// Lists up to `limit` keys from `fromHash` on, and passes an [Outcome.Listed] or a failure to `then`.
-        void list(int database, long fromHash, int limit, Consumer<Outcome> then);
+        /// Lists up to `limit` keys from `fromHash` on, and passes an [Outcome.Listed] or a failure to `onDone`.
+        void list(int database, long fromHash, int limit, Consumer<Outcome> onDone);
 
         /// Returns whether a listed key belongs to the namespace that is being read.
-        boolean wants(Key key);
+        boolean includes(Key key);
 
         /// Reads a key. The result completes with the key in the format of [KeyPage#replyOf], with nil if the key
         /// does not exist, or with an error.
@@ -36,14 +36,14 @@ final class KeyPage {
 
     private final Call call;
     private final Source source;
-    private final int readsAtOnce;
-    private final List<Reply> found = new ArrayList<>();
-    private long bytes;
+    private final int concurrentReadsMax;
+    private final List<Reply> keyReplies = new ArrayList<>();
+    private long replyBytes;
 
-    KeyPage(Call call, Source source, int readsAtOnce) {
+    KeyPage(Call call, Source source, int concurrentReadsMax) {
         this.call = call;
         this.source = source;
-        this.readsAtOnce = readsAtOnce;
+        this.concurrentReadsMax = concurrentReadsMax;
     }
 
     static Reply replyOf(DumpedKey dumped) {
@@ -58,43 +58,43 @@ final class KeyPage {
 
     /// Reads the page and replies with two elements: the hash at which the next page starts (nil after the last
     /// page), and the keys in ascending order.
-    void answer(int databases, long fromHash) {
+    void readAndReply(int databases, long fromHash) {
         MergedPages pages = new MergedPages(databases, outcome -> {
-            if (outcome instanceof Outcome.Listed(var keys, var next, var isLast)) {
-                read(keys.stream().filter(source::wants).toList(), isLast ? Replies.NULL : Reply.number(next));
+            if (outcome instanceof Outcome.Listed(var keys, var nextPageHash, var isLast)) {
+                read(keys.stream().filter(source::includes).toList(), isLast ? Replies.NULL : Reply.number(nextPageHash));
             } else {
                 call.answer(FailureReplies.of(outcome));
             }
         });
         for (int database = 0; database < databases; database++) {
-            source.list(database, fromHash, LISTED_KEYS, pages::add);
+            source.list(database, fromHash, LISTED_KEYS_MAX, pages::add);
         }
     }
 
     /// Reads the keys batch by batch. If the page fills up first, the next page starts at the first unread key.
-    private void read(List<Key> keys, Reply next) {
-        if (keys.isEmpty() || bytes >= PAGE_BYTES || !call.renewTimeout()) {
-            Reply from = keys.isEmpty() ? next : Reply.number(keys.getFirst().hash());
-            call.answer(Reply.array(from, new Reply.Array(found)));
+    private void read(List<Key> keys, Reply nextPageHash) {
+        if (keys.isEmpty() || replyBytes >= PAGE_BYTES_TARGET || !call.renewTimeout()) {
+            Reply resumeHash = keys.isEmpty() ? nextPageHash : Reply.number(keys.getFirst().hash());
+            call.answer(Reply.array(resumeHash, new Reply.Array(keyReplies)));
             return;
         }
         // The next page starts at a hash, so keys with the same hash must be in the same page.
-        int count = Math.min(readsAtOnce, keys.size());
-        while (count < keys.size()
-                && keys.get(count).hash() == keys.get(count - 1).hash()) {
-            count++;
+        int batchSize = Math.min(concurrentReadsMax, keys.size());
+        while (batchSize < keys.size()
+                && keys.get(batchSize).hash() == keys.get(batchSize - 1).hash()) {
+            batchSize++;
         }
-        List<Key> rest = keys.subList(count, keys.size());
+        List<Key> remainingKeys = keys.subList(batchSize, keys.size());
         call.await(
-                GroupQueries.all(
-                        keys.subList(0, count).stream().map(source::read).toList()),
+                GroupQueries.allOf(
+                        keys.subList(0, batchSize).stream().map(source::read).toList()),
                 reply -> {
                     if (reply instanceof Reply.Array(var read)) {
                         // Skip the nil replies of keys that were deleted after they were listed.
-                        read.stream().filter(Reply.Array.class::isInstance).forEach(found::add);
-                        bytes += Replies.weightOf(reply);
-                        call.keepOnly(bytes);
-                        read(rest, next);
+                        read.stream().filter(Reply.Array.class::isInstance).forEach(keyReplies::add);
+                        replyBytes += Replies.estimateBytes(reply);
+                        call.setRetainedBytes(replyBytes);
+                        read(remainingKeys, nextPageHash);
                     } else {
                         call.answer(reply);
                     }

@@ -20,12 +20,12 @@ record LeaderlessKeys(Call call, DataDependencies dependencies, String namespace
         implements KeyPage.Source {
 
     @Override
-    public void list(int database, long fromHash, int limit, Consumer<Outcome> then) {
-        call.submit(new ClientOperation.List(partition, fromHash, limit, database, readQuorum), then);
+    public void list(int database, long fromHash, int limit, Consumer<Outcome> onDone) {
+        call.submit(new ClientOperation.List(partition, fromHash, limit, database, readQuorum), onDone);
     }
 
     @Override
-    public boolean wants(Key key) {
+    public boolean includes(Key key) {
         // All leaderless namespaces share the partitions, so a listing also contains keys of other namespaces.
         return dependencies.namespaces().of(key).name().equals(namespace);
     }
@@ -35,8 +35,8 @@ record LeaderlessKeys(Call call, DataDependencies dependencies, String namespace
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         call.submit(new ClientOperation.Get(key, readQuorum), outcome -> {
             if (outcome instanceof Outcome.Read(var object)) {
-                DumpedKey dumped = DumpedKeys.of(key, object, dependencies);
-                reply.complete(dumped == null ? Replies.NULL : KeyPage.replyOf(dumped));
+                DumpedKey dumpedKey = DumpedKeys.of(key, object, dependencies);
+                reply.complete(dumpedKey == null ? Replies.NULL : KeyPage.replyOf(dumpedKey));
             } else {
                 reply.complete(FailureReplies.of(outcome));
             }

@@ -22,17 +22,17 @@ import java.util.function.Consumer;
 record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyPage.Source {
 
     @Override
-    public void list(int database, long fromHash, int limit, Consumer<Outcome> then) {
+    public void list(int database, long fromHash, int limit, Consumer<Outcome> onDone) {
         call.await(
                 queries.send(group, 0, new GroupOperation.ListKeys(fromHash, limit, database)),
-                reply -> then.accept(
+                reply -> onDone.accept(
                         reply instanceof Reply.Array(var parts)
                                 ? GroupListing.parsePage(parts)
                                 : new Outcome.Failed(Failure.TRY_AGAIN)));
     }
 
     @Override
-    public boolean wants(Key key) {
+    public boolean includes(Key key) {
         // A group holds the keys of only one namespace.
         return true;
     }
@@ -44,13 +44,13 @@ record PaxosKeys(Call call, GroupQueries queries, GroupId group) implements KeyP
         List<Request> commands = List.of(
                 Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
                 Request.ofBytes(Value.of(KeyCommands.EXACT_DUMP).bytes(), key.name()),
-                Lookups.UNCOUNTED);
+                Lookups.UNCOUNTED_MARKER);
         return queries.send(group, key.database(), new GroupOperation.Transaction(commands, List.of()))
-                .thenApply(reply -> reply instanceof Reply.Array(var parts) ? dumped(key, parts) : reply);
+                .thenApply(reply -> reply instanceof Reply.Array(var parts) ? toKeyReply(key, parts) : reply);
     }
 
     /// Converts the replies to `PEXPIRETIME` (element 0) and to the dump (element 1) into the reply for one key.
-    private static Reply dumped(Key key, List<Reply> parts) {
+    private static Reply toKeyReply(Key key, List<Reply> parts) {
         return parts.get(1) instanceof Reply.Bulk payload && parts.get(0) instanceof Reply.Int(var expiresAt)
                 ? KeyPage.replyOf(
                         new DumpedKey(key, expiresAt < 0 ? DumpedKey.NEVER : expiresAt, Value.ofOwned(payload.bytes())))

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class CausalSession {
 
     private final Partitions partitions;
-    private final TreeMap<Integer, VersionVector> seen = new TreeMap<>();
+    private final TreeMap<Integer, VersionVector> seenEvents = new TreeMap<>();
 
     /// Creates a session that has seen no events.
     public CausalSession(Partitions partitions) {
@@ -22,32 +22,32 @@ public final class CausalSession {
 
     /// Attaches the events seen in the key's partition to an operation, before the operation is submitted.
     public ClientOperation bind(ClientOperation operation) {
-        return operation instanceof ClientOperation.OfKey ofKey
-                ? new ClientOperation.InSession(ofKey, seenOf(partitions.of(ofKey.key())))
+        return operation instanceof ClientOperation.OfKey keyOperation
+                ? new ClientOperation.InSession(keyOperation, seenEventsIn(partitions.of(keyOperation.key())))
                 : operation;
     }
 
     /// Records the events that the client sees in the outcome of an operation.
     public void observe(ClientOperation operation, Outcome outcome) {
-        if (operation instanceof ClientOperation.OfKey ofKey) {
+        if (operation instanceof ClientOperation.OfKey keyOperation) {
             // A context is the version vector of a key: the writes of it that the outcome reflects.
             VersionVector observed = switch (outcome) {
                 case Outcome.Read(var object) -> object.context();
                 case Outcome.Written written -> written.past().context();
                 case Outcome.Described _, Outcome.Listed _, Outcome.Counted _, Outcome.Failed _ -> VersionVector.EMPTY;
             };
-            observe(partitions.of(ofKey.key()), observed);
+            observe(partitions.of(keyOperation.key()), observed);
         }
     }
 
     void observe(int partition, VersionVector observed) {
         if (!observed.isEmpty()) {
-            seen.merge(partition, observed, VersionVector::merge);
+            seenEvents.merge(partition, observed, VersionVector::merge);
         }
     }
 
-    private VersionVector seenOf(int partition) {
-        return seen.getOrDefault(partition, VersionVector.EMPTY);
+    private VersionVector seenEventsIn(int partition) {
+        return seenEvents.getOrDefault(partition, VersionVector.EMPTY);
     }
 
     Partitions partitions() {
@@ -55,7 +55,7 @@ public final class CausalSession {
     }
 
     /// Returns the seen events by partition. Partitions without events are left out.
-    SortedMap<Integer, VersionVector> seen() {
-        return Collections.unmodifiableSortedMap(seen);
+    SortedMap<Integer, VersionVector> seenEvents() {
+        return Collections.unmodifiableSortedMap(seenEvents);
     }
 }

@@ -8,18 +8,18 @@ import java.util.List;
 public final class ConnectionWrites {
 
     /// All partitions that the connection has written to.
-    private final BitSet all = new BitSet();
+    private final BitSet allPartitions = new BitSet();
     /// The partitions that the connection has written to since the last `WAIT`.
-    private final BitSet fresh = new BitSet();
+    private final BitSet partitionsSinceWait = new BitSet();
     /// The number of replicas that are known to have all writes from before the last `WAIT`.
-    private int confirmed = Integer.MAX_VALUE;
+    private int confirmedReplicas = Integer.MAX_VALUE;
 
     private boolean areSynced = true;
 
     void recordWrite(int partition, boolean isSynced) {
         areSynced &= isSynced;
-        all.set(partition);
-        fresh.set(partition);
+        allPartitions.set(partition);
+        partitionsSinceWait.set(partition);
     }
 
     /// Returns whether replicas sync each of these writes to disk before they acknowledge it.
@@ -28,20 +28,20 @@ public final class ConnectionWrites {
     }
 
     /// Returns the partitions whose writes are not known to be on at least `replicas` replicas.
-    public List<Integer> unconfirmed(int replicas) {
+    public List<Integer> unconfirmedPartitions(int replicas) {
         // If the older writes are already on enough replicas, only the newer writes need to be checked.
-        return (replicas <= confirmed ? fresh : all).stream().boxed().toList();
+        return (replicas <= confirmedReplicas ? partitionsSinceWait : allPartitions).stream().boxed().toList();
     }
 
-    /// Records the result of a `WAIT` for the partitions that [#unconfirmed] returned.
+    /// Records the result of a `WAIT` for the partitions that [#unconfirmedPartitions] returned.
     ///
-    /// @param wanted the number of replicas that the client asked for
-    /// @param reached the number of replicas that have the writes in those partitions
+    /// @param requestedReplicas the number of replicas that the client asked for
+    /// @param reachedReplicas the number of replicas that have the writes in those partitions
     /// @return the number of replicas that have all writes of the connection
-    public int confirm(int wanted, int reached) {
+    public int confirm(int requestedReplicas, int reachedReplicas) {
         // If only the newer writes were checked, the older writes still limit the result.
-        confirmed = wanted <= confirmed ? Math.min(confirmed, reached) : reached;
-        fresh.clear();
-        return confirmed;
+        confirmedReplicas = requestedReplicas <= confirmedReplicas ? Math.min(confirmedReplicas, reachedReplicas) : reachedReplicas;
+        partitionsSinceWait.clear();
+        return confirmedReplicas;
     }
 }

@@ -23,12 +23,12 @@ public final class SessionToken {
     private SessionToken() {}
 
     /// Returns the token for a session.
-    public static byte[] encode(String cluster, CausalSession session) {
-        BytesWriter out = FORMAT.begin().i64(hashOf(cluster));
-        out.varint(session.partitions().count()).varint(session.seen().size());
-        for (Map.Entry<Integer, VersionVector> seen : session.seen().entrySet()) {
-            out.varint(seen.getKey());
-            seen.getValue().writeTo(out);
+    public static byte[] encode(String clusterId, CausalSession session) {
+        BytesWriter out = FORMAT.begin().i64(hashOf(clusterId));
+        out.varint(session.partitions().count()).varint(session.seenEvents().size());
+        for (Map.Entry<Integer, VersionVector> entry : session.seenEvents().entrySet()) {
+            out.varint(entry.getKey());
+            entry.getValue().writeTo(out);
         }
         return FORMAT.finish(out);
     }
@@ -36,15 +36,15 @@ public final class SessionToken {
     /// Decodes a token that a client has sent.
     ///
     /// @throws MalformedBytes if the token is invalid or belongs to another cluster
-    public static CausalSession decode(String cluster, Partitions partitions, byte[] token) {
+    public static CausalSession decode(String clusterId, Partitions partitions, byte[] token) {
         BytesReader in = FORMAT.read(token);
-        if (in.i64() != hashOf(cluster) || in.varint() != partitions.count()) {
+        if (in.i64() != hashOf(clusterId) || in.varint() != partitions.count()) {
             throw new MalformedBytes("the session token belongs to another cluster");
         }
         CausalSession session = new CausalSession(partitions);
         // `in.count(max)` reads a number and rejects it if it exceeds `max`.
-        int size = in.count(partitions.count());
-        for (int i = 0; i < size; i++) {
+        int entryCount = in.count(partitions.count());
+        for (int i = 0; i < entryCount; i++) {
             int partition = in.count(partitions.count() - 1);
             session.observe(partition, VersionVector.readFrom(in));
         }
@@ -52,8 +52,8 @@ public final class SessionToken {
         return session;
     }
 
-    private static long hashOf(String cluster) {
-        byte[] bytes = cluster.getBytes(StandardCharsets.UTF_8);
+    private static long hashOf(String clusterId) {
+        byte[] bytes = clusterId.getBytes(StandardCharsets.UTF_8);
         return XxHash64.hash(bytes, 0, bytes.length, 0);
     }
 }

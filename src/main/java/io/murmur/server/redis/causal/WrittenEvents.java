@@ -16,29 +16,29 @@ public final class WrittenEvents {
 
     private final Partitions partitions;
     private final NamespaceSource namespaces;
-    private final AtomicReferenceArray<VersionVector> written;
+    private final AtomicReferenceArray<VersionVector> eventsByPartition;
 
     public WrittenEvents(Partitions partitions, NamespaceSource namespaces) {
         this.partitions = partitions;
         this.namespaces = namespaces;
-        this.written = new AtomicReferenceArray<>(partitions.count());
+        this.eventsByPartition = new AtomicReferenceArray<>(partitions.count());
         for (int partition = 0; partition < partitions.count(); partition++) {
-            written.set(partition, VersionVector.EMPTY);
+            eventsByPartition.set(partition, VersionVector.EMPTY);
         }
     }
 
     /// Records the event of a successful write, here and in the connection's own record. Ignores all other outcomes.
-    public void recordWrite(ConnectionWrites connection, ClientOperation operation, Outcome outcome) {
-        if (outcome instanceof Outcome.Written done && operation instanceof ClientOperation.OfKey ofKey) {
-            int partition = partitions.of(ofKey.key());
-            written.accumulateAndGet(partition, done.past().context(), VersionVector::merge);
-            connection.recordWrite(
-                    partition, namespaces.current().of(ofKey.key()).synced());
+    public void recordWrite(ConnectionWrites connectionWrites, ClientOperation operation, Outcome outcome) {
+        if (outcome instanceof Outcome.Written writeOutcome && operation instanceof ClientOperation.OfKey keyOperation) {
+            int partition = partitions.of(keyOperation.key());
+            eventsByPartition.accumulateAndGet(partition, writeOutcome.past().context(), VersionVector::merge);
+            connectionWrites.recordWrite(
+                    partition, namespaces.current().of(keyOperation.key()).synced());
         }
     }
 
     /// Returns the events that were written to a partition.
-    public VersionVector of(int partition) {
-        return written.get(partition);
+    public VersionVector eventsIn(int partition) {
+        return eventsByPartition.get(partition);
     }
 }

@@ -21,7 +21,7 @@ public record ClusterNode(NodeId id, String name, String host, int port, boolean
 
     /// Returns the node id in the format of Redis Cluster, which has 40 hexadecimal digits. It is Murmur's node id,
     /// padded with zeros.
-    public String shownId() {
+    public String redisNodeId() {
         return id + PADDING;
     }
 

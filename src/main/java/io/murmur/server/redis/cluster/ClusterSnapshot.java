@@ -11,20 +11,20 @@ import java.util.List;
 ///     map or of the reachable nodes
 /// @param nodes all members in a fixed order, including this node
 /// @param replicas the replicas of each partition, in the order in which clients are directed to them
-/// @param former the previous value of `replicas`, as long as clients may still be scanning keys with it; otherwise
-///     empty
+/// @param formerReplicas the previous value of `replicas`, as long as clients may still be scanning keys with it;
+///     otherwise empty
 public record ClusterSnapshot(
         String clusterId,
         long configEpoch,
         List<ClusterNode> nodes,
         Partitions partitions,
         List<List<NodeId>> replicas,
-        List<List<NodeId>> former) {
+        List<List<NodeId>> formerReplicas) {
 
     public ClusterSnapshot {
         nodes = List.copyOf(nodes);
-        replicas = copyOf(replicas);
-        former = copyOf(former);
+        replicas = deepCopy(replicas);
+        formerReplicas = deepCopy(formerReplicas);
         if (nodes.stream().filter(ClusterNode::self).count() != 1) {
             throw new IllegalArgumentException("exactly one node must be marked as the local node");
         }
@@ -34,7 +34,7 @@ public record ClusterSnapshot(
         }
     }
 
-    private static List<List<NodeId>> copyOf(List<List<NodeId>> lists) {
+    private static List<List<NodeId>> deepCopy(List<List<NodeId>> lists) {
         return lists.stream().map(List::copyOf).toList();
     }
 

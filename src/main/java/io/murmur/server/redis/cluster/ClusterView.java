@@ -12,10 +12,10 @@ public interface ClusterView {
     ClusterSnapshot current();
 
     /// Registers a listener that receives each later snapshot. It replaces any earlier listener.
-    void whenChanged(Consumer<ClusterSnapshot> listener);
+    void setChangeListener(Consumer<ClusterSnapshot> listener);
 
     /// Returns whether all members accept values that exceed the limit of the first release.
-    boolean takesLargeValues();
+    boolean acceptsLargeValues();
 
     /// Returns whether clients can select numbered databases. Once true, it stays true.
     boolean hasDatabases();

@@ -11,8 +11,8 @@ public final class MapReader {
     /// A slot map that was sent to the client.
     ///
     /// @param owners the nodes that have slots in that map
-    /// @param nanos the monotonic time at which the map was sent
-    record Reading(Set<NodeId> owners, long nanos) {}
+    /// @param sentNanos the monotonic time at which the map was sent
+    record Reading(Set<NodeId> owners, long sentNanos) {}
 
     final String host;
     final long openedNanos;
@@ -27,8 +27,8 @@ public final class MapReader {
         this.openedNanos = openedNanos;
     }
 
-    void read(Reading map) {
-        reading = map;
+    void recordReading(Reading newReading) {
+        reading = newReading;
         wasRedirected = false;
     }
 
@@ -41,7 +41,7 @@ public final class MapReader {
     /// Records that the client is sent `MOVED` because its map is outdated.
     ///
     /// @return whether the client was already sent `MOVED`, and has not requested the map on this connection since
-    public boolean redirect() {
+    public boolean recordRedirect() {
         boolean isRepeated = wasRedirected;
         wasRedirected = true;
         return isRepeated;

@@ -37,7 +37,7 @@ final class OldMaps {
 
     /// Nodes that start together can reach each other within this time. Changes of the map during startup are
     /// ignored.
-    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long STARTUP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /// If a host reads the map at least this long after it changed, the host is assumed to refresh its map regularly
     /// or to have restarted its programs.
@@ -45,16 +45,16 @@ final class OldMaps {
 
     /// Summarizes the past maps in which the same set of nodes had slots.
     ///
-    /// @param own the partitions that this node had in any of those maps
+    /// @param localPartitions the partitions that this node had in any of those maps
     /// @param endedNanos the monotonic time at which the last of those maps was replaced
-    private record PastMap(BitSet own, long endedNanos) {}
+    private record PastMap(BitSet localPartitions, long endedNanos) {}
 
-    private final LongSupplier nanos;
-    private final SequencedMap<Set<NodeId>, PastMap> past = new LinkedHashMap<>();
+    private final LongSupplier nanoClock;
+    private final SequencedMap<Set<NodeId>, PastMap> pastMaps = new LinkedHashMap<>();
 
     /// The connections that have read a map, by client host. Each list has the open connections and the connection
     /// that read a map last.
-    private final SequencedMap<String, List<MapReader>> readers = new LinkedHashMap<>();
+    private final SequencedMap<String, List<MapReader>> readersByHost = new LinkedHashMap<>();
 
     private ShownCluster current;
     private @Nullable Long openedNanos;
@@ -62,56 +62,56 @@ final class OldMaps {
     private @Nullable Long movedNanos;
     /// The time at which slots were last assigned to other nodes.
     private long changedNanos;
-    private boolean hasSeenAll;
+    private boolean hasReachedAllNodes;
 
-    OldMaps(ShownCluster first, LongSupplier nanos) {
-        this.current = first;
-        this.nanos = nanos;
-        this.changedNanos = nanos.getAsLong();
-        this.hasSeenAll = first.reachesAll();
+    OldMaps(ShownCluster initial, LongSupplier nanoClock) {
+        this.current = initial;
+        this.nanoClock = nanoClock;
+        this.changedNanos = nanoClock.getAsLong();
+        this.hasReachedAllNodes = initial.reachesAllNodes();
     }
 
     /// Records that the server has started to accept clients.
     synchronized void open() {
-        openedNanos = nanos.getAsLong();
+        openedNanos = nanoClock.getAsLong();
     }
 
     /// Records a new assignment of slots.
     synchronized void update(ShownCluster next) {
-        long now = nanos.getAsLong();
-        boolean isStarting = openedNanos == null || (!hasSeenAll && now - openedNanos < START_NANOS);
+        long now = nanoClock.getAsLong();
+        boolean isStarting = openedNanos == null || (!hasReachedAllNodes && now - openedNanos < STARTUP_NANOS);
         if (!isStarting && !next.hasSamePlacementAs(current)) {
             movedNanos = now;
         }
         if (!isStarting && !next.hasSameMastersAs(current)) {
             changedNanos = now;
-            remember(current.owners(), current.assigned(), now);
+            addPastMap(current.owners(), current.assignedPartitions(), now);
         }
-        hasSeenAll |= next.reachesAll();
+        hasReachedAllNodes |= next.reachesAllNodes();
         current = next;
     }
 
-    private void remember(Set<NodeId> owners, BitSet own, long now) {
+    private void addPastMap(Set<NodeId> owners, BitSet localPartitions, long now) {
         // Removing and inserting again keeps the entries ordered by age, so that the oldest is evicted.
-        PastMap earlier = past.remove(owners);
+        PastMap earlier = pastMaps.remove(owners);
         if (earlier != null) {
-            own.or(earlier.own());
+            localPartitions.or(earlier.localPartitions());
         }
-        past.put(owners, new PastMap(own, now));
-        if (past.size() > PAST_MAPS_MAX) {
-            past.pollFirstEntry();
+        pastMaps.put(owners, new PastMap(localPartitions, now));
+        if (pastMaps.size() > PAST_MAPS_MAX) {
+            pastMaps.pollFirstEntry();
         }
     }
 
     /// Records that a connection is sent the slot map.
-    synchronized void read(MapReader reader, ShownCluster map) {
-        reader.read(new MapReader.Reading(map.owners(), nanos.getAsLong()));
-        List<MapReader> ofHost = Objects.requireNonNullElseGet(readers.remove(reader.host), ArrayList::new);
-        ofHost.removeIf(other -> other.isClosed() || other.equals(reader));
-        ofHost.add(reader);
-        readers.put(reader.host, ofHost);
-        if (readers.size() > HOSTS_MAX) {
-            readers.pollFirstEntry();
+    synchronized void recordMapRead(MapReader reader, ShownCluster map) {
+        reader.recordReading(new MapReader.Reading(map.owners(), nanoClock.getAsLong()));
+        List<MapReader> hostReaders = Objects.requireNonNullElseGet(readersByHost.remove(reader.host), ArrayList::new);
+        hostReaders.removeIf(other -> other.isClosed() || other.equals(reader));
+        hostReaders.add(reader);
+        readersByHost.put(reader.host, hostReaders);
+        if (readersByHost.size() > HOSTS_MAX) {
+            readersByHost.pollFirstEntry();
         }
     }
 
@@ -119,12 +119,12 @@ final class OldMaps {
     /// Two nodes may then cover the same slot.
     synchronized ShownCluster forListing(MapReader reader) {
         BitSet missed = missedBy(reader);
-        long since = since(reader);
+        long mapReadNanos = mapReadNanos(reader);
         boolean hasMoved = movedNanos != null
-                && movedNanos - since > 0
-                && nanos.getAsLong() - movedNanos < SCAN_DURATION_MAX_NANOS;
+                && movedNanos - mapReadNanos > 0
+                && nanoClock.getAsLong() - movedNanos < SCAN_DURATION_MAX_NANOS;
         if (hasMoved) {
-            past.values().stream().filter(map -> map.endedNanos() - since > 0).forEach(map -> missed.or(map.own()));
+            pastMaps.values().stream().filter(map -> map.endedNanos() - mapReadNanos > 0).forEach(map -> missed.or(map.localPartitions()));
         }
         return current.covering(missed, hasMoved);
     }
@@ -132,15 +132,15 @@ final class OldMaps {
     /// Returns the assignment for a command that counts keys. A count is wrong if two nodes cover the same slot, so
     /// this method adds fewer slots than [#forListing].
     synchronized ShownCluster forCounting(MapReader reader) {
-        List<MapReader> ofHost = readers.getOrDefault(reader.host, List.of());
-        boolean refreshes = !ofHost.isEmpty() && since(ofHost.getLast()) - changedNanos >= REFRESH_NANOS;
-        return refreshes ? current : current.covering(missedBy(reader), false);
+        List<MapReader> hostReaders = readersByHost.getOrDefault(reader.host, List.of());
+        boolean hostRefreshesMap = !hostReaders.isEmpty() && mapReadNanos(hostReaders.getLast()) - changedNanos >= REFRESH_NANOS;
+        return hostRefreshesMap ? current : current.covering(missedBy(reader), false);
     }
 
     /// Returns the time at which the connection last read a map, or else the time at which it was opened.
-    private static long since(MapReader reader) {
+    private static long mapReadNanos(MapReader reader) {
         MapReader.Reading reading = reader.reading();
-        return reading == null ? reader.openedNanos : reading.nanos();
+        return reading == null ? reader.openedNanos : reading.sentNanos();
     }
 
     /// Returns the partitions whose keys this client would miss if this node covered only its own slots.
@@ -148,14 +148,14 @@ final class OldMaps {
         MapReader.Reading reading = reader.reading();
         BitSet missed = reading == null ? missedByHost(reader.host) : current.assignedOutside(reading.owners());
         // A client contacts a node without slots only if it has an old map, but it is unknown which one.
-        boolean isUnexpected = reading == null && current.assigned().isEmpty();
-        past.forEach((owners, map) -> {
-            if (isUnexpected || map.endedNanos() - since(reader) > 0) {
+        boolean hasUnknownOldMap = reading == null && current.assignedPartitions().isEmpty();
+        pastMaps.forEach((owners, map) -> {
+            if (hasUnknownOldMap || map.endedNanos() - mapReadNanos(reader) > 0) {
                 // The partitions that this node had in that map, and that now belong to a node that had no slots in
                 // it.
-                BitSet lost = current.assignedOutside(owners);
-                lost.and(map.own());
-                missed.or(lost);
+                BitSet movedAway = current.assignedOutside(owners);
+                movedAway.and(map.localPartitions());
+                missed.or(movedAway);
             }
         });
         return missed;
@@ -163,15 +163,15 @@ final class OldMaps {
 
     /// Returns the partitions that are missed with any map that a connection from this host has read.
     private BitSet missedByHost(String host) {
-        List<MapReader> ofHost = readers.getOrDefault(host, List.of());
-        Set<Set<NodeId>> maps = new HashSet<>();
-        for (MapReader reader : ofHost) {
-            if (!reader.isClosed() || reader.equals(ofHost.getLast())) {
-                maps.add(Objects.requireNonNull(reader.reading()).owners());
+        List<MapReader> hostReaders = readersByHost.getOrDefault(host, List.of());
+        Set<Set<NodeId>> ownerSets = new HashSet<>();
+        for (MapReader reader : hostReaders) {
+            if (!reader.isClosed() || reader.equals(hostReaders.getLast())) {
+                ownerSets.add(Objects.requireNonNull(reader.reading()).owners());
             }
         }
         BitSet missed = new BitSet();
-        maps.stream()
+        ownerSets.stream()
                 // A client whose map gives this node no slots would not have sent the command here.
                 .filter(owners -> owners.contains(current.self().id()))
                 .forEach(owners -> missed.or(current.assignedOutside(owners)));

@@ -7,14 +7,14 @@ public enum ServerMode {
     /// The server appears as a single Redis server, which has all keys.
     STANDALONE("standalone");
 
-    private final String word;
+    private final String displayName;
 
-    ServerMode(String word) {
-        this.word = word;
+    ServerMode(String displayName) {
+        this.displayName = displayName;
     }
 
     /// Returns the name of the mode as `INFO` and `HELLO` show it.
-    public String word() {
-        return word;
+    public String displayName() {
+        return displayName;
     }
 }

@@ -34,7 +34,7 @@ public final class ShownCluster {
     private final Set<NodeId> owners;
 
     /// The partitions of other nodes that this node covers for a client with an outdated map (see [OldMaps]).
-    private final BitSet covered;
+    private final BitSet coveredPartitions;
 
     /// Whether replicas have moved, so that the [SlotShare] in an older cursor would select different partitions.
     private final boolean hasMoved;
@@ -43,32 +43,33 @@ public final class ShownCluster {
         this(snapshot, mode, new BitSet(), false);
     }
 
-    private ShownCluster(ClusterSnapshot snapshot, ServerMode mode, BitSet covered, boolean hasMoved) {
-        this.covered = covered;
+    private ShownCluster(ClusterSnapshot snapshot, ServerMode mode, BitSet coveredPartitions, boolean hasMoved) {
+        this.coveredPartitions = coveredPartitions;
         this.hasMoved = hasMoved;
         this.snapshot = snapshot;
         this.mode = mode;
         this.self = snapshot.self();
-        TreeMap<NodeId, ClusterNode> byId = new TreeMap<>();
-        snapshot.nodes().forEach(node -> byId.put(node.id(), node));
+        TreeMap<NodeId, ClusterNode> nodesById = new TreeMap<>();
+        snapshot.nodes().forEach(node -> nodesById.put(node.id(), node));
         this.masters = snapshot.replicas().stream()
-                .map(each -> masterOf(each, byId, ClusterNode::isUsable))
+                .map(partitionReplicas -> masterOf(partitionReplicas, nodesById, ClusterNode::isUsable))
                 .toList();
         this.owners = masters.stream().map(ClusterNode::id).collect(Collectors.toUnmodifiableSet());
-        this.listed = listed(byId);
-        listed.or(covered);
+        this.listed = listed(nodesById);
+        listed.or(coveredPartitions);
         int without = (int) snapshot.replicas().stream()
-                .filter(replicas -> !hasMajority(replicas, byId))
+                .filter(replicas -> !hasMajority(replicas, nodesById))
                 .count();
-        this.slotsWithoutMajority = without * snapshot.partitions().slotsPer();
-        this.ranges = ranges(masters, snapshot.partitions().slotsPer());
-        this.share = hasMoved ? SlotShare.ALL : covered.isEmpty() ? ownShare() : coveringShare();
+        this.slotsWithoutMajority = without * snapshot.partitions().slotsPerPartition();
+        this.ranges = ranges(masters, snapshot.partitions().slotsPerPartition());
+        this.share = hasMoved ? SlotShare.ALL : coveredPartitions.isEmpty() ? ownShare() : coveringShare();
     }
 
-    /// Returns the same assignment, with additional partitions that this node lists and counts. Modifies `more`.
-    ShownCluster covering(BitSet more, boolean moved) {
-        more.andNot(assigned());
-        return more.isEmpty() && !moved ? this : new ShownCluster(snapshot, mode, more, moved);
+    /// Returns the same assignment, with additional partitions that this node lists and counts. Modifies
+    /// `extraPartitions`.
+    ShownCluster covering(BitSet extraPartitions, boolean replicasMoved) {
+        extraPartitions.andNot(assignedPartitions());
+        return extraPartitions.isEmpty() && !replicasMoved ? this : new ShownCluster(snapshot, mode, extraPartitions, replicasMoved);
     }
 
     /// Returns the nodes that have slots.
@@ -77,7 +78,7 @@ public final class ShownCluster {
     }
 
     /// Returns a new set of the partitions whose slots are assigned to this node.
-    BitSet assigned() {
+    BitSet assignedPartitions() {
         return partitionsOf(ClusterNode::self);
     }
 
@@ -87,14 +88,14 @@ public final class ShownCluster {
     }
 
     private BitSet partitionsOf(Predicate<ClusterNode> isWanted) {
-        BitSet found = new BitSet();
+        BitSet result = new BitSet();
         IntStream.range(0, masters.size())
                 .filter(partition -> isWanted.test(masters.get(partition)))
-                .forEach(found::set);
-        return found;
+                .forEach(result::set);
+        return result;
     }
 
-    boolean reachesAll() {
+    boolean reachesAllNodes() {
         return snapshot.nodes().stream().allMatch(ClusterNode::isUsable);
     }
 
@@ -117,53 +118,53 @@ public final class ShownCluster {
         return hasMoved;
     }
 
-    private static boolean hasMajority(List<NodeId> replicas, Map<NodeId, ClusterNode> byId) {
-        int counted = 0;
+    private static boolean hasMajority(List<NodeId> replicas, Map<NodeId, ClusterNode> nodesById) {
+        int reachableCount = 0;
         for (NodeId replica : replicas) {
-            ClusterNode node = byId.get(replica);
-            counted += node != null && node.reachable() ? 1 : 0;
+            ClusterNode node = nodesById.get(replica);
+            reachableCount += node != null && node.reachable() ? 1 : 0;
         }
-        return 2 * counted > replicas.size();
+        return 2 * reachableCount > replicas.size();
     }
 
     /// Returns the first usable replica. Falls back to the first replica whose port is known, and then to this
     /// node.
     private ClusterNode masterOf(
-            List<NodeId> replicas, Map<NodeId, ClusterNode> byId, Predicate<ClusterNode> isUsable) {
-        ClusterNode known = null;
+            List<NodeId> replicas, Map<NodeId, ClusterNode> nodesById, Predicate<ClusterNode> isUsable) {
+        ClusterNode fallback = null;
         for (NodeId replica : replicas) {
-            ClusterNode node = byId.get(replica);
+            ClusterNode node = nodesById.get(replica);
             if (node != null && isUsable.test(node)) {
                 return node;
             }
-            known = known == null && node != null && node.port() > 0 ? node : known;
+            fallback = fallback == null && node != null && node.port() > 0 ? node : fallback;
         }
-        return known == null ? self : known;
+        return fallback == null ? self : fallback;
     }
 
     /// Computes the partitions for [#isListed(int)]. This node lists its own partitions even while other nodes cannot
     /// use it yet, because a client that does not know this may scan it.
-    private BitSet listed(Map<NodeId, ClusterNode> byId) {
-        BitSet found = new BitSet();
-        for (List<List<NodeId>> order : List.of(snapshot.replicas(), snapshot.former())) {
-            for (int partition = 0; partition < order.size(); partition++) {
-                if (masterOf(order.get(partition), byId, node -> node.self() || node.isUsable())
+    private BitSet listed(Map<NodeId, ClusterNode> nodesById) {
+        BitSet result = new BitSet();
+        for (List<List<NodeId>> placement : List.of(snapshot.replicas(), snapshot.formerReplicas())) {
+            for (int partition = 0; partition < placement.size(); partition++) {
+                if (masterOf(placement.get(partition), nodesById, node -> node.self() || node.isUsable())
                         .self()) {
-                    found.set(partition);
+                    result.set(partition);
                 }
             }
         }
-        return found;
+        return result;
     }
 
     /// Merges consecutive partitions that have the same master into slot ranges.
-    private static List<SlotRange> ranges(List<ClusterNode> masters, int slotsPer) {
+    private static List<SlotRange> ranges(List<ClusterNode> masters, int slotsPerPartition) {
         List<SlotRange> ranges = new ArrayList<>();
-        int from = 0;
+        int rangeStart = 0;
         for (int partition = 1; partition <= masters.size(); partition++) {
-            if (partition == masters.size() || !masters.get(partition).equals(masters.get(from))) {
-                ranges.add(new SlotRange(from * slotsPer, partition * slotsPer - 1, masters.get(from)));
-                from = partition;
+            if (partition == masters.size() || !masters.get(partition).equals(masters.get(rangeStart))) {
+                ranges.add(new SlotRange(rangeStart * slotsPerPartition, partition * slotsPerPartition - 1, masters.get(rangeStart)));
+                rangeStart = partition;
             }
         }
         return List.copyOf(ranges);
@@ -188,8 +189,8 @@ public final class ShownCluster {
     /// Returns whether clients of this port expect the keys of `partition` at this node. On the plain port that is
     /// always true. On the cluster port it is true if the partition is assigned to this node, or if this node
     /// covers it for a client with an outdated map.
-    public boolean isMine(int partition) {
-        return mode == ServerMode.STANDALONE || masters.get(partition).self() || covered.get(partition);
+    public boolean isLocal(int partition) {
+        return mode == ServerMode.STANDALONE || masters.get(partition).self() || coveredPartitions.get(partition);
     }
 
     /// Returns whether this node lists the keys of `partition` in `SCAN`. After the assignment changes, the node
@@ -209,9 +210,9 @@ public final class ShownCluster {
         }
         SlotShare own =
                 new SlotShare(nodes.indexOf(self), nodes.indexOf(unusable.isEmpty() ? self : unusable.getFirst()));
-        boolean fits = IntStream.range(0, masters.size())
+        boolean matchesListedPartitions = IntStream.range(0, masters.size())
                 .allMatch(partition -> isListed(partition) == isListed(partition, own));
-        return fits ? own : SlotShare.ALL;
+        return matchesListedPartitions ? own : SlotShare.ALL;
     }
 
     /// Returns a share that includes all listed partitions. It tries the shares that this node has while one other
@@ -220,7 +221,7 @@ public final class ShownCluster {
         int own = snapshot.nodes().indexOf(self);
         return IntStream.range(0, snapshot.nodes().size())
                 .mapToObj(without -> new SlotShare(own, without))
-                .filter(one -> listed.stream().allMatch(partition -> isListed(partition, one)))
+                .filter(candidate -> listed.stream().allMatch(partition -> isListed(partition, candidate)))
                 .findFirst()
                 .orElse(SlotShare.ALL);
     }
@@ -232,26 +233,26 @@ public final class ShownCluster {
     }
 
     /// Returns whether a scan with this share started on the cluster port of this node.
-    public boolean isOwn(SlotShare scanShare) {
+    public boolean startedHere(SlotShare scanShare) {
         return mode == ServerMode.CLUSTER
-                && scanShare.node() == snapshot.nodes().indexOf(self)
-                && scanShare.without() < snapshot.nodes().size();
+                && scanShare.nodeIndex() == snapshot.nodes().indexOf(self)
+                && scanShare.unusableNodeIndex() < snapshot.nodes().size();
     }
 
     /// Returns whether a scan with the share `scanShare` lists the keys of `partition`. The share must be
-    /// [SlotShare#ALL] or [belong to this node][#isOwn].
+    /// [SlotShare#ALL] or [belong to this node][#startedHere].
     public boolean isListed(int partition, SlotShare scanShare) {
         return scanShare.equals(SlotShare.ALL)
                 || isFirstReplica(scanShare, snapshot.replicas().get(partition))
-                || (!snapshot.former().isEmpty()
-                        && isFirstReplica(scanShare, snapshot.former().get(partition)));
+                || (!snapshot.formerReplicas().isEmpty()
+                        && isFirstReplica(scanShare, snapshot.formerReplicas().get(partition)));
     }
 
     /// Returns whether the node of the share comes first among `replicas`, ignoring the node that was unreachable.
     private boolean isFirstReplica(SlotShare scanShare, List<NodeId> replicas) {
         List<ClusterNode> nodes = snapshot.nodes();
-        NodeId node = nodes.get(scanShare.node()).id();
-        NodeId without = nodes.get(scanShare.without()).id();
+        NodeId node = nodes.get(scanShare.nodeIndex()).id();
+        NodeId without = nodes.get(scanShare.unusableNodeIndex()).id();
         for (NodeId replica : replicas) {
             if (replica.equals(node)) {
                 return true;
@@ -264,8 +265,8 @@ public final class ShownCluster {
     }
 
     /// Returns the partitions whose keys clients of this port expect at this node, in ascending order.
-    public List<Integer> mine() {
-        return IntStream.range(0, masters.size()).filter(this::isMine).boxed().toList();
+    public List<Integer> localPartitions() {
+        return IntStream.range(0, masters.size()).filter(this::isLocal).boxed().toList();
     }
 
     /// Returns the number of slots for which no majority of the replicas is reachable.

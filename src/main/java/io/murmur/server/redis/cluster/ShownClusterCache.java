@@ -10,19 +10,19 @@ public final class ShownClusterCache {
     private final ClusterView view;
     private final ServerMode mode;
     private final OldMaps oldMaps;
-    private volatile ShownCluster last;
+    private volatile ShownCluster cached;
 
     public ShownClusterCache(ClusterView view, ServerMode mode) {
         this.view = view;
         this.mode = mode;
-        this.last = new ShownCluster(view.current(), mode);
-        this.oldMaps = new OldMaps(last, System::nanoTime);
+        this.cached = new ShownCluster(view.current(), mode);
+        this.oldMaps = new OldMaps(cached, System::nanoTime);
     }
 
     /// Starts recording every change of the assignment, even if no client asks this node for it. A client may get
     /// that assignment from another node.
     public void open() {
-        view.whenChanged(this::update);
+        view.setChangeListener(this::update);
         update(view.current());
         oldMaps.open();
     }
@@ -55,48 +55,48 @@ public final class ShownClusterCache {
     /// Returns the current assignment of slots.
     @SuppressWarnings("ReferenceEquality") // ClusterView returns the same object while nothing changes.
     public ShownCluster current() {
-        ShownCluster shown = last;
+        ShownCluster assignment = cached;
         ClusterSnapshot snapshot = view.current();
-        return shown.snapshot() == snapshot ? shown : update(snapshot);
+        return assignment.snapshot() == snapshot ? assignment : update(snapshot);
     }
 
     @SuppressWarnings("ReferenceEquality") // As above.
     private synchronized ShownCluster update(ClusterSnapshot snapshot) {
         // Another thread may already have stored a newer snapshot.
-        if (last.snapshot() != snapshot
-                && snapshot.configEpoch() >= last.snapshot().configEpoch()) {
+        if (cached.snapshot() != snapshot
+                && snapshot.configEpoch() >= cached.snapshot().configEpoch()) {
             ShownCluster next = new ShownCluster(snapshot, mode);
             oldMaps.update(next);
-            last = next;
+            cached = next;
         }
-        return last;
+        return cached;
     }
 
     /// Returns the current assignment, and records that it is sent to this client as its slot map.
     public ShownCluster readBy(MapReader reader) {
-        ShownCluster shown = current();
-        oldMaps.read(reader, shown);
-        return shown;
+        ShownCluster assignment = current();
+        oldMaps.recordMapRead(reader, assignment);
+        return assignment;
     }
 
     /// Returns the assignment for a command that lists or deletes keys. It includes the slots that the client could
     /// miss because its map is outdated.
     public ShownCluster forListing(MapReader reader) {
         // `current()` also brings `oldMaps` up to date, so it is called in both modes.
-        ShownCluster shown = current();
-        return mode == ServerMode.STANDALONE ? shown : oldMaps.forListing(reader);
+        ShownCluster assignment = current();
+        return mode == ServerMode.STANDALONE ? assignment : oldMaps.forListing(reader);
     }
 
     /// Returns the assignment for a command that counts keys. It includes the slots that the client could miss
     /// because its map is outdated.
     public ShownCluster forCounting(MapReader reader) {
-        ShownCluster shown = current();
-        return mode == ServerMode.STANDALONE ? shown : oldMaps.forCounting(reader);
+        ShownCluster assignment = current();
+        return mode == ServerMode.STANDALONE ? assignment : oldMaps.forCounting(reader);
     }
 
     /// Returns a slot range of a node that had no slots in the last map that this connection read. Returns null if
     /// there is no such node, or if the connection has never read the map.
-    public ShownCluster.@Nullable SlotRange unknownTo(MapReader reader) {
+    public ShownCluster.@Nullable SlotRange rangeUnknownTo(MapReader reader) {
         MapReader.Reading reading = reader.reading();
         return reading == null
                 ? null

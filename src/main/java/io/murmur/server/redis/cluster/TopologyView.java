@@ -20,5 +20,5 @@ public interface TopologyView {
     boolean hasSentinelClients();
 
     /// Records that a client has asked this node for the Sentinel master.
-    void noteSentinelClient();
+    void recordSentinelClient();
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class AccessLog {
 
     private static final int ENTRIES_MAX = 128;
-    private static final long GROUPED_MILLIS = 60_000;
+    private static final long MERGE_WINDOW_MILLIS = 60_000;
 
     /// Describes a denial: the reason, the user, and what the user tried to access.
     ///
@@ -42,15 +42,15 @@ public final class AccessLog {
     /// Records a denial.
     ///
     /// @param user the user name that the client gave
-    public void refused(Audit.Reason reason, Session session, String user, String object) {
-        audit.refused(reason, user, session.remote(), object);
+    public void recordDenial(Audit.Reason reason, Session session, String user, String object) {
+        audit.recordDenial(reason, user, session.remoteAddress(), object);
         if (reason != Audit.Reason.LOGIN) {
             Subject subject = new Subject(reason, user, object, session.transaction() != null);
-            keep(subject, session.describe(clock.millis()));
+            addEntry(subject, session.describe(clock.millis()));
         }
     }
 
-    private synchronized void keep(Subject subject, String client) {
+    private synchronized void addEntry(Subject subject, String client) {
         long now = clock.millis();
         Entry earlier = removeRecent(subject, now);
         entries.addFirst(new Entry(
@@ -67,15 +67,15 @@ public final class AccessLog {
 
     /// Removes and returns the entry into which a new denial can be merged, or returns null if there is none.
     private @Nullable Entry removeRecent(Subject subject, long now) {
-        Iterator<Entry> recent = entries.iterator();
-        while (recent.hasNext()) {
-            Entry entry = recent.next();
-            if (now - entry.updatedMillis() > GROUPED_MILLIS) {
+        Iterator<Entry> iterator = entries.iterator();
+        while (iterator.hasNext()) {
+            Entry entry = iterator.next();
+            if (now - entry.updatedMillis() > MERGE_WINDOW_MILLIS) {
                 // The entries are ordered newest first, so all further entries are too old as well.
                 return null;
             }
             if (entry.subject().equals(subject)) {
-                recent.remove();
+                iterator.remove();
                 return entry;
             }
         }

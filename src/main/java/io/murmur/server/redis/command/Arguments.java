@@ -28,7 +28,7 @@ public record Arguments(int keyBytesMax) {
 
     /// Returns the key at argument `index` of a request that is not being executed yet, and so has no [Call].
     public Key key(Request request, int index, int database) {
-        byte[] bytes = request.at(index);
+        byte[] bytes = request.bytesAt(index);
         if (bytes.length > keyBytesMax) {
             throw new CommandError(
                     "a key of " + bytes.length + " bytes is too large, at most " + keyBytesMax + " are allowed");
@@ -36,12 +36,12 @@ public record Arguments(int keyBytesMax) {
         if (Key.isReserved(bytes)) {
             throw new CommandError("a key cannot begin with the bytes that mark the keys of numbered databases");
         }
-        return Key.in(database, bytes);
+        return Key.inDatabase(database, bytes);
     }
 
     /// Returns the value at argument `index`.
     public static Value value(Request request, int index) {
-        return Value.ofOwned(request.at(index));
+        return Value.ofOwned(request.bytesAt(index));
     }
 
     /// Returns the error for unknown or contradictory options.
@@ -50,7 +50,7 @@ public record Arguments(int keyBytesMax) {
     }
 
     /// Returns the error for a wrong number of arguments.
-    public static CommandError wrongNumber(Request request) {
+    public static CommandError wrongArgumentCount(Request request) {
         String command = request.text(0).toLowerCase(Locale.ROOT);
         return new CommandError("wrong number of arguments for '" + command + "' command");
     }

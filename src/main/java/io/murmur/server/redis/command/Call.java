@@ -42,31 +42,31 @@ public interface Call {
 
     /// Closes the connection without a reply, after all earlier replies are sent. Used for a client that does not
     /// speak RESP.
-    void hangUp();
+    void closeWithoutReply();
 
     /// Submits a leaderless operation. It waits for earlier operations of this connection on the same key, unless all
     /// of them are reads.
     ///
-    /// @param then receives the outcome on the event loop, never before this method returns
-    void submit(ClientOperation operation, Consumer<Outcome> then);
+    /// @param onDone receives the outcome on the event loop, never before this method returns
+    void submit(ClientOperation operation, Consumer<Outcome> onDone);
 
     /// Continues the command when work on another thread completes, without blocking. If the work fails, its
     /// exception becomes the error reply, just like an exception from the handler.
     ///
-    /// @param then receives the result on the event loop
-    <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then);
+    /// @param onDone receives the result on the event loop
+    <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone);
 
     /// Records the latency of a request that did not go through [#submit], such as a request to a Raft group.
     ///
     /// @param readNanos the monotonic time at which the server had read the command
-    /// @param leftNanos the monotonic time at which the request left the server, after waiting for earlier commands
-    ///     of its connection
-    /// @param path the stages of the request after `leftNanos`, in order
-    void recordLatency(long readNanos, long leftNanos, List<Span> path);
+    /// @param dispatchedNanos the monotonic time at which the request left the server, after waiting for earlier
+    ///     commands of its connection
+    /// @param path the stages of the request after `dispatchedNanos`, in order
+    void recordLatency(long readNanos, long dispatchedNanos, List<Span> path);
 
     /// Reports that the command still holds only `bytes` of the outcomes received so far. The rest stops counting
     /// towards the memory limits.
-    void keepOnly(long bytes);
+    void setRetainedBytes(long bytes);
 
     /// Restarts the timeout of a command that has many steps.
     ///
@@ -74,10 +74,10 @@ public interface Call {
     boolean renewTimeout();
 
     /// Turns on detailed latency recording for all operations that are submitted from now on.
-    void wantDelays();
+    void enableLatencyRecording();
 
     /// Returns the latencies of the finished operations, in the order in which they finished. The list is empty
-    /// unless [#wantDelays] was called.
+    /// unless [#enableLatencyRecording] was called.
     List<OperationDelays> delays();
 
     /// The latency of one operation, measured from the arrival of the command or from the end of the previous

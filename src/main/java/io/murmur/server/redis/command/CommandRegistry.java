@@ -42,7 +42,7 @@ public final class CommandRegistry {
 
     /// The only commands that a subscribed RESP2 connection may send. In RESP2, a client could not distinguish the
     /// replies to other commands from published messages.
-    private static final List<String> FOR_SUBSCRIBERS = List.of(
+    private static final List<String> SUBSCRIBER_COMMANDS = List.of(
             "SUBSCRIBE",
             "PSUBSCRIBE",
             "SSUBSCRIBE",
@@ -55,14 +55,14 @@ public final class CommandRegistry {
 
     /// Matches the commands about the server or the connection that a transaction may contain. They change nothing
     /// that other clients rely on, so they need not be atomic with the rest of the transaction.
-    private static final Pattern ABOUT_NODE =
+    private static final Pattern NODE_LOCAL_COMMANDS =
             Pattern.compile("INFO|ROLE|LOLWUT|CONFIG GET|MODULE LIST|(COMMAND|PUBSUB|SLOWLOG|LATENCY).*"
                     + "|CLIENT (ID|INFO|LIST|GETNAME|SETNAME|SETINFO|GETREDIR|TRACKINGINFO|NO-EVICT|NO-TOUCH)"
                     + "|ACL (CAT|DRYRUN|GENPASS|GETUSER|LIST|USERS|WHOAMI)|CLUSTER (?!.*KEYSINSLOT).*");
 
     private static final Reply NOT_LOGGED_IN = new Reply.Failure("NOAUTH", "Authentication required.");
     private static final Request EXEC = Request.of("EXEC");
-    private static final int QUOTED_MAX = 64;
+    private static final int QUOTED_LENGTH_MAX = 64;
     private static final int QUOTED_ARGUMENTS_MAX = 4;
 
     /// Describes how a connection must handle a request.
@@ -89,8 +89,8 @@ public final class CommandRegistry {
         private void queue(Call call) {
             Transaction transaction = call.session().transaction();
             // HELP is the only queued command without facts.
-            if (transaction != null && (facts == null || isAboutNode(facts.name()))) {
-                transaction.addForNode(call.request());
+            if (transaction != null && (facts == null || isNodeLocal(facts.name()))) {
+                transaction.addNodeCommand(call.request());
                 call.answer(Replies.QUEUED);
             } else {
                 call.answer(call.session().queue(facts));
@@ -98,7 +98,7 @@ public final class CommandRegistry {
         }
     }
 
-    private static final Entry HANG_UP = new Entry(null, UNKNOWN, Call::hangUp, false, false);
+    private static final Entry CLOSE_WITHOUT_REPLY = new Entry(null, UNKNOWN, Call::closeWithoutReply, false, false);
 
     /// A registered command.
     ///
@@ -108,7 +108,7 @@ public final class CommandRegistry {
     private final CommandTable table;
     private final AccessLog accessLog;
     private final int argumentsMax;
-    private final NameTable<Registration> served;
+    private final NameTable<Registration> registrations;
     private @Nullable CommandRoute route;
 
     /// @param accessLog records the commands that users were denied
@@ -117,7 +117,7 @@ public final class CommandRegistry {
         this.argumentsMax = argumentsMax;
         this.table = table;
         this.accessLog = accessLog;
-        this.served = new NameTable<>(table.all().size());
+        this.registrations = new NameTable<>(table.all().size());
     }
 
     /// Registers the handler of a command or subcommand.
@@ -126,13 +126,13 @@ public final class CommandRegistry {
     }
 
     /// Registers a command that is executed at once even between `MULTI` and `EXEC`, instead of being queued.
-    public CommandRegistry serveInTransaction(String name, CommandHandler handler) {
+    public CommandRegistry serveUnqueued(String name, CommandHandler handler) {
         return serve(name, handler, false, false);
     }
 
     /// Registers a command that runs alone on its connection, typically because it has several steps. It starts when
     /// all earlier commands have their replies, and later commands wait for its reply.
-    public CommandRegistry serveAfterEarlier(String name, CommandHandler handler) {
+    public CommandRegistry serveExclusively(String name, CommandHandler handler) {
         return serve(name, handler, true, true);
     }
 
@@ -142,7 +142,7 @@ public final class CommandRegistry {
             throw new IllegalArgumentException("commands.txt does not list " + name + " as served");
         }
         Entry entry = new Entry(facts, facts.displayName(), handler, waitsForEarlier, isQueued);
-        served.put(
+        registrations.put(
                 name,
                 new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty()));
         return this;
@@ -155,19 +155,19 @@ public final class CommandRegistry {
 
     /// Finishes the registration. Throws if `commands.txt` lists a command as served, but the command has no handler.
     ///
-    /// @param needsLeader builds the error for a command that needs a `raft` or `paxos` namespace, but was sent for
-    ///     other keys
-    public CommandRegistry complete(BiFunction<CommandFacts, Call, Reply> needsLeader) {
+    /// @param consensusOnlyError builds the error for a command that needs a `raft` or `paxos` namespace, but was sent
+    ///     for other keys
+    public CommandRegistry finishRegistration(BiFunction<CommandFacts, Call, Reply> consensusOnlyError) {
         for (CommandFacts facts : table.all()) {
             if (facts.state() == CommandState.RAFT) {
                 // This handler runs only if the route does not take the command, so it always replies with the error.
                 serve(
                         facts.name(),
-                        call -> call.answer(call.session().refuse(needsLeader.apply(facts, call))),
+                        call -> call.answer(call.session().refuse(consensusOnlyError.apply(facts, call))),
                         false,
                         false);
             } else if (facts.isServed()
-                    && served.get(facts.name()) == null
+                    && registrations.get(facts.name()) == null
                     && table.servedSubcommandsOf(facts).isEmpty()) {
                 throw new IllegalStateException("no handler is registered for " + facts.name());
             }
@@ -200,20 +200,20 @@ public final class CommandRegistry {
     /// Returns whether a request is `KV.ONCE id [SEQ n] EXEC` or `KV.ONCE id [SEQ n] DISCARD`. The handler of `EXEC`
     /// handles both.
     private static boolean isOnceExecOrDiscard(Request request) {
-        int last = request.size() - 1;
+        int lastIndex = request.size() - 1;
         return request.is(0, "KV.ONCE")
-                && (last == 2 || (last == 4 && request.is(2, "SEQ")))
-                && (request.is(last, "EXEC") || request.is(last, "DISCARD"));
+                && (lastIndex == 2 || (lastIndex == 4 && request.is(2, "SEQ")))
+                && (request.is(lastIndex, "EXEC") || request.is(lastIndex, "DISCARD"));
     }
 
-    private static boolean isAboutNode(String name) {
-        return ABOUT_NODE.matcher(name).matches();
+    private static boolean isNodeLocal(String name) {
+        return NODE_LOCAL_COMMANDS.matcher(name).matches();
     }
 
     /// Returns `entry` if a subscribed RESP2 connection may send the command, or else an entry that rejects it.
     private static Entry checkSubscriberMode(Entry entry) {
         CommandFacts facts = entry.facts();
-        return facts == null || FOR_SUBSCRIBERS.contains(facts.name())
+        return facts == null || SUBSCRIBER_COMMANDS.contains(facts.name())
                 ? entry
                 : refusal(
                         facts.displayName(),
@@ -223,7 +223,7 @@ public final class CommandRegistry {
     }
 
     /// Returns whether a command is `PUBLISH` or `SPUBLISH`.
-    public static boolean publishes(@Nullable CommandFacts facts) {
+    public static boolean isPublish(@Nullable CommandFacts facts) {
         return facts != null && facts.name().endsWith("PUBLISH");
     }
 
@@ -232,12 +232,12 @@ public final class CommandRegistry {
         CommandRoute commandRoute = route;
         boolean isRouteActive = commandRoute != null && (commandRoute.isActive() || session.transaction() != null);
         CommandFacts facts = isRouteActive ? factsOf(request) : null;
-        if (commandRoute == null || facts == null || !facts.accepts(request.size())) {
+        if (commandRoute == null || facts == null || !facts.acceptsArgumentCount(request.size())) {
             return null;
         }
         // The command table lists shard channels as keys, but they belong to no namespace. So pub/sub commands are
         // not routed, except that a message in a transaction goes to the group with that transaction.
-        if (facts.group().equals("pubsub") && !(publishes(facts) && session.transaction() != null)) {
+        if (facts.group().equals("pubsub") && !(isPublish(facts) && session.transaction() != null)) {
             return null;
         }
         try {
@@ -250,14 +250,14 @@ public final class CommandRegistry {
     /// Returns the facts about the command of a request. Returns null if the command or subcommand is unknown, or if
     /// the command is not supported.
     public @Nullable CommandFacts factsOf(Request request) {
-        Registration known = served.get(request.at(0));
-        return known == null || known.isContainer() ? table.findSubcommand(request) : known.facts();
+        Registration registration = registrations.get(request.bytesAt(0));
+        return registration == null || registration.isContainer() ? table.findSubcommand(request) : registration.facts();
     }
 
     /// Returns `entry` if the user's permissions and limits allow the command, or else an entry that rejects it.
     private Entry checkAccess(Entry entry, Request request, Session session, User user) {
         CommandFacts facts = entry.facts();
-        if (facts == null || facts.isForEveryone()) {
+        if (facts == null || facts.needsNoAuth()) {
             return entry;
         }
         if (session.hasLoggedIn() && NEVER_REFUSED.contains(facts.name())) {
@@ -278,14 +278,14 @@ public final class CommandRegistry {
     /// the command is allowed.
     public @Nullable Reply refusal(Session session, User user, CommandFacts command, Request request) {
         if (!session.hasLoggedIn()) {
-            accessLog.refused(Audit.Reason.LOGIN, session, user.name(), command.displayName());
+            accessLog.recordDenial(Audit.Reason.LOGIN, session, user.name(), command.displayName());
             return NOT_LOGGED_IN;
         }
-        return denial(session, user, user.refusal(command, request));
+        return recordDenial(session, user, user.refusal(command, request));
     }
 
     /// Records a denial in the access log and returns its `NOPERM` error. Returns null if `refusal` is null.
-    public @Nullable Reply denial(Session session, User user, @Nullable Refusal refusal) {
+    public @Nullable Reply recordDenial(Session session, User user, @Nullable Refusal refusal) {
         if (refusal == null) {
             return null;
         }
@@ -294,7 +294,7 @@ public final class CommandRegistry {
             case KEY -> Audit.Reason.KEY;
             case CHANNEL -> Audit.Reason.CHANNEL;
         };
-        accessLog.refused(reason, session, user.name(), refusal.object());
+        accessLog.recordDenial(reason, session, user.name(), refusal.object());
         return new Reply.Failure("NOPERM", refusal.message());
     }
 
@@ -310,16 +310,16 @@ public final class CommandRegistry {
                     Reply.error("a request of " + request.size() + " arguments is too large, at most " + argumentsMax
                             + " are allowed outside namespaces with protocol = raft or paxos: send it in parts"));
         }
-        Registration known = served.get(request.at(0));
+        Registration registration = registrations.get(request.bytesAt(0));
         // A command with subcommands uses its own handler only if it comes without arguments, like `COMMAND`.
-        if (known != null && !(known.isContainer() && request.size() > 1)) {
-            return known.facts().accepts(request.size()) ? known.entry() : badArity(known.facts());
+        if (registration != null && !(registration.isContainer() && request.size() > 1)) {
+            return registration.facts().acceptsArgumentCount(request.size()) ? registration.entry() : arityErrorEntry(registration.facts());
         }
-        CommandFacts facts = table.find(request.at(0));
+        CommandFacts facts = table.find(request.bytesAt(0));
         if (facts == null) {
-            return isHttp(request) ? HANG_UP : refusal(UNKNOWN, unknown(request));
+            return isHttp(request) ? CLOSE_WITHOUT_REPLY : refusal(UNKNOWN, unknownCommandError(request));
         }
-        return facts.isServed() ? subcommand(facts, request) : refusal(facts.displayName(), facts.refusal());
+        return facts.isServed() ? subcommandEntry(facts, request) : refusal(facts.displayName(), facts.refusal());
     }
 
     /// Returns whether a request looks like a line of HTTP. A web page can make a browser send an HTTP request to a
@@ -329,26 +329,26 @@ public final class CommandRegistry {
         return request.is(0, "POST") || request.is(0, "Host:");
     }
 
-    private Entry subcommand(CommandFacts container, Request request) {
+    private Entry subcommandEntry(CommandFacts container, Request request) {
         if (request.size() < 2) {
-            return badArity(container);
+            return arityErrorEntry(container);
         }
         CommandFacts facts = table.findSubcommand(request);
         if (facts == null && request.is(1, "HELP")) {
             String name = container.displayName() + "|help";
             return request.size() == 2
                     ? new Entry(null, name, call -> call.answer(help(container)), false, true)
-                    : badArity(name);
+                    : arityErrorEntry(name);
         } else if (facts == null) {
             return refusal(
                     container.displayName(),
-                    Reply.error("unknown subcommand '" + quoted(request, 1) + "'. Try " + container.name() + " HELP."));
+                    Reply.error("unknown subcommand '" + truncatedArgument(request, 1) + "'. Try " + container.name() + " HELP."));
         }
         if (!facts.isServed()) {
             return refusal(facts.displayName(), facts.refusal());
         }
-        Registration known = served.get(facts.name());
-        return known != null && facts.accepts(request.size()) ? known.entry() : badArity(facts);
+        Registration registration = registrations.get(facts.name());
+        return registration != null && facts.acceptsArgumentCount(request.size()) ? registration.entry() : arityErrorEntry(facts);
     }
 
     private Reply help(CommandFacts container) {
@@ -368,11 +368,11 @@ public final class CommandRegistry {
         return new Entry(null, shownName, call -> call.answer(call.session().refuse(reply)), false, false);
     }
 
-    private static Entry badArity(CommandFacts facts) {
-        return badArity(facts.displayName());
+    private static Entry arityErrorEntry(CommandFacts facts) {
+        return arityErrorEntry(facts.displayName());
     }
 
-    private static Entry badArity(String shownName) {
+    private static Entry arityErrorEntry(String shownName) {
         String message = "wrong number of arguments for '" + shownName + "' command";
         if (!shownName.equals("exec")) {
             return refusal(shownName, Reply.error(message));
@@ -388,20 +388,20 @@ public final class CommandRegistry {
 
     /// Returns the error for an unknown command. It begins with the same text as in Redis, because clients match on
     /// that text.
-    private static Reply unknown(Request request) {
+    private static Reply unknownCommandError(Request request) {
         StringBuilder text = new StringBuilder("unknown command '")
-                .append(quoted(request, 0))
+                .append(truncatedArgument(request, 0))
                 .append("', with args");
         text.append(" beginning with: ");
         for (int i = 1; i < Math.min(request.size(), 1 + QUOTED_ARGUMENTS_MAX); i++) {
-            text.append('\'').append(quoted(request, i)).append("' ");
+            text.append('\'').append(truncatedArgument(request, i)).append("' ");
         }
         return Reply.error(text.append("(COMMAND LIST shows the commands that Murmur supports)")
                 .toString());
     }
 
-    private static String quoted(Request request, int index) {
+    private static String truncatedArgument(Request request, int index) {
         String text = request.text(index);
-        return text.length() <= QUOTED_MAX ? text : text.substring(0, QUOTED_MAX) + "...";
+        return text.length() <= QUOTED_LENGTH_MAX ? text : text.substring(0, QUOTED_LENGTH_MAX) + "...";
     }
 }

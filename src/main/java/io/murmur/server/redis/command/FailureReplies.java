@@ -9,34 +9,34 @@ import io.murmur.resp.Reply;
 public final class FailureReplies {
 
     private static final Reply OVERLOADED =
-            reply("OVERLOADED", "this node has too many requests in flight; not executed, try again shortly");
-    private static final Reply TOO_FEW =
-            reply("CLUSTERDOWN", "too few replicas of the key are reachable; not executed");
-    private static final Reply TRY_AGAIN = reply(
+            error("OVERLOADED", "this node has too many requests in flight; not executed, try again shortly");
+    private static final Reply TOO_FEW_REPLICAS =
+            error("CLUSTERDOWN", "too few replicas of the key are reachable; not executed");
+    private static final Reply TRY_AGAIN = error(
             "TRYAGAIN",
             "the replicas did not answer in time, or the partition map just changed; not executed, try again");
-    private static final Reply UNKNOWN = reply(
+    private static final Reply UNKNOWN = error(
             "UNKNOWN",
             "the write may or may not have been applied; a retry with the same ID takes effect at most once");
-    private static final Reply SIBLINGS =
-            reply("TOOMANYSIBLINGS", "the key has too many concurrent values; write it with the CONTEXT of a KV.GET");
+    private static final Reply TOO_MANY_SIBLINGS =
+            error("TOOMANYSIBLINGS", "the key has too many concurrent values; write it with the CONTEXT of a KV.GET");
     private static final Reply DISK_FULL =
-            reply("DISKFULL", "the disk is too full for writes, but reads still work; not executed");
+            error("DISKFULL", "the disk is too full for writes, but reads still work; not executed");
     private static final Reply CLOCK_AHEAD =
-            reply("CLOCKAHEAD", "the node's clock differs too much from those of the other nodes; not executed");
-    private static final Reply FOREIGN =
-            reply("FOREIGNCONTEXT", "the context was not issued by this cluster for this key; not executed");
+            error("CLOCKAHEAD", "the node's clock differs too much from those of the other nodes; not executed");
+    private static final Reply FOREIGN_CONTEXT =
+            error("FOREIGNCONTEXT", "the context was not issued by this cluster for this key; not executed");
     private static final Reply CORRUPT =
-            reply("ROTTEN", "the stored value has a wrong checksum on the node that read it; not executed");
-    private static final Reply NO_SUCH_KEY = reply("NOSUCHKEY", "the key has no value that could expire");
+            error("ROTTEN", "the stored value has a wrong checksum on the node that read it; not executed");
+    private static final Reply NO_SUCH_KEY = error("NOSUCHKEY", "the key has no value that could expire");
     private static final Reply NOT_A_NUMBER = Reply.error("value is not an integer or out of range");
     private static final Reply OUT_OF_RANGE = Reply.error("increment or decrement would overflow");
     private static final Reply WRONG_TYPE =
-            reply("WRONGTYPE", "Operation against a key holding the wrong kind of value");
-    private static final Reply TOO_MANY_ELEMENTS = reply(
+            error("WRONGTYPE", "Operation against a key holding the wrong kind of value");
+    private static final Reply TOO_MANY_ELEMENTS = error(
             "TOOMANYELEMENTS",
             "the key would have more elements than murmur.replica.elements-max; spread them over several keys");
-    private static final Reply PARTLY_WRITTEN = reply(
+    private static final Reply PARTLY_WRITTEN = error(
             "UNKNOWN", "some of the keys may have been written and some may not; writing all of them again is safe");
     private static final Reply UNEXPECTED = Reply.error("internal error: the outcome does not fit the operation");
 
@@ -46,13 +46,13 @@ public final class FailureReplies {
     public static Reply of(Failure failure) {
         return switch (failure) {
             case OVERLOADED -> OVERLOADED;
-            case TOO_FEW_OWNERS -> TOO_FEW;
+            case TOO_FEW_OWNERS -> TOO_FEW_REPLICAS;
             case TRY_AGAIN -> TRY_AGAIN;
             case UNKNOWN -> UNKNOWN;
-            case TOO_MANY_SIBLINGS -> SIBLINGS;
+            case TOO_MANY_SIBLINGS -> TOO_MANY_SIBLINGS;
             case DISK_FULL -> DISK_FULL;
             case CLOCK_AHEAD -> CLOCK_AHEAD;
-            case FOREIGN_CONTEXT -> FOREIGN;
+            case FOREIGN_CONTEXT -> FOREIGN_CONTEXT;
             case ROTTEN -> CORRUPT;
             case NO_SUCH_KEY -> NO_SUCH_KEY;
             case NOT_A_NUMBER -> NOT_A_NUMBER;
@@ -72,7 +72,7 @@ public final class FailureReplies {
         return PARTLY_WRITTEN;
     }
 
-    private static Reply reply(String code, String message) {
+    private static Reply error(String code, String message) {
         return new Reply.Failure(code, message);
     }
 }

@@ -37,28 +37,28 @@ public record InnerCall(
     }
 
     @Override
-    public void hangUp() {
-        outer.hangUp();
+    public void closeWithoutReply() {
+        outer.closeWithoutReply();
     }
 
     @Override
-    public void submit(ClientOperation operation, Consumer<Outcome> then) {
-        outer.submit(operation, then);
+    public void submit(ClientOperation operation, Consumer<Outcome> onDone) {
+        outer.submit(operation, onDone);
     }
 
     @Override
-    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then) {
-        outer.await(work, then);
+    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone) {
+        outer.await(work, onDone);
     }
 
     @Override
-    public void recordLatency(long readNanos, long leftNanos, List<Span> path) {
-        outer.recordLatency(readNanos, leftNanos, path);
+    public void recordLatency(long readNanos, long dispatchedNanos, List<Span> path) {
+        outer.recordLatency(readNanos, dispatchedNanos, path);
     }
 
     @Override
-    public void keepOnly(long bytes) {
-        outer.keepOnly(bytes);
+    public void setRetainedBytes(long bytes) {
+        outer.setRetainedBytes(bytes);
     }
 
     @Override
@@ -67,8 +67,8 @@ public record InnerCall(
     }
 
     @Override
-    public void wantDelays() {
-        outer.wantDelays();
+    public void enableLatencyRecording() {
+        outer.enableLatencyRecording();
     }
 
     @Override

@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
 /// written together.
 final class Completions {
 
-    private final ConcurrentLinkedQueue<PendingOperation> done = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<PendingOperation> finishedOperations = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isWakeUpScheduled = new AtomicBoolean();
     private final Executor loop;
-    private final Runnable work;
-    private final MemoryBudget.Share share;
+    private final Runnable drainTask;
+    private final MemoryBudget.Share budgetShare;
     private volatile boolean closed;
 
-    /// @param work the task that runs on the event loop to take the finished operations
-    /// @param share the connection's part of the memory budget. Outcomes in this queue count towards it
-    Completions(Executor loop, Runnable work, MemoryBudget.Share share) {
+    /// @param drainTask the task that runs on the event loop to take the finished operations
+    /// @param budgetShare the connection's part of the memory budget. Outcomes in this queue count towards it
+    Completions(Executor loop, Runnable drainTask, MemoryBudget.Share budgetShare) {
         this.loop = loop;
-        this.work = work;
-        this.share = share;
+        this.drainTask = drainTask;
+        this.budgetShare = budgetShare;
     }
 
     /// Counts an operation as finished. Returns its outcome, or `OVERLOADED` if the outcome does not fit into the
     /// memory budget.
     Outcome admit(Outcome outcome) {
-        share.end();
-        return share.admits(weightOf(outcome)) ? outcome : new Outcome.Failed(Failure.OVERLOADED);
+        budgetShare.end();
+        return budgetShare.tryAdmit(weightOf(outcome)) ? outcome : new Outcome.Failed(Failure.OVERLOADED);
     }
 
     /// Estimates the memory of an outcome. A value that was read is held twice: as encoded bytes and in decoded form.
@@ -43,14 +43,14 @@ final class Completions {
     }
 
     void add(PendingOperation operation) {
-        share.addQueued(weightOf(operation.outcome()));
-        done.add(operation);
+        budgetShare.addQueued(weightOf(operation.outcome()));
+        finishedOperations.add(operation);
         // Checking after the add leaves no gap: either `close` sees this operation, or this thread sees `closed`.
         if (closed) {
-            discard();
+            discardQueued();
         } else if (isWakeUpScheduled.compareAndSet(false, true)) {
             try {
-                loop.execute(work);
+                loop.execute(drainTask);
             } catch (RejectedExecutionException _) {
                 // The event loop has shut down, so the queue would never be drained.
                 close();
@@ -61,25 +61,25 @@ final class Completions {
     /// Drops all queued outcomes, and all that arrive later. Called when the connection is closed.
     void close() {
         closed = true;
-        discard();
+        discardQueued();
     }
 
-    private void discard() {
+    private void discardQueued() {
         while (poll() != null) {
             // The connection is closed, so the outcome is dropped. Polling returns its memory to the budget.
         }
     }
 
     /// Must be called before [#poll], so that operations that finish later wake the event loop again.
-    void beginTaking() {
+    void beginDraining() {
         isWakeUpScheduled.set(false);
     }
 
     @Nullable
     PendingOperation poll() {
-        PendingOperation operation = done.poll();
+        PendingOperation operation = finishedOperations.poll();
         if (operation != null) {
-            share.addQueued(-weightOf(operation.outcome()));
+            budgetShare.addQueued(-weightOf(operation.outcome()));
         }
         return operation;
     }

@@ -67,25 +67,25 @@ final class Connection implements Subscriber.Outlet {
     private final InputBuffer input;
     private final ReplyWriter writer;
     private final PushWriter pushes;
-    private final MemoryBudget.Share share;
+    private final MemoryBudget.Share budgetShare;
     private final Completions completions;
     private final Continuations continuations;
-    private final KeyOrder<PendingOperation> order;
+    private final KeyOrder<PendingOperation> keyOrder;
     /// The commands whose replies have not been written yet, oldest first.
     private final ArrayDeque<PendingCommand> commands = new ArrayDeque<>();
     /// The command that must finish before the next command is read; null if there is none.
     private @Nullable PendingCommand barrier;
     /// The operation that [#admit] is submitting at the moment. If it starts before that method returns, it did not
     /// have to wait.
-    private @Nullable PendingOperation admitting;
+    private @Nullable PendingOperation operationBeingAdmitted;
     private Phase phase = Phase.OPEN;
     private boolean clientHasClosed;
-    private boolean advancing;
-    private boolean reading = true;
+    private boolean isAdvancing;
+    private boolean isAutoReadOn = true;
     /// The memory of all pending commands, including their outcomes and replies.
     private long heldBytes;
     /// The expected memory of the next outcome: the largest recent outcome, decaying slowly.
-    private long expectedWeight;
+    private long expectedOutcomeBytes;
 
     Connection(
             ConnectionDependencies dependencies,
@@ -98,13 +98,13 @@ final class Connection implements Subscriber.Outlet {
         this.session = session;
         this.context = context;
         this.loop = new ConnectionLoop(context.channel());
-        this.input = new InputBuffer(limits, () -> !session.hasLoggedIn(), dependencies.large(), loop, this::advance);
+        this.input = new InputBuffer(limits, () -> !session.hasLoggedIn(), dependencies.largeArguments(), loop, this::advance);
         this.writer = new ReplyWriter(context, dependencies.statistics().bytesOut(), this::onOutputSent);
         this.pushes = new PushWriter(session, writer);
-        this.share = dependencies.budget().open(this::closeAsLargest);
-        this.completions = new Completions(loop, this::advance, share);
+        this.budgetShare = dependencies.budget().newShare(this::closeAsLargest);
+        this.completions = new Completions(loop, this::advance, budgetShare);
         this.continuations = new Continuations(loop, this::afterContinuations);
-        this.order = new KeyOrder<>(limits.operationsInFlightMax(), this::mayStart, this::start);
+        this.keyOrder = new KeyOrder<>(limits.operationsInFlightMax(), this::mayStart, this::start);
     }
 
     Session session() {
@@ -138,19 +138,19 @@ final class Connection implements Subscriber.Outlet {
     /// Does all work that is possible now: processes finished operations, reads and starts commands, and writes
     /// replies. Every event of the connection leads to a call of this method.
     void advance() {
-        completions.beginTaking();
+        completions.beginDraining();
         // A handler may call this method again. The loop of the outer call then picks up the new work.
-        if (advancing || phase == Phase.CLOSED) {
+        if (isAdvancing || phase == Phase.CLOSED) {
             return;
         }
-        advancing = true;
+        isAdvancing = true;
         do {
             processOutcomes();
             readRequests();
             writeReplies();
-            order.startReady();
+            keyOrder.startReady();
         } while ((mayReadRequests() && hasRequests()) || mayWriteReplies());
-        advancing = false;
+        isAdvancing = false;
         updateAutoRead();
     }
 
@@ -158,7 +158,7 @@ final class Connection implements Subscriber.Outlet {
         PendingOperation operation = completions.poll();
         while (operation != null) {
             Outcome outcome = operation.outcome();
-            order.finished(operation);
+            keyOrder.onFinished(operation);
             deliver(operation, outcome);
             operation = completions.poll();
         }
@@ -172,26 +172,26 @@ final class Connection implements Subscriber.Outlet {
     private void deliver(PendingOperation operation, Outcome outcome) {
         long weight = OutcomeWeight.of(outcome);
         // Rises at once to a larger outcome, and decays by a sixteenth with each smaller one.
-        expectedWeight = Math.max(weight, expectedWeight - expectedWeight / 16);
-        boolean fits = weight == 0
+        expectedOutcomeBytes = Math.max(weight, expectedOutcomeBytes - expectedOutcomeBytes / 16);
+        boolean fitsInMemory = weight == 0
                 || (operation.command().heldBytes() + weight <= limits.memoryBytesHard()
                         && (heldBytes + weight <= limits.memoryBytesHard()
                                 || dependencies.budget().hasCapacityFor(weight)));
-        hold(operation.command(), fits ? weight : 0);
-        dependencies.written().recordWrite(session.writes(), operation.operation(), outcome);
-        CausalSession causal = session.causal();
+        adjustHeldBytes(operation.command(), fitsInMemory ? weight : 0);
+        dependencies.writtenEvents().recordWrite(session.writes(), operation.operation(), outcome);
+        CausalSession causal = session.causalSession();
         if (causal != null) {
             causal.observe(operation.operation(), outcome);
         }
         if (operation.operation() instanceof ClientOperation.Get get && outcome instanceof Outcome.Read(var object)) {
-            dependencies.lookups().read(operation.command().request(), get.key(), object);
-            LeaderlessChanges.read(get.key(), object, dependencies.tracking());
+            dependencies.lookups().recordRead(operation.command().request(), get.key(), object);
+            LeaderlessChanges.onObjectRead(get.key(), object, dependencies.tracking());
         }
-        Outcome delivered = fits ? outcome : new Outcome.Failed(Failure.OVERLOADED);
+        Outcome delivered = fitsInMemory ? outcome : new Outcome.Failed(Failure.OVERLOADED);
         long now = System.nanoTime();
         List<Span> path = operation.pathBackward(dependencies.self(), now);
         operation.command().recordOperationLatency(operation, path, now);
-        dependencies.operations().delivered(operation.operation(), path);
+        dependencies.operations().recordDelivery(operation.operation(), path);
         boolean wasAnswered = operation.command().reply() != null;
         operation.command().run(() -> operation.deliver(delivered));
         if (!wasAnswered) {
@@ -214,17 +214,17 @@ final class Connection implements Subscriber.Outlet {
     /// Reports the latency of a command to the slow log and the sampler. Does nothing if the command has no reply
     /// yet.
     void recordLatency(PendingCommand command) {
-        LatencyChain chain = command.chain();
+        LatencyChain chain = command.latencyChain();
         if (chain == null || command.reply() == null) {
             return;
         }
         if (dependencies.slowLog().isSlow(command.elapsedNanos()) && !command.isBlocking()) {
-            dependencies.slowLog().add(command.request(), session, chain.whole());
+            dependencies.slowLog().add(command.request(), session, chain.totalBreakdown());
         }
         // The weight is the number of commands that this sample stands for, or 0 if the command is not sampled.
-        int weight = dependencies.sampler().draw(chain.untilNanos());
+        int weight = dependencies.sampler().drawSampleWeight(chain.endNanos());
         if (weight > 0) {
-            command.addTo(dependencies.sampler(), chain.whole(), weight);
+            command.addTo(dependencies.sampler(), chain.totalBreakdown(), weight);
         }
     }
 
@@ -259,9 +259,9 @@ final class Connection implements Subscriber.Outlet {
         session.recordCommand(entry.shownName(), dependencies.wallClock().millis());
         PendingCommand command = newCommand(request);
         command.holdReservation(input.takeReservation());
-        command.describe(entry.facts(), entry.shownName());
-        command.track(TrackedRead.begin(session, entry.facts(), request));
-        pushes.begin(command);
+        command.setCommandInfo(entry.facts(), entry.shownName());
+        command.setTrackedRead(TrackedRead.begin(session, entry.facts(), request));
+        pushes.beforeCommand(command);
         barrier = entry.waitsForEarlier() && !command.publishes() ? command : null;
         // `CLIENT REPLY SKIP` sets SKIP_NEXT. That becomes SKIP_THIS for one command, and then ON again.
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
@@ -273,7 +273,7 @@ final class Connection implements Subscriber.Outlet {
         if (session.replyMode() == ReplyMode.SKIP_THIS) {
             session.setReplyMode(ReplyMode.ON);
         }
-        if (command.closes()) {
+        if (command.closesConnection()) {
             phase = Phase.DRAINING;
         }
     }
@@ -282,7 +282,7 @@ final class Connection implements Subscriber.Outlet {
     /// message must wait for other commands, since it may announce their effect. It need not wait for earlier
     /// messages, since the broker keeps their order.
     private boolean continuesPublishing(CommandRegistry.Entry entry) {
-        return CommandRegistry.publishes(entry.facts())
+        return CommandRegistry.isPublish(entry.facts())
                 && commands.getLast().publishes()
                 && heldBytes < PUBLISHING_BYTES_MAX;
     }
@@ -304,39 +304,39 @@ final class Connection implements Subscriber.Outlet {
     }
 
     /// Queues a leaderless operation of a command. [KeyOrder] decides when it starts.
-    void admit(PendingCommand command, ClientOperation operation, Consumer<Outcome> then) {
+    void admit(PendingCommand command, ClientOperation operation, Consumer<Outcome> onDone) {
         Reader reader = session.reader();
         if (reader != null && operation instanceof ClientOperation.Put put) {
             reader.beginWrite(LeaderlessChanges.writerOf(put.operation()));
         }
-        PendingOperation pending = new PendingOperation(command, operation, then, completions);
-        admitting = pending;
-        order.admit(pending);
-        admitting = null;
+        PendingOperation pending = new PendingOperation(command, operation, onDone, completions);
+        operationBeingAdmitted = pending;
+        keyOrder.admit(pending);
+        operationBeingAdmitted = null;
     }
 
     /// Returns whether the limits allow an operation to start. While memory is short or too many operations are in
     /// flight, only the operations of the oldest command may start. The reply to that command is written first,
     /// which frees memory.
     private boolean mayStart(PendingOperation operation) {
-        boolean hasMemory = heldBytes + order.inFlight() * expectedWeight < limits.memoryBytesSoft();
-        return (hasMemory && !dependencies.budget().isBusy()) || operation.command() == commands.peek();
+        boolean hasMemory = heldBytes + keyOrder.inFlight() * expectedOutcomeBytes < limits.memoryBytesSoft();
+        return (hasMemory && !dependencies.budget().isAtOperationLimit()) || operation.command() == commands.peek();
     }
 
     /// Submits an operation to the coordinators. It fails instead if its deadline passed or the connection closed
     /// while it was queued.
     private void start(PendingOperation operation) {
-        share.begin();
-        long leftMillis = (operation.command().deadlineNanos() - System.nanoTime()) / 1_000_000;
-        if (phase == Phase.CLOSED || leftMillis <= 0) {
-            operation.answered(new Outcome.Failed(Failure.TRY_AGAIN), null);
+        budgetShare.beginOperation();
+        long remainingMillis = (operation.command().deadlineNanos() - System.nanoTime()) / 1_000_000;
+        if (phase == Phase.CLOSED || remainingMillis <= 0) {
+            operation.onOutcome(new Outcome.Failed(Failure.TRY_AGAIN), null);
         } else {
-            if (operation == admitting) {
+            if (operation == operationBeingAdmitted) {
                 operation.markNotQueued();
             }
-            CausalSession causal = session.causal();
-            ClientOperation bound = causal == null ? operation.operation() : causal.bind(operation.operation());
-            dependencies.operations().submit(bound, leftMillis, operation);
+            CausalSession causal = session.causalSession();
+            ClientOperation sessionOperation = causal == null ? operation.operation() : causal.bind(operation.operation());
+            dependencies.operations().submit(sessionOperation, remainingMillis, operation);
         }
     }
 
@@ -373,7 +373,7 @@ final class Connection implements Subscriber.Outlet {
     }
 
     /// Adds `bytes` to the memory that a command holds. A negative number releases memory.
-    void hold(PendingCommand command, long bytes) {
+    void adjustHeldBytes(PendingCommand command, long bytes) {
         command.addHeldBytes(bytes);
         heldBytes += bytes;
     }
@@ -384,7 +384,7 @@ final class Connection implements Subscriber.Outlet {
 
     private boolean mayWriteReplies() {
         PendingCommand head = commands.peek();
-        return head != null && head.reply() != null && isReplying() && writer.mayWrite() && pushes.admitsReply();
+        return head != null && head.reply() != null && isReplying() && writer.mayWrite() && pushes.mayWriteReply();
     }
 
     private boolean isReplying() {
@@ -401,10 +401,10 @@ final class Connection implements Subscriber.Outlet {
         PendingCommand head = commands.peek();
         while (head != null && isReplying() && writer.mayWrite()) {
             Reply reply = head.reply();
-            if (reply == null || !pushes.admitsReply()) {
+            if (reply == null || !pushes.mayWriteReply()) {
                 break;
             }
-            pushes.replied(head);
+            pushes.beforeReply(head);
             if (!head.isSilent()) {
                 writer.write(reply, head.protocol());
             }
@@ -413,7 +413,7 @@ final class Connection implements Subscriber.Outlet {
             head.releaseReservation();
             barrier = head == barrier ? null : barrier;
             heldBytes -= head.heldBytes();
-            if (head.closes()) {
+            if (head.closesConnection()) {
                 phase = Phase.CLOSING;
             }
             head = commands.peek();
@@ -434,13 +434,13 @@ final class Connection implements Subscriber.Outlet {
     /// one.
     private void reportMemory() {
         if (phase != Phase.CLOSED) {
-            Transaction open = session.transaction();
-            long queuedBytes = open == null ? 0 : open.bytes();
+            Transaction transaction = session.transaction();
+            long queuedBytes = transaction == null ? 0 : transaction.bytes();
             long inputBytes = input.heldBytes();
             long unsentBytes = writer.unsentBytes();
             session.buffers().setRequestBytes(inputBytes, heldBytes, queuedBytes);
             session.buffers().setOutput(unsentBytes + pushes.waitingBytes(), pushes.waiting());
-            share.hold(heldBytes + inputBytes + unsentBytes + queuedBytes);
+            budgetShare.setHeldBytes(heldBytes + inputBytes + unsentBytes + queuedBytes);
         }
     }
 
@@ -449,24 +449,24 @@ final class Connection implements Subscriber.Outlet {
     private void closeAsLargest() {
         try {
             loop.run(() -> disconnect("the memory limit for all connections was reached, and this one used the most: "
-                    + share.bytes() + " bytes of requests and replies"));
+                    + budgetShare.bytes() + " bytes of requests and replies"));
         } catch (RejectedExecutionException _) {
-            LOG.debug("The server has stopped and has already closed the connection of {}", session.remote());
+            LOG.debug("The server has stopped and has already closed the connection of {}", session.remoteAddress());
         }
     }
 
     void logHttpClient(Request request) {
         dependencies.statistics().protocolErrors().increment();
-        String word = request.text(0);
-        LOG.warn("Closed the connection of {}: it sent {}, perhaps for a web page", session.remote(), word);
+        String commandName = request.text(0);
+        LOG.warn("Closed the connection of {}: it sent {}, perhaps for a web page", session.remoteAddress(), commandName);
     }
 
     /// Closes the connection at once because it uses too many resources.
     @Override
     public void disconnect(String reason) {
         if (phase != Phase.CLOSED) {
-            dependencies.statistics().evicted().increment();
-            LOG.info("Closed the connection of {}: {}", session.remote(), reason);
+            dependencies.statistics().evictedConnections().increment();
+            LOG.info("Closed the connection of {}: {}", session.remoteAddress(), reason);
             onChannelClosed();
             // Bypass the TLS handler, which would keep the unsent data until the client reads it.
             var _ = context.pipeline().firstContext().close();
@@ -477,11 +477,11 @@ final class Connection implements Subscriber.Outlet {
     private void updateAutoRead() {
         // A blocked command must notice when the client disconnects. The end of the stream comes after any commands
         // that wait, so the connection has to keep reading to see it.
-        boolean readsAhead = session.hasLeavingHook() && input.heldBytes() < limits.memoryBytesSoft();
-        boolean wanted = !clientHasClosed && (readsAhead || (mayReadRequests() && input.isEmpty()));
-        if (wanted != reading && phase != Phase.CLOSED) {
-            reading = wanted;
-            context.channel().config().setAutoRead(wanted);
+        boolean readsAhead = session.hasDisconnectHook() && input.heldBytes() < limits.memoryBytesSoft();
+        boolean shouldRead = !clientHasClosed && (readsAhead || (mayReadRequests() && input.isEmpty()));
+        if (shouldRead != isAutoReadOn && phase != Phase.CLOSED) {
+            isAutoReadOn = shouldRead;
+            context.channel().config().setAutoRead(shouldRead);
         }
     }
 
@@ -489,7 +489,7 @@ final class Connection implements Subscriber.Outlet {
     void drain() {
         if (isReplying()) {
             phase = Phase.DRAINING;
-            session.leave();
+            session.onDisconnect();
             advance();
         }
     }
@@ -498,7 +498,7 @@ final class Connection implements Subscriber.Outlet {
     /// replies.
     void onInputClosed() {
         clientHasClosed = true;
-        session.leave();
+        session.onDisconnect();
         advance();
     }
 
@@ -513,10 +513,10 @@ final class Connection implements Subscriber.Outlet {
             commands.forEach(PendingCommand::releaseReservationLater);
             commands.clear();
             heldBytes = 0;
-            order.discardWaiting();
+            keyOrder.discardWaiting();
             completions.close();
-            share.release();
-            session.leave();
+            budgetShare.release();
+            session.onDisconnect();
         }
     }
 }

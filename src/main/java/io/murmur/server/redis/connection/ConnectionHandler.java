@@ -51,21 +51,21 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     }
 
     @Override
-    public void channelActive(ChannelHandlerContext active) {
-        context = active;
+    public void channelActive(ChannelHandlerContext ctx) {
+        context = ctx;
         Session session = dependencies
                 .sessions()
                 .open(
-                        formatAddress(active.channel().remoteAddress()),
-                        formatAddress(active.channel().localAddress()),
+                        formatAddress(ctx.channel().remoteAddress()),
+                        formatAddress(ctx.channel().localAddress()),
                         dependencies.wallClock().millis(),
                         this);
-        dependencies.statistics().accepted().increment();
-        connection = new Connection(dependencies, registry, session, active);
+        dependencies.statistics().acceptedConnections().increment();
+        connection = new Connection(dependencies, registry, session, ctx);
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext active, Object message) {
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf chunk = (ByteBuf) message;
         dependencies.statistics().bytesIn().add(chunk.readableBytes());
         Connection current = connection;
@@ -78,18 +78,18 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     }
 
     @Override
-    public void channelWritabilityChanged(ChannelHandlerContext active) {
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         Connection current = connection;
         if (current == null) {
             return;
         }
-        if (active.channel().isWritable()) {
+        if (ctx.channel().isWritable()) {
             current.writer().resetUnsentLimit();
             current.advance();
         // The outbound buffer is full, so the client may have stopped reading.
         } else if (!isCheckingStall) {
             isCheckingStall = true;
-            scheduleStallCheck(active, current, current.writer().sentBytes(), 0);
+            scheduleStallCheck(ctx, current, current.writer().sentBytes(), 0);
         }
     }
 
@@ -97,37 +97,37 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     ///
     /// @param sentBytes the number of bytes sent so far
     /// @param idleMillis how long the client has already read nothing
-    private void scheduleStallCheck(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
+    private void scheduleStallCheck(ChannelHandlerContext ctx, Connection current, long sentBytes, long idleMillis) {
         long delayMillis = Math.min(STALL_CHECK_MILLIS, dependencies.limits().stallMillis() - idleMillis);
-        Runnable checkStall = () -> checkStall(active, current, sentBytes, idleMillis + delayMillis);
-        var _ = new ConnectionLoop(active.channel()).schedule(checkStall, delayMillis);
+        Runnable checkStall = () -> checkStall(ctx, current, sentBytes, idleMillis + delayMillis);
+        var _ = new ConnectionLoop(ctx.channel()).schedule(checkStall, delayMillis);
     }
 
     /// Closes the connection if the client has read nothing for the stall timeout. Before that, it allows more unread
     /// replies, because the client may still be sending a long pipeline.
-    private void checkStall(ChannelHandlerContext active, Connection current, long sentBytes, long idleMillis) {
+    private void checkStall(ChannelHandlerContext ctx, Connection current, long sentBytes, long idleMillis) {
         ReplyWriter writer = current.writer();
-        isCheckingStall = active.channel().isActive() && !writer.isClientKeepingUp();
+        isCheckingStall = ctx.channel().isActive() && !writer.isClientKeepingUp();
         if (!isCheckingStall) {
             return;
         }
         ConnectionLimits limits = dependencies.limits();
         if (writer.sentBytes() > sentBytes) {
             // The client has read something, so its idle time starts again at 0.
-            scheduleStallCheck(active, current, writer.sentBytes(), 0);
+            scheduleStallCheck(ctx, current, writer.sentBytes(), 0);
         } else if (idleMillis >= limits.stallMillis()) {
             current.disconnect("the client stopped reading its replies");
         } else {
             if (writer.raiseUnsentLimit(limits.memoryBytesHard(), dependencies.budget())) {
                 current.advance();
             }
-            scheduleStallCheck(active, current, sentBytes, idleMillis);
+            scheduleStallCheck(ctx, current, sentBytes, idleMillis);
         }
     }
 
     /// Handles the shutdown of one direction of the connection. The other direction can still be used.
     @Override
-    public void userEventTriggered(ChannelHandlerContext active, Object event) {
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         Connection current = connection;
         if (current != null && event instanceof ChannelInputShutdownEvent) {
             current.onInputClosed();
@@ -138,7 +138,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext inactive) {
+    public void channelInactive(ChannelHandlerContext ctx) {
         Connection current = connection;
         if (current != null) {
             current.onChannelClosed();
@@ -149,12 +149,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     /// Logs an exception. An I/O error only means that the client has disconnected, which [#userEventTriggered]
     /// handles. Any other exception is a bug, and closes the connection.
     @Override
-    public void exceptionCaught(ChannelHandlerContext active, Throwable cause) {
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) {
-            LOG.debug("Lost the connection of {}", active.channel().remoteAddress(), cause);
+            LOG.debug("Lost the connection of {}", ctx.channel().remoteAddress(), cause);
         } else {
-            LOG.error("Closed the connection of {}", active.channel().remoteAddress(), cause);
-            var _ = active.close();
+            LOG.error("Closed the connection of {}", ctx.channel().remoteAddress(), cause);
+            var _ = ctx.close();
         }
     }
 
@@ -172,19 +172,19 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     @Override
     public void drain() {
         ChannelHandlerContext current = context;
-        Connection drained = connection;
-        if (current != null && drained != null) {
-            new ConnectionLoop(current.channel()).execute(drained::drain);
+        Connection currentConnection = connection;
+        if (current != null && currentConnection != null) {
+            new ConnectionLoop(current.channel()).execute(currentConnection::drain);
         }
     }
 
     @Override
     public void wake() {
         ChannelHandlerContext current = context;
-        Connection woken = connection;
+        Connection currentConnection = connection;
         try {
-            if (current != null && woken != null) {
-                new ConnectionLoop(current.channel()).execute(woken::advance);
+            if (current != null && currentConnection != null) {
+                new ConnectionLoop(current.channel()).execute(currentConnection::advance);
             }
         } catch (RejectedExecutionException _) {
             // The server has stopped and has already closed the connection.
@@ -204,8 +204,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
     }
 
     private static String formatAddress(@Nullable SocketAddress address) {
-        return address instanceof InetSocketAddress internet
-                ? internet.getAddress().getHostAddress() + ":" + internet.getPort()
+        return address instanceof InetSocketAddress inetAddress
+                ? inetAddress.getAddress().getHostAddress() + ":" + inetAddress.getPort()
                 : "?:0";
     }
 }

@@ -27,18 +27,18 @@ record ConnectionLoop(Channel channel) implements Executor {
         }
     }
 
-    ScheduledFuture<?> schedule(Runnable task, long millis) {
-        return channel.eventLoop().schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
+    ScheduledFuture<?> schedule(Runnable task, long delayMillis) {
+        return channel.eventLoop().schedule(() -> run(task), delayMillis, TimeUnit.MILLISECONDS);
     }
 
-    /// Moves the connection to the event loop `other`. The result completes when the move is done or the connection
-    /// is closed.
-    CompletionStage<?> moveTo(EventLoop other) {
+    /// Moves the connection to the event loop `targetLoop`. The result completes when the move is done or the
+    /// connection is closed.
+    CompletionStage<?> moveTo(EventLoop targetLoop) {
         CompletableFuture<Boolean> moved = new CompletableFuture<>();
         channel.deregister().addListener(_ -> {
             if (channel.isOpen()) {
-                other.register(channel).addListener(registered -> {
-                    if (!registered.isSuccess()) {
+                targetLoop.register(channel).addListener(registration -> {
+                    if (!registration.isSuccess()) {
                         // Netty fires no event for a channel that was closed while it had no event loop.
                         channel.pipeline().fireChannelInactive();
                     }

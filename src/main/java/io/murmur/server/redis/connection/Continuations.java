@@ -14,36 +14,36 @@ import org.jspecify.annotations.Nullable;
 final class Continuations {
 
     private final Executor loop;
-    private final Runnable afterwards;
+    private final Runnable afterBatch;
     /// The queued callbacks; null if there are none. Guarded by `this`.
-    private @Nullable List<Runnable> waiting;
+    private @Nullable List<Runnable> queued;
 
-    /// @param afterwards runs on the event loop after each batch of callbacks
-    Continuations(Executor loop, Runnable afterwards) {
+    /// @param afterBatch runs on the event loop after each batch of callbacks
+    Continuations(Executor loop, Runnable afterBatch) {
         this.loop = loop;
-        this.afterwards = afterwards;
+        this.afterBatch = afterBatch;
     }
 
     void add(Runnable action) {
         synchronized (this) {
             // A non-null list means that `runAll` is already scheduled.
-            if (waiting != null) {
-                waiting.add(action);
+            if (queued != null) {
+                queued.add(action);
                 return;
             }
-            waiting = new ArrayList<>();
-            waiting.add(action);
+            queued = new ArrayList<>();
+            queued.add(action);
         }
         loop.execute(this::runAll);
     }
 
     private void runAll() {
-        List<Runnable> taken;
+        List<Runnable> batch;
         synchronized (this) {
-            taken = Objects.requireNonNull(waiting);
-            waiting = null;
+            batch = Objects.requireNonNull(queued);
+            queued = null;
         }
-        taken.forEach(Runnable::run);
-        afterwards.run();
+        batch.forEach(Runnable::run);
+        afterBatch.run();
     }
 }

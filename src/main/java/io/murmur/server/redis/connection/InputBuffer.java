@@ -21,21 +21,21 @@ import org.jspecify.annotations.Nullable;
 /// the reservation is granted or times out.
 final class InputBuffer {
 
-    private static final Reply.Failure BUSY = new Reply.Failure(
+    private static final Reply.Failure RESERVATION_TIMED_OUT = new Reply.Failure(
             "OVERLOADED", "the node is busy with other large values; not executed, try again a little later");
-    private static final Reply.Failure SLOW = new Reply.Failure(
+    private static final Reply.Failure UPLOAD_TOO_SLOW = new Reply.Failure(
             "OVERLOADED", "this large value arrived too slowly while other clients were waiting; not executed");
 
     private final ArrayDeque<ByteBuf> chunks = new ArrayDeque<>(2);
     private final RequestDecoder decoder;
     private final ConnectionLimits limits;
-    private final LargeArguments large;
+    private final LargeArguments largeArguments;
     private final ConnectionLoop loop;
-    private final Runnable advance;
-    private @Nullable ByteBuffer view;
+    private final Runnable resumeConnection;
+    private @Nullable ByteBuffer firstChunkView;
     /// A decoded request that must wait until all earlier commands have their replies; null if there is none.
     private @Nullable Request postponed;
-    private long waitingBytes;
+    private long undecodedBytes;
     /// The memory reservation of the request that is being decoded; null if it has no large argument.
     private LargeArguments.@Nullable Reservation currentReservation;
     /// The memory reservation of the last complete request, until its command takes it over.
@@ -45,18 +45,18 @@ final class InputBuffer {
 
     /// @param needsLogin whether the client still has to log in
     /// @param loop the event loop of the connection
-    /// @param advance resumes the connection when a large argument has got its memory or has timed out
+    /// @param resumeConnection resumes the connection when a large argument has got its memory or has timed out
     InputBuffer(
             ConnectionLimits limits,
             BooleanSupplier needsLogin,
-            LargeArguments large,
+            LargeArguments largeArguments,
             ConnectionLoop loop,
-            Runnable advance) {
+            Runnable resumeConnection) {
         this.decoder = new RequestDecoder(limits.request(), needsLogin);
-        this.large = large;
+        this.largeArguments = largeArguments;
         this.loop = loop;
         this.limits = limits;
-        this.advance = advance;
+        this.resumeConnection = resumeConnection;
     }
 
     /// Adds a received chunk. This buffer becomes responsible for releasing it.
@@ -64,12 +64,12 @@ final class InputBuffer {
         // The first chunk is never appended to, because the decoder's view of it would not include the new bytes.
         if (chunks.size() > 1 && chunks.getLast().writableBytes() >= chunk.readableBytes()) {
             // Append to the last chunk, because many small chunks would use far more memory than their content.
-            waitingBytes += chunk.readableBytes();
+            undecodedBytes += chunk.readableBytes();
             chunks.getLast().writeBytes(chunk);
             chunk.release();
         } else if (chunk.isReadable()) {
             chunks.add(chunk);
-            waitingBytes += chunk.readableBytes();
+            undecodedBytes += chunk.readableBytes();
         } else {
             chunk.release();
         }
@@ -99,16 +99,16 @@ final class InputBuffer {
             return new Decoded.Complete(pending);
         }
         ByteBuf chunk = chunks.element();
-        ByteBuffer bytes = view;
+        ByteBuffer bytes = firstChunkView;
         if (bytes == null) {
             bytes = chunk.nioBuffer();
-            view = bytes;
+            firstChunkView = bytes;
         }
-        int before = bytes.remaining();
+        int remainingBefore = bytes.remaining();
         Decoded decoded = decoder.next(bytes);
-        waitingBytes -= before - bytes.remaining();
+        undecodedBytes -= remainingBefore - bytes.remaining();
         if (!bytes.hasRemaining()) {
-            view = null;
+            firstChunkView = null;
             chunks.remove().release();
         } else if (decoded instanceof Decoded.ProtocolError) {
             discard();
@@ -128,12 +128,12 @@ final class InputBuffer {
 
     /// Reserves memory for a large argument whose length the decoder has just read.
     private void reserveMemory(int length) {
-        if (!large.areAccepted()) {
+        if (!largeArguments.areAccepted()) {
             decoder.refuse(RequestDecoder.tooLarge(length, RequestDecoder.LARGE_BYTES));
             return;
         }
         LargeArguments.Reservation reservation = currentReservation == null
-                ? large.newReservation(() -> loop.execute(this::onReservationGranted))
+                ? largeArguments.newReservation(() -> loop.execute(this::onReservationGranted))
                 : currentReservation;
         currentReservation = reservation;
         if (reservation.reserve(length)) {
@@ -145,22 +145,22 @@ final class InputBuffer {
 
     private void accept(LargeArguments.Reservation reservation) {
         decoder.accept();
-        var _ = loop.schedule(() -> checkPace(reservation), limits.stallMillis());
+        var _ = loop.schedule(() -> checkUploadProgress(reservation), limits.stallMillis());
     }
 
     /// Rejects a large argument that is still incomplete after the stall timeout, if other connections are waiting
     /// for memory. Otherwise checks again a second later.
     @SuppressWarnings("ReferenceEquality") // Each request has its own reservation.
-    private void checkPace(LargeArguments.Reservation reservation) {
+    private void checkUploadProgress(LargeArguments.Reservation reservation) {
         if (reservation != currentReservation || reservationTimer != null) {
             // The request is complete or was rejected, or it is waiting for memory for another argument.
             return;
         }
-        if (large.hasWaiters()) {
-            decoder.refuse(SLOW);
+        if (largeArguments.hasWaiters()) {
+            decoder.refuse(UPLOAD_TOO_SLOW);
             releaseCurrentReservation();
         } else {
-            var _ = loop.schedule(() -> checkPace(reservation), 1_000);
+            var _ = loop.schedule(() -> checkUploadProgress(reservation), 1_000);
         }
     }
 
@@ -173,15 +173,15 @@ final class InputBuffer {
             pending.cancel(false);
             reservationTimer = null;
             accept(reservation);
-            advance.run();
+            resumeConnection.run();
         }
     }
 
     private void onReservationTimeout() {
         reservationTimer = null;
         releaseCurrentReservation();
-        decoder.refuse(BUSY);
-        advance.run();
+        decoder.refuse(RESERVATION_TIMED_OUT);
+        resumeConnection.run();
     }
 
     private void releaseCurrentReservation() {
@@ -201,13 +201,13 @@ final class InputBuffer {
     }
 
     long heldBytes() {
-        return waitingBytes + decoder.heldBytes() + (postponed == null ? 0 : postponed.weight());
+        return undecodedBytes + decoder.heldBytes() + (postponed == null ? 0 : postponed.weight());
     }
 
     void discard() {
-        view = null;
+        firstChunkView = null;
         postponed = null;
-        waitingBytes = 0;
+        undecodedBytes = 0;
         ScheduledFuture<?> pending = reservationTimer;
         if (pending != null) {
             pending.cancel(false);

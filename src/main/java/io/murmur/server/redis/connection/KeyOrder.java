@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// either of them.
 ///
 /// This class also limits the number of operations in flight.
-final class KeyOrder<T extends KeyOrder.Member> {
+final class KeyOrder<T extends KeyOrder.Operation> {
 
     /// An operation that this class schedules.
-    interface Member {
+    interface Operation {
 
         /// Returns the key of the operation, or null if it has none. An operation without a key is subject only to
         /// the limits.
@@ -36,7 +36,7 @@ final class KeyOrder<T extends KeyOrder.Member> {
     private final Predicate<T> hasMemory;
     private final Consumer<T> start;
     private int inFlight;
-    private boolean starting;
+    private boolean isStarting;
 
     /// @param hasMemory tests whether there is enough memory for the outcome of an operation
     /// @param start starts an operation. The operation may finish before `start` returns
@@ -47,33 +47,33 @@ final class KeyOrder<T extends KeyOrder.Member> {
     }
 
     /// The state of one key. It works like a read-write lock with a queue of waiting operations.
-    private static final class KeyQueue<T extends Member> {
+    private static final class KeyQueue<T extends Operation> {
         private final ArrayDeque<T> waiting = new ArrayDeque<>(2);
-        private int reading;
-        private boolean writing;
+        private int activeReads;
+        private boolean hasActiveWrite;
 
-        boolean admits(T operation) {
-            return !writing && (reading == 0 || !operation.isWrite());
+        boolean canAcquire(T operation) {
+            return !hasActiveWrite && (activeReads == 0 || !operation.isWrite());
         }
 
-        void enter(T operation) {
+        void acquire(T operation) {
             if (operation.isWrite()) {
-                writing = true;
+                hasActiveWrite = true;
             } else {
-                reading++;
+                activeReads++;
             }
         }
 
-        void leave(T operation) {
+        void release(T operation) {
             if (operation.isWrite()) {
-                writing = false;
+                hasActiveWrite = false;
             } else {
-                reading--;
+                activeReads--;
             }
         }
 
         boolean isIdle() {
-            return !writing && reading == 0;
+            return !hasActiveWrite && activeReads == 0;
         }
     }
 
@@ -87,34 +87,34 @@ final class KeyOrder<T extends KeyOrder.Member> {
                 queues.put(key, queue);
             }
             // An operation never overtakes waiting ones, even if it could share the lock. That keeps the order.
-            if (!queue.waiting.isEmpty() || !queue.admits(operation)) {
+            if (!queue.waiting.isEmpty() || !queue.canAcquire(operation)) {
                 queue.waiting.add(operation);
                 return;
             }
-            queue.enter(operation);
+            queue.acquire(operation);
         }
         ready.add(operation);
         startReady();
     }
 
     /// Removes a finished operation. Call [#startReady] afterwards to start the operations that waited for it.
-    void finished(T operation) {
+    void onFinished(T operation) {
         inFlight--;
         Key key = operation.key();
         if (key != null) {
-            leave(operation, key);
+            release(operation, key);
         }
     }
 
-    private void leave(T operation, Key key) {
+    private void release(T operation, Key key) {
         KeyQueue<T> queue = queues.get(key);
         if (queue == null) {
             return; // discardWaiting has removed the queue.
         }
-        queue.leave(operation);
+        queue.release(operation);
         T next = queue.waiting.peek();
-        while (next != null && queue.admits(next)) {
-            queue.enter(next);
+        while (next != null && queue.canAcquire(next)) {
+            queue.acquire(next);
             ready.add(next);
             queue.waiting.poll();
             next = queue.waiting.peek();
@@ -127,18 +127,18 @@ final class KeyOrder<T extends KeyOrder.Member> {
     /// Starts every operation that may start now. An operation without enough memory for its outcome is skipped and
     /// does not block the others, because the reply to one of those may free the memory.
     void startReady() {
-        if (starting) {
+        if (isStarting) {
             // `start` has called back into this class. The loop of the outer call starts the remaining operations.
             return;
         }
-        starting = true;
+        isStarting = true;
         T next = nextReady();
         while (next != null) {
             inFlight++;
             start.accept(next);
             next = nextReady();
         }
-        starting = false;
+        isStarting = false;
     }
 
     private @Nullable T nextReady() {

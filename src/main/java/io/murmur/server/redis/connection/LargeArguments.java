@@ -12,14 +12,14 @@ public final class LargeArguments {
 
     /// The limit is the heap size divided by this number. A value uses several times its size on each node, and all
     /// nodes may write at once.
-    private static final int HEAP_PER_BYTE = 24;
+    private static final int HEAP_DIVISOR = 24;
     /// The upper bound of the limit, regardless of the heap size. Accepting more at once is not faster, and delays
     /// small writes.
     private static final long BYTES_MAX = 8 << 20;
 
     private final long bytesMax;
     private final BooleanSupplier areAccepted;
-    private final ArrayDeque<Reservation> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Reservation> waiters = new ArrayDeque<>();
     private long reservedBytes;
 
     /// @param bytesMax the limit for all reservations together. A single reservation may be larger
@@ -32,8 +32,8 @@ public final class LargeArguments {
     /// Creates an instance with the limit that suits a heap size.
     ///
     /// @param heapBytes the maximum size of the JVM's heap
-    public static LargeArguments inHeapOf(long heapBytes, BooleanSupplier areAccepted) {
-        return new LargeArguments(Math.min(heapBytes / HEAP_PER_BYTE, BYTES_MAX), areAccepted);
+    public static LargeArguments forHeap(long heapBytes, BooleanSupplier areAccepted) {
+        return new LargeArguments(Math.min(heapBytes / HEAP_DIVISOR, BYTES_MAX), areAccepted);
     }
 
     boolean areAccepted() {
@@ -51,19 +51,19 @@ public final class LargeArguments {
             this.onGranted = onGranted;
         }
 
-        /// Reserves `more` bytes. A request that already holds memory gets more at once, even beyond the limit.
-        /// Otherwise two requests could wait for each other forever.
+        /// Reserves `additionalBytes` bytes. A request that already holds memory gets more at once, even beyond the
+        /// limit. Otherwise two requests could wait for each other forever.
         ///
         /// @return whether the memory was granted at once. If not, the callback runs when it is granted
-        boolean reserve(long more) {
+        boolean reserve(long additionalBytes) {
             synchronized (LargeArguments.this) {
-                boolean isFirst = waiting.isEmpty() && hasCapacityFor(more);
-                if (bytes > 0 || isFirst) {
-                    grant(more);
+                boolean isAvailableNow = waiters.isEmpty() && hasCapacityFor(additionalBytes);
+                if (bytes > 0 || isAvailableNow) {
+                    grant(additionalBytes);
                     return true;
                 }
-                requestedBytes = more;
-                waiting.add(this);
+                requestedBytes = additionalBytes;
+                waiters.add(this);
                 return false;
             }
         }
@@ -71,7 +71,7 @@ public final class LargeArguments {
         /// Releases the reserved memory, and stops waiting for memory.
         void release() {
             synchronized (LargeArguments.this) {
-                waiting.remove(this);
+                waiters.remove(this);
                 reservedBytes -= bytes;
                 bytes = 0;
                 grantWaiting();
@@ -84,9 +84,9 @@ public final class LargeArguments {
             }
         }
 
-        private void grant(long more) {
-            bytes += more;
-            reservedBytes += more;
+        private void grant(long additionalBytes) {
+            bytes += additionalBytes;
+            reservedBytes += additionalBytes;
         }
     }
 
@@ -99,21 +99,21 @@ public final class LargeArguments {
     }
 
     synchronized boolean hasWaiters() {
-        return !waiting.isEmpty();
+        return !waiters.isEmpty();
     }
 
-    private boolean hasCapacityFor(long more) {
+    private boolean hasCapacityFor(long additionalBytes) {
         // A single argument may exceed the limit if it is alone. Otherwise it could never be read.
-        return reservedBytes == 0 || reservedBytes + more <= bytesMax;
+        return reservedBytes == 0 || reservedBytes + additionalBytes <= bytesMax;
     }
 
     private void grantWaiting() {
-        Reservation next = waiting.peek();
+        Reservation next = waiters.peek();
         while (next != null && hasCapacityFor(next.requestedBytes)) {
-            waiting.remove();
+            waiters.remove();
             next.grant(next.requestedBytes);
             next.onGranted.run();
-            next = waiting.peek();
+            next = waiters.peek();
         }
     }
 }

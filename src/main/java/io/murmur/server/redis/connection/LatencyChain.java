@@ -10,25 +10,25 @@ import org.jspecify.annotations.Nullable;
 /// The latencies of the operations that one command executed one after another, as an immutable linked list. A linked
 /// list makes appending cheap, which matters because most lists are never read.
 ///
-/// @param before the earlier operations; null if this is the first
+/// @param previous the earlier operations; null if this is the first
 /// @param operation the leaderless operation; null for a request to a Raft or Paxos group
-/// @param pathBackward the spans of this operation, in reverse order
-/// @param untilNanos the monotonic time at which the outcome was delivered
+/// @param reversedSpans the spans of this operation, in reverse order
+/// @param endNanos the monotonic time at which the outcome was delivered
 record LatencyChain(
-        @Nullable LatencyChain before, @Nullable PendingOperation operation, List<Span> pathBackward, long untilNanos) {
+        @Nullable LatencyChain previous, @Nullable PendingOperation operation, List<Span> reversedSpans, long endNanos) {
 
     /// Returns the latency breakdown of this operation alone.
-    LatencyBreakdown own() {
-        return new LatencyBreakdown(pathBackward.reversed(), hops());
+    LatencyBreakdown ownBreakdown() {
+        return new LatencyBreakdown(reversedSpans.reversed(), hops());
     }
 
     /// Returns the latency breakdown of this operation and all earlier ones.
-    LatencyBreakdown whole() {
+    LatencyBreakdown totalBreakdown() {
         List<Span> path = new ArrayList<>();
         List<RemoteCallReport> hops = new ArrayList<>();
         // The list runs from the newest operation to the oldest, so the spans are collected in reverse order.
-        for (LatencyChain link = this; link != null; link = link.before()) {
-            path.addAll(link.pathBackward());
+        for (LatencyChain link = this; link != null; link = link.previous()) {
+            path.addAll(link.reversedSpans());
             hops.addAll(0, link.hops());
         }
         return new LatencyBreakdown(path.reversed(), hops);

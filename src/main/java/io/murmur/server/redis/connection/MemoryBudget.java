@@ -23,8 +23,8 @@ public final class MemoryBudget {
     /// a time.
     private static final int OPERATIONS_MAX = 1024;
 
-    private final AtomicInteger operations = new AtomicInteger();
-    private final AtomicLong used = new AtomicLong();
+    private final AtomicInteger operationsInFlight = new AtomicInteger();
+    private final AtomicLong usedBytes = new AtomicLong();
     private final Set<Share> shares = ConcurrentHashMap.newKeySet();
     private final long bytesMax;
 
@@ -44,11 +44,11 @@ public final class MemoryBudget {
         }
 
         /// Sets the memory that the connection holds. Called only on the connection's event loop.
-        void hold(long now) {
-            long more = now - bytes;
-            if (more != 0) {
-                bytes = now;
-                if (used.addAndGet(more) > bytesMax && more > 0) {
+        void setHeldBytes(long newBytes) {
+            long deltaBytes = newBytes - bytes;
+            if (deltaBytes != 0) {
+                bytes = newBytes;
+                if (usedBytes.addAndGet(deltaBytes) > bytesMax && deltaBytes > 0) {
                     closeLargest();
                 }
             }
@@ -61,7 +61,7 @@ public final class MemoryBudget {
         /// Returns whether the connection may hold an outcome of `size` bytes. If the budget is exhausted, this
         /// method closes a connection that holds much more memory, and returns true. If there is no such
         /// connection, it returns false.
-        boolean admits(long size) {
+        boolean tryAdmit(long size) {
             if (size <= SMALL_BYTES || hasCapacityFor(size)) {
                 return true;
             }
@@ -71,23 +71,23 @@ public final class MemoryBudget {
         }
 
         /// Records that an operation has started.
-        void begin() {
-            operations.incrementAndGet();
+        void beginOperation() {
+            operationsInFlight.incrementAndGet();
         }
 
         /// Records that an operation has finished.
         void end() {
-            operations.decrementAndGet();
+            operationsInFlight.decrementAndGet();
         }
 
         /// Counts the memory of an outcome that is queued for the event loop. A negative `size` releases that memory.
         void addQueued(long size) {
-            used.addAndGet(size);
+            usedBytes.addAndGet(size);
         }
 
         /// Releases the share when its connection is closed.
         void release() {
-            hold(0);
+            setHeldBytes(0);
             shares.remove(this);
         }
     }
@@ -95,7 +95,7 @@ public final class MemoryBudget {
     /// Creates the share of a new connection.
     ///
     /// @param end closes the connection. May be called from any thread, and more than once
-    Share open(Runnable end) {
+    Share newShare(Runnable end) {
         Share share = new Share(end);
         shares.add(share);
         return share;
@@ -111,12 +111,12 @@ public final class MemoryBudget {
 
     /// Returns whether the limit of operations in flight is reached. Then only the oldest command of each connection
     /// may start operations.
-    boolean isBusy() {
-        return operations.get() >= OPERATIONS_MAX;
+    boolean isAtOperationLimit() {
+        return operationsInFlight.get() >= OPERATIONS_MAX;
     }
 
     /// Returns whether `bytes` more fit into the budget.
     boolean hasCapacityFor(long bytes) {
-        return used.get() + bytes <= bytesMax;
+        return usedBytes.get() + bytes <= bytesMax;
     }
 }

@@ -44,7 +44,7 @@ final class PendingCommand implements Call {
             Reply.error("internal error, see the log of the node. The command may or may not have been executed");
 
     /// Delays the empty page from [UnreadErrors], because the client will retry its request at once.
-    private static final Executor PAUSE = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+    private static final Executor DELAYED_EXECUTOR = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
     /// The estimated memory of a command and its operation in bytes, without the request and the reply.
     private static final int OVERHEAD_BYTES = 500;
@@ -61,25 +61,25 @@ final class PendingCommand implements Call {
     private long deadlineNanos;
     /// The latencies of all operations of this command; null unless the handler has asked for them.
     private @Nullable List<OperationDelays> delays;
-    private @Nullable LatencyChain chain;
+    private @Nullable LatencyChain latencyChain;
     private RespVersion protocol = RespVersion.RESP2;
     /// Whether the client has switched off the reply with `CLIENT REPLY`.
     private boolean isSilent;
     /// Whether the command itself has no ordinary reply, like `SUBSCRIBE`.
     private boolean hasNoReply;
-    private boolean closes;
+    private boolean closesConnection;
     private final int database;
     private long heldBytes;
     /// The resource usage of the user, including this command; null if the user has no limits.
     private @Nullable UserUsage usage;
     /// The keys of the command's first and last write; null until it has submitted a write.
-    private @Nullable Key firstWritten;
-    private @Nullable Key lastWritten;
+    private @Nullable Key firstWrittenKey;
+    private @Nullable Key lastWrittenKey;
     private @Nullable Reply reply;
     private @Nullable CommandFacts facts;
     private String shownName = CommandRegistry.UNKNOWN;
     private LargeArguments.@Nullable Reservation reservation;
-    private @Nullable TrackedRead tracked;
+    private @Nullable TrackedRead trackedRead;
 
     PendingCommand(Connection connection, Request request, long timeoutStartNanos, long deadlineNanos) {
         this.connection = connection;
@@ -91,34 +91,34 @@ final class PendingCommand implements Call {
         this.heldBytes = OVERHEAD_BYTES + request.weight();
         this.usage = connection.session().usage();
         if (usage != null) {
-            usage.begin(heldBytes);
+            usage.beginCommand(heldBytes);
         }
     }
 
     /// Fixes the protocol version of the reply, and whether it is suppressed. `HELLO` and `CLIENT REPLY` change these
     /// settings for later commands, but must not affect earlier commands whose replies are still unwritten.
-    void setReplyFormat(RespVersion in, boolean silently) {
-        protocol = in;
-        isSilent = silently;
+    void setReplyFormat(RespVersion version, boolean suppressReply) {
+        protocol = version;
+        isSilent = suppressReply;
     }
 
     /// Holds the memory reservation for large arguments until the reply is written.
-    void holdReservation(LargeArguments.@Nullable Reservation taken) {
-        reservation = taken;
+    void holdReservation(LargeArguments.@Nullable Reservation newReservation) {
+        reservation = newReservation;
     }
 
-    void track(@Nullable TrackedRead read) {
-        tracked = read;
+    void setTrackedRead(@Nullable TrackedRead read) {
+        trackedRead = read;
     }
 
     /// Ends the tracked read, if there is one. Called when the reply has been written or never will be.
     void endTracking() {
-        if (tracked != null) {
-            tracked.end();
+        if (trackedRead != null) {
+            trackedRead.end();
         }
     }
 
-    void describe(@Nullable CommandFacts known, String name) {
+    void setCommandInfo(@Nullable CommandFacts known, String name) {
         facts = known;
         shownName = name;
     }
@@ -137,7 +137,7 @@ final class PendingCommand implements Call {
     }
 
     boolean publishes() {
-        return CommandRegistry.publishes(facts);
+        return CommandRegistry.isPublish(facts);
     }
 
     /// Returns whether the command may publish a message or cause a keyspace event. Returns false for a blocking
@@ -148,7 +148,7 @@ final class PendingCommand implements Call {
         }
         return publishes()
                 || WRAPPER_COMMANDS.contains(facts.name())
-                || (facts.flags().contains("write") && facts.keys().hasAny());
+                || (facts.flags().contains("write") && facts.keys().hasKeys());
     }
 
     void releaseReservation() {
@@ -160,7 +160,7 @@ final class PendingCommand implements Call {
 
     private void releaseUserUsage() {
         if (usage != null) {
-            usage.end(heldBytes);
+            usage.endCommand(heldBytes);
             usage = null;
         }
     }
@@ -176,15 +176,15 @@ final class PendingCommand implements Call {
 
     /// Runs one step of the command. An exception becomes the command's error reply, and does not affect other
     /// commands.
-    void run(Runnable part) {
+    void run(Runnable step) {
         try {
-            part.run();
+            step.run();
         } catch (CommandError error) {
             answerWithError(error.reply());
         } catch (MalformedBytes malformed) {
             answerWithError(Reply.error(String.valueOf(malformed.getMessage())));
-        } catch (RejectedExecutionException full) {
-            answerWithError(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
+        } catch (RejectedExecutionException overloaded) {
+            answerWithError(new Reply.Failure("OVERLOADED", String.valueOf(overloaded.getMessage())));
         } catch (RuntimeException error) {
             LOG.error("Could not execute the command {}", request.text(0), error);
             answerWithError(INTERNAL_ERROR);
@@ -208,32 +208,32 @@ final class PendingCommand implements Call {
     }
 
     @Override
-    public void answer(Reply given) {
-        Reply page = UnreadErrors.pageInsteadOf(given, request, session());
-        if (page == null) {
-            answerNow(given);
+    public void answer(Reply newReply) {
+        Reply emptyPage = UnreadErrors.emptyPageFor(newReply, request, session());
+        if (emptyPage == null) {
+            answerNow(newReply);
         } else {
-            await(CompletableFuture.runAsync(() -> {}, PAUSE), _ -> answerNow(page));
+            await(CompletableFuture.runAsync(() -> {}, DELAYED_EXECUTOR), _ -> answerNow(emptyPage));
         }
     }
 
-    private void answerNow(Reply given) {
+    private void answerNow(Reply newReply) {
         if (reply != null) {
             throw new IllegalStateException("the command " + request.text(0) + " was answered twice");
         }
-        reply = given;
+        reply = newReply;
         // The reply takes the place of the outcomes that are already counted, so only its excess is added.
-        connection.hold(this, Math.max(0, Replies.weightOf(given) - heldBytes));
-        count(given);
-        if (firstWritten != null && lastWritten != null && !(given instanceof Reply.Failure)) {
-            connection.keyEvents().answered(request, given, firstWritten, lastWritten);
+        connection.adjustHeldBytes(this, Math.max(0, Replies.estimateBytes(newReply) - heldBytes));
+        recordStatistics(newReply);
+        if (firstWrittenKey != null && lastWrittenKey != null && !(newReply instanceof Reply.Failure)) {
+            connection.keyEvents().onAnswered(request, newReply, firstWrittenKey, lastWrittenKey);
         }
     }
 
-    private void count(Reply given) {
+    private void recordStatistics(Reply newReply) {
         ServerStatistics statistics = connection.statistics();
-        boolean hasFailed = given instanceof Reply.Failure;
-        if (given instanceof Reply.Failure failure) {
+        boolean hasFailed = newReply instanceof Reply.Failure;
+        if (newReply instanceof Reply.Failure failure) {
             statistics.errors().increment();
             statistics.byError().count(failure.code());
         }
@@ -241,24 +241,24 @@ final class PendingCommand implements Call {
             return;
         }
         // In a transaction, a rejected command may get the reply QUEUED, and its error is reported at EXEC.
-        if (facts == null && (hasFailed || given.equals(Replies.QUEUED))) {
+        if (facts == null && (hasFailed || newReply.equals(Replies.QUEUED))) {
             statistics.byCommand().rejected(shownName);
         } else {
             // The time that a command was blocked is the client's choice, so it does not count as latency.
             long nanos = session().unblock() ? 0 : System.nanoTime() - arrivedNanos;
-            statistics.byCommand().executed(shownName, nanos, hasFailed);
+            statistics.byCommand().recordExecution(shownName, nanos, hasFailed);
         }
     }
 
     /// Publishes the keyspace events for one write of this command. May be called from any thread.
     void publishKeyEvents(ClientOperation.Put put, Outcome.Written outcome) {
-        connection.keyEvents().written(request, put, outcome);
+        connection.keyEvents().onWritten(request, put, outcome);
     }
 
     @Override
-    public void answerAndClose(Reply given) {
-        closes = true;
-        answer(given);
+    public void answerAndClose(Reply newReply) {
+        closesConnection = true;
+        answer(newReply);
     }
 
     @Override
@@ -268,28 +268,28 @@ final class PendingCommand implements Call {
     }
 
     @Override
-    public void hangUp() {
+    public void closeWithoutReply() {
         hasNoReply = true;
         answerAndClose(Replies.OK);
         connection.logHttpClient(request);
     }
 
     @Override
-    public void submit(ClientOperation operation, Consumer<Outcome> then) {
+    public void submit(ClientOperation operation, Consumer<Outcome> onDone) {
         if (operation instanceof ClientOperation.Put put) {
-            firstWritten = firstWritten == null ? put.key() : firstWritten;
-            lastWritten = put.key();
+            firstWrittenKey = firstWrittenKey == null ? put.key() : firstWrittenKey;
+            lastWrittenKey = put.key();
         }
-        connection.admit(this, operation, then);
+        connection.admit(this, operation, onDone);
     }
 
     @Override
-    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then) {
+    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone) {
         var _ = work.whenComplete((result, failure) -> connection.runOnEventLoop(() -> {
             boolean wasAnswered = reply != null;
             run(() -> {
                 throwIfFailed(failure);
-                then.accept(result);
+                onDone.accept(result);
                 // The callback may have changed the protocol, as `HELLO` does after a login.
                 protocol = session().protocol();
             });
@@ -307,8 +307,8 @@ final class PendingCommand implements Call {
     }
 
     @Override
-    public void keepOnly(long bytes) {
-        connection.hold(this, OVERHEAD_BYTES + request.weight() + bytes - heldBytes);
+    public void setRetainedBytes(long bytes) {
+        connection.adjustHeldBytes(this, OVERHEAD_BYTES + request.weight() + bytes - heldBytes);
     }
 
     /// Restarts the timeout once half of it has passed. That also drops the latencies recorded so far, because they
@@ -319,13 +319,13 @@ final class PendingCommand implements Call {
         if (deadlineNanos - now < (deadlineNanos - timeoutStartNanos) / 2) {
             deadlineNanos += now - timeoutStartNanos;
             timeoutStartNanos = now;
-            chain = null;
+            latencyChain = null;
         }
         return connection.isOpen();
     }
 
     @Override
-    public void wantDelays() {
+    public void enableLatencyRecording() {
         delays = new ArrayList<>();
     }
 
@@ -340,52 +340,52 @@ final class PendingCommand implements Call {
 
     /// Records the latency of an operation whose outcome is about to be delivered.
     void recordOperationLatency(PendingOperation operation, List<Span> pathBackward, long nowNanos) {
-        LatencyChain last = new LatencyChain(operation.before(), operation, pathBackward, nowNanos);
-        chain = last;
+        LatencyChain lastLink = new LatencyChain(operation.previousLatencies(), operation, pathBackward, nowNanos);
+        latencyChain = lastLink;
         if (delays != null) {
-            delays.add(new OperationDelays(operation.operation(), last.own()));
+            delays.add(new OperationDelays(operation.operation(), lastLink.ownBreakdown()));
         }
     }
 
     @Override
-    public void recordLatency(long readNanos, long leftNanos, List<Span> path) {
+    public void recordLatency(long readNanos, long dispatchedNanos, List<Span> path) {
         long now = System.nanoTime();
         NodeId self = connection.self();
-        List<Span> backward = new ArrayList<>(path.size() + 3);
-        long passed = 0;
+        List<Span> reversedSpans = new ArrayList<>(path.size() + 3);
+        long pathNanos = 0;
         for (Span span : path) {
-            passed += span.nanos();
+            pathNanos += span.nanos();
         }
         // The DOOR stages are time spent in this server: DOOR_RETURN after the reply arrived, DOOR_LINE while the
         // request waited for earlier commands, and DOOR for the rest before it was sent.
-        Span.add(backward, Stage.DOOR_RETURN, self, now - leftNanos - passed);
-        backward.addAll(path.reversed());
+        Span.addIfNotEmpty(reversedSpans, Stage.DOOR_RETURN, self, now - dispatchedNanos - pathNanos);
+        reversedSpans.addAll(path.reversed());
         // Drop requests that overlapped with this one. They ended earlier, so they are not on the critical path.
-        while (chain != null && chain.untilNanos() - leftNanos > 0) {
-            chain = chain.before();
+        while (latencyChain != null && latencyChain.endNanos() - dispatchedNanos > 0) {
+            latencyChain = latencyChain.previous();
         }
-        long before = Math.max(0, leftNanos - untilNanos());
-        long queuedNanos = Math.min(before, leftNanos - readNanos);
-        Span.add(backward, Stage.DOOR_LINE, self, queuedNanos);
-        Span.add(backward, Stage.DOOR, self, before - queuedNanos);
-        LatencyChain last = new LatencyChain(chain, null, backward, now);
-        chain = last;
+        long localNanos = Math.max(0, dispatchedNanos - untilNanos());
+        long queuedNanos = Math.min(localNanos, dispatchedNanos - readNanos);
+        Span.addIfNotEmpty(reversedSpans, Stage.DOOR_LINE, self, queuedNanos);
+        Span.addIfNotEmpty(reversedSpans, Stage.DOOR, self, localNanos - queuedNanos);
+        LatencyChain lastLink = new LatencyChain(latencyChain, null, reversedSpans, now);
+        latencyChain = lastLink;
         if (delays != null) {
-            delays.add(new OperationDelays(null, last.own()));
+            delays.add(new OperationDelays(null, lastLink.ownBreakdown()));
         }
     }
 
     /// Returns the latencies of the finished operations, or null if none has finished.
     @Nullable
-    LatencyChain chain() {
-        return chain;
+    LatencyChain latencyChain() {
+        return latencyChain;
     }
 
     /// Returns the monotonic time at which the last outcome was delivered. Before the first outcome, returns the time
     /// at which the command was received.
     long untilNanos() {
-        LatencyChain last = chain;
-        return last == null ? timeoutStartNanos : last.untilNanos();
+        LatencyChain lastLink = latencyChain;
+        return lastLink == null ? timeoutStartNanos : lastLink.endNanos();
     }
 
     /// Returns the time from the command's arrival to its last outcome.
@@ -406,8 +406,8 @@ final class PendingCommand implements Call {
         return isSilent || hasNoReply;
     }
 
-    boolean closes() {
-        return closes;
+    boolean closesConnection() {
+        return closesConnection;
     }
 
     long deadlineNanos() {
@@ -422,7 +422,7 @@ final class PendingCommand implements Call {
     void addHeldBytes(long bytes) {
         heldBytes += bytes;
         if (usage != null) {
-            usage.hold(bytes);
+            usage.addBytes(bytes);
         }
     }
 }

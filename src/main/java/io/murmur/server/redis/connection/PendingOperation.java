@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /// One leaderless operation of a command, from its submission until its outcome is delivered. The coordinator reports
 /// the outcome on another thread, and [Completions] passes this object back to the connection's event loop.
-final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
+final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
 
     private static final int TYPICAL_SPAN_COUNT = 16;
 
     private final PendingCommand command;
     private final ClientOperation operation;
-    private final Consumer<Outcome> then;
+    private final Consumer<Outcome> onDone;
     private final Completions completions;
     /// The monotonic time at which the command was received or its previous operation finished.
-    private final long fromNanos;
+    private final long startNanos;
     /// The latencies of the command's earlier operations; null if there are none.
-    private final @Nullable LatencyChain before;
+    private final @Nullable LatencyChain previousLatencies;
     private boolean wasQueued = true;
     /// The outcome. The thread that completes the operation writes it before adding this object to [Completions].
     private @Nullable Outcome outcome;
@@ -35,13 +35,13 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
     private @Nullable OperationTrace trace;
 
     PendingOperation(
-            PendingCommand command, ClientOperation operation, Consumer<Outcome> then, Completions completions) {
+            PendingCommand command, ClientOperation operation, Consumer<Outcome> onDone, Completions completions) {
         this.command = command;
         this.operation = operation;
-        this.then = then;
+        this.onDone = onDone;
         this.completions = completions;
-        this.fromNanos = command.untilNanos();
-        this.before = command.chain();
+        this.startNanos = command.untilNanos();
+        this.previousLatencies = command.latencyChain();
     }
 
     /// Records that the operation started at once, without waiting in [KeyOrder].
@@ -59,7 +59,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
 
     @Override
     public @Nullable Key key() {
-        return operation instanceof ClientOperation.OfKey ofKey ? ofKey.key() : null;
+        return operation instanceof ClientOperation.OfKey keyOperation ? keyOperation.key() : null;
     }
 
     @Override
@@ -69,7 +69,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
 
     /// Receives the outcome and queues it for the event loop. May be called from any thread.
     @Override
-    public void answered(Outcome result, @Nullable OperationTrace operationTrace) {
+    public void onOutcome(Outcome result, @Nullable OperationTrace operationTrace) {
         if (operation instanceof ClientOperation.Put put && result instanceof Outcome.Written written) {
             // Publish here rather than on the event loop, which drops the outcomes of a client that has disconnected.
             command.publishKeyEvents(put, written);
@@ -101,11 +101,11 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
         List<Span> path = new ArrayList<>(TYPICAL_SPAN_COUNT);
         OperationTrace operationTrace = trace;
         if (operationTrace == null) {
-            Span.add(path, serverStage, self, nowNanos - fromNanos);
+            Span.addIfNotEmpty(path, serverStage, self, nowNanos - startNanos);
         } else {
-            Span.add(path, Stage.DOOR_RETURN, self, nowNanos - operationTrace.answeredNanos());
-            operationTrace.addBackward(path);
-            Span.add(path, serverStage, self, operationTrace.arrivedNanos() - fromNanos);
+            Span.addIfNotEmpty(path, Stage.DOOR_RETURN, self, nowNanos - operationTrace.answeredNanos());
+            operationTrace.appendReversedPath(path);
+            Span.addIfNotEmpty(path, serverStage, self, operationTrace.arrivedNanos() - startNanos);
         }
         return path;
     }
@@ -118,14 +118,14 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Member {
 
     /// Returns the latencies of the command's earlier operations, or null if there are none.
     @Nullable
-    LatencyChain before() {
-        return before;
+    LatencyChain previousLatencies() {
+        return previousLatencies;
     }
 
     /// Passes the outcome to the command. The field is cleared first, because the outcome may be large and the
     /// command may keep a reference to this object until it replies.
     void deliver(Outcome result) {
         outcome = null;
-        then.accept(result);
+        onDone.accept(result);
     }
 }

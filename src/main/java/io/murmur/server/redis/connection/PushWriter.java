@@ -29,8 +29,8 @@ final class PushWriter {
     private static final Reply CHANNEL = Reply.bulk("__redis__:invalidate");
 
     /// The number of bytes that are written in one turn, so that other connections get their turn too.
-    private static final int PORTION_BYTES = 32 << 10;
-    private static final byte[] PUSH_OF_TWO = {'>', '2', '\r', '\n'};
+    private static final int BYTES_PER_TURN = 32 << 10;
+    private static final byte[] TWO_ELEMENT_PUSH_HEADER = {'>', '2', '\r', '\n'};
 
     private static final long NO_REPLY = -1;
 
@@ -40,7 +40,7 @@ final class PushWriter {
     /// or `RESET` whose reply is still unwritten.
     private RespVersion protocol = RespVersion.RESP2;
     /// The mailbox position at which the next reply must be written; [#NO_REPLY] if no reply is ready.
-    private long replyAt = NO_REPLY;
+    private long replyPosition = NO_REPLY;
 
     /// The pending commands whose replies must come before later messages, oldest first.
     private final ArrayDeque<Hold> holds = new ArrayDeque<>(1);
@@ -56,22 +56,22 @@ final class PushWriter {
     }
 
     /// Holds back later messages if the command may cause messages itself. Called before the command runs.
-    void begin(PendingCommand command) {
+    void beforeCommand(PendingCommand command) {
         Subscriber subscriber = session.subscriber();
         if (subscriber != null && command.mayCausePushes()) {
-            holds.add(new Hold(command, subscriber.mailbox().end()));
+            holds.add(new Hold(command, subscriber.mailbox().writtenAfterReady()));
         }
     }
 
     /// Writes one portion of the pushes that belong before the next reply.
     void write() {
         Subscriber subscriber = session.subscriber();
-        if (subscriber != null && isDue(subscriber.mailbox())) {
+        if (subscriber != null && hasWritableMessages(subscriber.mailbox())) {
             Mailbox mailbox = subscriber.mailbox();
             Invalidations waiting = session.invalidations();
             // If invalidations are waiting, finish at most one message, so that they can be written next.
-            long until = waiting == null || waiting.isEmpty() ? limitOf(mailbox) : mailbox.written() + 1;
-            mailbox.writeTo(writer.sink(), protocol, until, PORTION_BYTES);
+            long writeLimit = waiting == null || waiting.isEmpty() ? limitOf(mailbox) : mailbox.written() + 1;
+            mailbox.writeTo(writer.sink(), protocol, writeLimit, BYTES_PER_TURN);
         }
         writeInvalidations();
     }
@@ -83,66 +83,66 @@ final class PushWriter {
             return;
         }
         Subscriber subscriber = session.subscriber();
-        // `isInPush` means that a message is only partly written. Nothing may be inserted into it.
+        // `hasPartialPush` means that a message is only partly written. Nothing may be inserted into it.
         while (!waiting.isEmpty()
                 && writer.mayWrite()
-                && (subscriber == null || !subscriber.mailbox().isInPush())) {
+                && (subscriber == null || !subscriber.mailbox().hasPartialPush())) {
             switch (waiting.take()) {
                 case Invalidations.Message.Keys(var names) ->
-                    invalidate(new Reply.Array(
+                    writeInvalidation(new Reply.Array(
                             names.stream().map(name -> Reply.bulk(name.bytes())).toList()));
-                case Invalidations.Message.Everything() -> invalidate(Replies.NULL);
-                case Invalidations.Message.RedirectBroken(var id) -> push(REDIRECT_BROKEN, Reply.number(id));
+                case Invalidations.Message.Everything() -> writeInvalidation(Replies.NULL);
+                case Invalidations.Message.RedirectBroken(var id) -> writePush(REDIRECT_BROKEN, Reply.number(id));
             }
         }
     }
 
     /// Writes one invalidation. As in Redis, a RESP2 connection gets invalidations only while it is subscribed.
-    private void invalidate(Reply keys) {
+    private void writeInvalidation(Reply keys) {
         if (protocol == RespVersion.RESP2 && session.isSubscribed()) {
             writer.write(Reply.array(MESSAGE, CHANNEL, keys), protocol);
         } else {
-            push(INVALIDATE, keys);
+            writePush(INVALIDATE, keys);
         }
     }
 
-    private void push(Reply kind, Reply content) {
+    private void writePush(Reply kind, Reply content) {
         if (protocol == RespVersion.RESP3) {
-            writer.sink().put(PUSH_OF_TWO, 0, PUSH_OF_TWO.length);
+            writer.sink().put(TWO_ELEMENT_PUSH_HEADER, 0, TWO_ELEMENT_PUSH_HEADER.length);
             writer.write(kind, protocol);
             writer.write(content, protocol);
         }
     }
 
-    private boolean isDue(Mailbox mailbox) {
+    private boolean hasWritableMessages(Mailbox mailbox) {
         return mailbox.written() < limitOf(mailbox) && writer.unsentBytes() == 0;
     }
 
     /// Returns the mailbox position up to which messages may be written now.
     private long limitOf(Mailbox mailbox) {
-        if (replyAt != NO_REPLY) {
-            return replyAt;
+        if (replyPosition != NO_REPLY) {
+            return replyPosition;
         }
-        return holds.isEmpty() ? mailbox.end() : holds.getFirst().position();
+        return holds.isEmpty() ? mailbox.writtenAfterReady() : holds.getFirst().position();
     }
 
     /// Returns whether the next reply may be written now. Must be called only when that reply is ready.
-    boolean admitsReply() {
+    boolean mayWriteReply() {
         Subscriber subscriber = session.subscriber();
         if (subscriber == null) {
             return true;
         }
         // Fixing the position keeps later messages from delaying the reply forever.
-        replyAt = limitOf(subscriber.mailbox());
-        return subscriber.mailbox().written() >= replyAt;
+        replyPosition = limitOf(subscriber.mailbox());
+        return subscriber.mailbox().written() >= replyPosition;
     }
 
-    void replied(PendingCommand command) {
+    void beforeReply(PendingCommand command) {
         if (!holds.isEmpty() && holds.getFirst().command() == command) {
             holds.removeFirst();
         }
         protocol = command.protocol();
-        replyAt = NO_REPLY;
+        replyPosition = NO_REPLY;
     }
 
     /// Schedules another turn if messages are pending: at once if the socket accepts data, or else as soon as it
@@ -152,7 +152,7 @@ final class PushWriter {
         if (subscriber == null) {
             return;
         }
-        if (isDue(subscriber.mailbox())) {
+        if (hasWritableMessages(subscriber.mailbox())) {
             subscriber.wake();
         } else {
             writer.notifyWhenSent();
@@ -172,7 +172,7 @@ final class PushWriter {
         Subscriber subscriber = session.subscriber();
         return subscriber == null
                 ? 0
-                : subscriber.mailbox().end() - subscriber.mailbox().written();
+                : subscriber.mailbox().writtenAfterReady() - subscriber.mailbox().written();
     }
 
     long waitingBytes() {

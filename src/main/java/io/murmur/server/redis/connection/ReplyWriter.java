@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// connection's event loop.
 final class ReplyWriter {
 
-    private static final int FIRST_BYTES = 512;
+    private static final int INITIAL_BUFFER_BYTES = 512;
     private static final int BATCH_BYTES = 64 * 1024;
 
     private final ChannelHandlerContext context;
@@ -26,11 +26,11 @@ final class ReplyWriter {
     private final ByteBufSink sink = new ByteBufSink();
     private @Nullable ByteBuf batch;
     /// The total number of bytes that were passed to Netty.
-    private long forwarded;
+    private long forwardedBytes;
     /// The number of unsent bytes that are allowed while the channel is not writable. It is raised for a client that
     /// sends all its commands before it reads any reply.
-    private long extraBytes;
-    private boolean written;
+    private long raisedLimitBytes;
+    private boolean needsFlush;
     private boolean isNotificationPending;
 
     /// @param onOutputSent called when the socket has accepted output that had to wait
@@ -54,13 +54,13 @@ final class ReplyWriter {
 
     /// Returns the total number of bytes that were written to the socket.
     long sentBytes() {
-        return forwarded - unsentBytes();
+        return forwardedBytes - unsentBytes();
     }
 
     /// Returns whether another reply may be written. That is the case if the client keeps up with reading, or if the
     /// limit for unsent replies was raised.
     boolean mayWrite() {
-        return isClientKeepingUp() || unsentBytes() < extraBytes;
+        return isClientKeepingUp() || unsentBytes() < raisedLimitBytes;
     }
 
     /// Returns whether the client keeps up with reading its replies. Also returns true if the client has
@@ -79,20 +79,20 @@ final class ReplyWriter {
         if (2 * waiting > bytesMax || !budget.hasCapacityFor(waiting)) {
             return false;
         }
-        extraBytes = 2 * waiting;
+        raisedLimitBytes = 2 * waiting;
         return true;
     }
 
     /// Restores the normal limit for unsent replies. Called when the client reads again.
     void resetUnsentLimit() {
-        extraBytes = 0;
+        raisedLimitBytes = 0;
     }
 
     /// Returns a sink for bytes that the next flush will send.
     ByteSink sink() {
         ByteBuf buffer = batch;
         if (buffer == null) {
-            buffer = context.alloc().ioBuffer(FIRST_BYTES);
+            buffer = context.alloc().ioBuffer(INITIAL_BUFFER_BYTES);
             batch = buffer;
         }
         sink.setTarget(buffer);
@@ -103,36 +103,36 @@ final class ReplyWriter {
         ReplyEncoder.write(reply, protocol, sink());
         ByteBuf buffer = batch;
         if (buffer != null && buffer.readableBytes() >= BATCH_BYTES) {
-            forward(buffer);
+            passToChannel(buffer);
         }
     }
 
-    private void forward(ByteBuf full) {
+    private void passToChannel(ByteBuf filledBuffer) {
         batch = null;
         if (!isOutputOpen()) {
-            full.release();
+            filledBuffer.release();
             return;
         }
-        bytesOut.add(full.readableBytes());
-        forwarded += full.readableBytes();
-        var _ = context.write(full, context.voidPromise());
-        written = true;
+        bytesOut.add(filledBuffer.readableBytes());
+        forwardedBytes += filledBuffer.readableBytes();
+        var _ = context.write(filledBuffer, context.voidPromise());
+        needsFlush = true;
     }
 
     /// Sends the replies that were written so far.
     ///
-    /// @param closes whether to close the channel afterwards
-    void flush(boolean closes) {
-        ByteBuf rest = batch;
-        if (rest != null) {
-            forward(rest);
+    /// @param closeAfterwards whether to close the channel afterwards
+    void flush(boolean closeAfterwards) {
+        ByteBuf remainder = batch;
+        if (remainder != null) {
+            passToChannel(remainder);
         }
-        if (written) {
-            written = false;
+        if (needsFlush) {
+            needsFlush = false;
             context.flush();
             notifyWhenSent();
         }
-        if (closes) {
+        if (closeAfterwards) {
             var _ = context.writeAndFlush(context.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
         }
     }
@@ -151,10 +151,10 @@ final class ReplyWriter {
     }
 
     void discard() {
-        ByteBuf rest = batch;
-        if (rest != null) {
+        ByteBuf remainder = batch;
+        if (remainder != null) {
             batch = null;
-            rest.release();
+            remainder.release();
         }
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The keys that one command reads on a connection with `CLIENT TRACKING`. This object exists from the start of the
 /// command until its reply is written.
-record TrackedRead(Reader reader, List<TrackedKey> watches) {
+record TrackedRead(Reader reader, List<TrackedKey> trackedKeys) {
 
     /// Starts tracking the keys of a command. Must be called before the command runs. Returns null if the command
     /// reads no tracked key.
@@ -23,36 +23,36 @@ record TrackedRead(Reader reader, List<TrackedKey> watches) {
         if (reader == null) {
             return null;
         }
-        boolean isWanted = switch (reader.options().mode()) {
+        boolean shouldTrack = switch (reader.options().mode()) {
             case DEFAULT, BCAST -> true;
             case OPTIN -> session.isCachingMarked();
             case OPTOUT -> !session.isCachingMarked();
         };
-        String name = facts == null ? "" : facts.name();
-        Transaction open = session.transaction();
+        String commandName = facts == null ? "" : facts.name();
+        Transaction transaction = session.transaction();
         // The mark of CLIENT CACHING applies to the next command other than CLIENT, or to a whole transaction. So
         // CLIENT, MULTI and queued commands return here, and leave the mark in place.
-        if (open == null
-                ? name.startsWith("CLIENT ") || name.equals("MULTI")
-                : !name.equals("EXEC") && !name.equals("DISCARD")) {
+        if (transaction == null
+                ? commandName.startsWith("CLIENT ") || commandName.equals("MULTI")
+                : !commandName.equals("EXEC") && !commandName.equals("DISCARD")) {
             return null;
         }
         session.markCaching(false);
-        List<Value> names = new ArrayList<>();
-        if (isWanted && open != null && name.equals("EXEC")) {
-            open.commands().forEach(queued -> addKeys(queued.facts(), queued.request(), names));
-        } else if (isWanted && facts != null) {
-            addKeys(facts, request, names);
+        List<Value> keyNames = new ArrayList<>();
+        if (shouldTrack && transaction != null && commandName.equals("EXEC")) {
+            transaction.commands().forEach(queued -> addKeys(queued.facts(), queued.request(), keyNames));
+        } else if (shouldTrack && facts != null) {
+            addKeys(facts, request, keyNames);
         }
-        return names.isEmpty() ? null : new TrackedRead(reader, reader.beginRead(names));
+        return keyNames.isEmpty() ? null : new TrackedRead(reader, reader.beginRead(keyNames));
     }
 
     /// Adds the keys that a command reads. Only the leader knows which keys a script really reads, so all declared
     /// keys of a script count.
-    private static void addKeys(CommandFacts facts, Request request, List<Value> names) {
+    private static void addKeys(CommandFacts facts, Request request, List<Value> keyNames) {
         if (facts.flags().contains("readonly") || facts.group().equals("scripting")) {
             try {
-                facts.keys().in(request).forEach(at -> names.add(Value.ofOwned(request.at(at))));
+                facts.keys().positionsIn(request).forEach(index -> keyNames.add(Value.ofOwned(request.bytesAt(index))));
             } catch (CommandError _) {
                 // The command will be rejected for the same reason.
             }
@@ -60,6 +60,6 @@ record TrackedRead(Reader reader, List<TrackedKey> watches) {
     }
 
     void end() {
-        reader.endRead(watches);
+        reader.endRead(trackedKeys);
     }
 }

@@ -24,13 +24,13 @@ final class UnreadErrors {
     private static final List<String> ELEMENT_SCANS = List.of("HSCAN", "SSCAN", "ZSCAN");
     private static final List<String> TEMPORARY_ERRORS = List.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN");
     /// A cursor for the beginning of a scan. The reply cannot use "0", because in a reply that means the end.
-    private static final String BEGINNING = "1";
+    private static final String START_CURSOR = "1";
 
     private UnreadErrors() {}
 
     /// Returns the empty page that replaces `reply`, or null if the client can be sent `reply` itself.
-    static @Nullable Reply pageInsteadOf(Reply reply, Request request, Session session) {
-        if (session.isIntroduced()
+    static @Nullable Reply emptyPageFor(Reply reply, Request request, Session session) {
+        if (session.hasIdentifiedItself()
                 || !(reply instanceof Reply.Failure(var code, _))
                 || !TEMPORARY_ERRORS.contains(code)) {
             return null;
@@ -40,6 +40,6 @@ final class UnreadErrors {
             return null;
         }
         String cursor = request.text(isElementScan ? 2 : 1);
-        return Reply.array(Reply.bulk(cursor.equals("0") ? BEGINNING : cursor), Replies.EMPTY);
+        return Reply.array(Reply.bulk(cursor.equals("0") ? START_CURSOR : cursor), Replies.EMPTY_ARRAY);
     }
 }

@@ -14,7 +14,7 @@ final class CommandKeys {
     static List<Integer> positionsOf(CommandFacts facts, Request request) {
         try {
             // The command table lists shard channels as keys, but they belong to no namespace.
-            return facts.group().equals("pubsub") ? List.of() : facts.keys().in(request);
+            return facts.group().equals("pubsub") ? List.of() : facts.keys().positionsIn(request);
         } catch (CommandError wrongKeyCount) {
             // The command reports a more precise error when it executes.
             return List.of();

@@ -44,22 +44,22 @@ final class CrossGroupCommands {
     /// key in that database.
     List<Key> keysOf(CommandFacts facts, Request request, int database) {
         List<Key> keys = new ArrayList<>();
-        CommandKeys.positionsOf(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
+        CommandKeys.positionsOf(facts, request).forEach(index -> keys.add(arguments.key(request, index, database)));
         boolean isMove = facts.name().equals("MOVE");
         // The forms are `MOVE key db` and `COPY source destination [DB db]`. Index 0 means no target database.
-        int databaseAt = isMove ? 2 : 0;
-        for (int at = 3; facts.name().equals("COPY") && at + 1 < request.size(); at++) {
-            databaseAt = request.is(at, "DB") ? at + 1 : databaseAt;
+        int databaseIndex = isMove ? 2 : 0;
+        for (int index = 3; facts.name().equals("COPY") && index + 1 < request.size(); index++) {
+            databaseIndex = request.is(index, "DB") ? index + 1 : databaseIndex;
         }
         // An invalid database number is ignored here. The command reports it when it executes.
-        if (databaseAt > 0 && request.text(databaseAt).matches("[0-9]|1[0-5]")) {
-            keys.add(arguments.key(request, isMove ? 1 : 2, (int) request.number(databaseAt)));
+        if (databaseIndex > 0 && request.text(databaseIndex).matches("[0-9]|1[0-5]")) {
+            keys.add(arguments.key(request, isMove ? 1 : 2, (int) request.number(databaseIndex)));
         }
         return keys;
     }
 
     /// Builds the operation for a single command.
-    static CrossGroup of(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan) {
+    static CrossGroup buildOperation(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan) {
         // KV.ONCE stores the reply, so the operation is a write even if the wrapped command only reads.
         Sequenced sequenced = Sequenced.in(call.requestForGroup());
         boolean isOnce = sequenced != null || call.requestForGroup().is(0, OnceCommands.NAME);
@@ -83,29 +83,29 @@ final class CrossGroupCommands {
     /// @param database the database that is selected when the first command executes
     /// @return null if a key has moved to another namespace since it was queued or watched
     @Nullable
-    CrossGroup of(
+    CrossGroup buildOperation(
             List<Transaction.Queued> commands,
             List<GroupMessage.Watched> watched,
             int database,
             Namespace namespace,
             GroupPlan plan) {
-        List<CrossGroup.KeyedCommand> keyed = new ArrayList<>();
-        int current = database;
+        List<CrossGroup.KeyedCommand> keyedCommands = new ArrayList<>();
+        int currentDatabase = database;
         for (Transaction.Queued queued : commands) {
-            keyed.add(new CrossGroup.KeyedCommand(queued.request(), keysOf(queued.facts(), queued.request(), current)));
-            current = queued.facts().name().equals("SELECT")
+            keyedCommands.add(new CrossGroup.KeyedCommand(queued.request(), keysOf(queued.facts(), queued.request(), currentDatabase)));
+            currentDatabase = queued.facts().name().equals("SELECT")
                     ? (int) queued.request().number(1)
-                    : current;
+                    : currentDatabase;
         }
         List<Key> keys = Stream.concat(
-                        keyed.stream().flatMap(one -> one.keys().stream()),
+                        keyedCommands.stream().flatMap(one -> one.keys().stream()),
                         watched.stream().map(GroupMessage.Watched::key))
                 .toList();
         if (!keys.stream().allMatch(key -> plan.namespaceOf(key).equals(namespace))) {
             return null;
         }
         boolean isRead = commands.stream().allMatch(one -> one.facts().flags().contains("readonly"));
-        return new CrossGroup(namespace.commit(), keyed, true, watched, groupsOf(keys.stream(), plan), isRead, false);
+        return new CrossGroup(namespace.commit(), keyedCommands, true, watched, groupsOf(keys.stream(), plan), isRead, false);
     }
 
     private static Map<Key, GroupId> groupsOf(Stream<Key> keys, GroupPlan plan) {

@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
 /// request and checks the token.
 public final class FencedCommands {
 
-    private static final Reply.Failure NOT_FENCED = new Reply.Failure(
+    private static final Reply.Failure CANNOT_FENCE = new Reply.Failure(
             "NOTSUPPORTED",
             "KV.FENCE wraps one command on keys of a namespace with protocol = raft or paxos, outside of a transaction;"
                     + " not executed. Use a script for several commands, and put KV.ONCE before KV.FENCE.");
     private static final Reply CROSS_SLOT = new Reply.Failure(
             "CROSSSLOT", "the keys of a fenced command must share a slot, unless their namespace has together = on");
 
-    private static final Reply ONE_KEY =
+    private static final Reply PAXOS_NEEDS_ONE_KEY =
             new Reply.Failure("CROSSSLOT", "with protocol = paxos a fenced command works on one key; not executed");
-    private static final Reply NO_TOKEN =
+    private static final Reply MISSING_TOKEN =
             new Reply.Failure("ERR", "the first argument of KV.FENCE must be a fencing token; not executed");
 
     private final CommandRegistry registry;
@@ -53,34 +53,34 @@ public final class FencedCommands {
 
     /// Registers the handler of `KV.FENCE`.
     public void register() {
-        registry.serveInTransaction(LockCommands.FENCE, new GroupHandlers.Routed(this::fence));
+        registry.serveUnqueued(LockCommands.FENCE, new GroupHandlers.Routed(this::handleFence));
     }
 
     /// Returns whether a request is a `KV.FENCE`, either by itself or wrapped in `KV.ONCE`. Such a request is a write
     /// even if the wrapped command only reads.
-    static boolean isFenced(Request sent) {
-        return sent.is(sent.is(0, OnceCommands.NAME) ? OnceCommands.COMMAND_AT : 0, LockCommands.FENCE);
+    static boolean isFenced(Request request) {
+        return request.is(request.is(0, OnceCommands.NAME) ? OnceCommands.COMMAND_INDEX : 0, LockCommands.FENCE);
     }
 
-    private void fence(Call call) {
+    private void handleFence(Call call) {
         Session session = call.session();
         GroupPlan plan = plans.get();
         if (session.transaction() != null || plan == null) {
-            call.answer(session.refuse(NOT_FENCED));
+            call.answer(session.refuse(CANNOT_FENCE));
             return;
-        } else if (table.find(call.request().at(1)) != null) {
+        } else if (table.find(call.request().bytesAt(1)) != null) {
             // A command name stands where the token belongs. Without this check, the client would get a misleading
             // "unknown command" error.
-            call.answer(NO_TOKEN);
+            call.answer(MISSING_TOKEN);
             return;
         }
-        Request fenced = call.request().from(LockCommands.FENCED_COMMAND_AT);
-        CommandRegistry.Entry entry = registry.entryOf(fenced, session);
+        Request wrapped = call.request().subRequest(LockCommands.FENCED_COMMAND_INDEX);
+        CommandRegistry.Entry entry = registry.entryOf(wrapped, session);
         CommandFacts facts = entry.facts();
         // An entry without facts belongs to an invalid or forbidden request, and its handler replies with the error.
-        Reply error = facts == null ? null : validate(entry, facts, fenced, session, plan);
+        Reply error = facts == null ? null : validate(entry, facts, wrapped, session, plan);
         if (error == null) {
-            entry.handler().handle(new InnerCall(call, fenced, call.requestForGroup(), (reply, _) -> reply));
+            entry.handler().handle(new InnerCall(call, wrapped, call.requestForGroup(), (reply, _) -> reply));
         } else {
             call.answer(error);
         }
@@ -88,24 +88,24 @@ public final class FencedCommands {
 
     /// Returns the error if the wrapped command cannot be fenced or the user lacks permission, or else null.
     private @Nullable Reply validate(
-            CommandRegistry.Entry entry, CommandFacts facts, Request fenced, Session session, GroupPlan plan) {
-        List<Integer> positions = CommandKeys.positionsOf(facts, fenced);
+            CommandRegistry.Entry entry, CommandFacts facts, Request wrapped, Session session, GroupPlan plan) {
+        List<Integer> positions = CommandKeys.positionsOf(facts, wrapped);
         if (positions.isEmpty()) {
-            return NOT_FENCED;
+            return CANNOT_FENCE;
         }
         List<Key> keys = positions.stream()
-                .map(at -> arguments.key(fenced, at, session.database()))
+                .map(index -> arguments.key(wrapped, index, session.database()))
                 .toList();
-        Key first = keys.getFirst();
-        Namespace namespace = plan.namespaceOf(first);
+        Key firstKey = keys.getFirst();
+        Namespace namespace = plan.namespaceOf(firstKey);
         if (namespace.isLeaderless()) {
-            return new Reply.Failure(NOT_FENCED.code(), NOT_FENCED.message() + " " + namespace.errorSuffix());
-        } else if (!namespace.together() && keys.stream().anyMatch(key -> key.slot() != first.slot())) {
-            return namespace.isPaxos() ? ONE_KEY : CROSS_SLOT;
+            return new Reply.Failure(CANNOT_FENCE.code(), CANNOT_FENCE.message() + " " + namespace.errorSuffix());
+        } else if (!namespace.together() && keys.stream().anyMatch(key -> key.slot() != firstKey.slot())) {
+            return namespace.isPaxos() ? PAXOS_NEEDS_ONE_KEY : CROSS_SLOT;
         } else if (!(entry.handler() instanceof GroupHandlers.Routed)) {
-            return NOT_FENCED;
+            return CANNOT_FENCE;
         }
         User user = session.restrictedUser();
-        return user == null ? null : registry.denial(session, user, user.fenceRefusal(facts, fenced));
+        return user == null ? null : registry.recordDenial(session, user, user.fenceRefusal(facts, wrapped));
     }
 }

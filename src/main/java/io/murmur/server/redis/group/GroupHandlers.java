@@ -49,7 +49,7 @@ final class GroupHandlers {
     /// Returns an entry that sends a command to the one group that has all its keys.
     Entry sendToGroup(CommandFacts facts, Request request, GroupId group) {
         boolean runsAlone = mayBlock(facts) || Transaction.mayFlush(request);
-        return routed(facts, call -> send(call, facts, group), runsAlone);
+        return routedEntry(facts, call -> send(call, facts, group), runsAlone);
     }
 
     private void send(Call call, CommandFacts facts, GroupId group) {
@@ -69,12 +69,12 @@ final class GroupHandlers {
     /// @param group the group of the first key
     Entry sendAcrossGroups(CommandFacts facts, GroupId group, List<Key> keys, GroupPlan plan) {
         CommandHandler handler = call -> {
-            CrossGroup operation = CrossGroupCommands.of(call, facts, keys, plan);
+            CrossGroup operation = CrossGroupCommands.buildOperation(call, facts, keys, plan);
             GroupRequest request = GroupSender.requestOf(call, operation);
             Consumer<Reply> onReply = replyHandler(call, facts, group, request);
             sender.send(call, group, operation.isRead(), blockingIfAllowed(request, call, facts), onReply);
         };
-        return routed(facts, handler, mayBlock(facts));
+        return routedEntry(facts, handler, mayBlock(facts));
     }
 
     /// Returns an entry that sends a subcommand of `SCRIPT` to every group, because each group stores its own scripts.
@@ -105,14 +105,14 @@ final class GroupHandlers {
 
     /// Combines the replies of two groups to `SCRIPT`. An error from either group is the result, and a script exists
     /// only if both groups have it.
-    private static Reply combine(Reply one, Reply other) {
-        if (one instanceof Reply.Array(var first) && other instanceof Reply.Array(var second)) {
-            return new Reply.Array(IntStream.range(0, first.size())
-                    .mapToObj(at -> combine(first.get(at), second.get(at)))
+    private static Reply combine(Reply left, Reply right) {
+        if (left instanceof Reply.Array(var leftElements) && right instanceof Reply.Array(var rightElements)) {
+            return new Reply.Array(IntStream.range(0, leftElements.size())
+                    .mapToObj(index -> combine(leftElements.get(index), rightElements.get(index)))
                     .toList());
         }
         // In the reply to `SCRIPT EXISTS`, 0 means that the group lacks the script.
-        return other instanceof Reply.Failure || other.equals(Replies.ZERO) ? other : one;
+        return right instanceof Reply.Failure || right.equals(Replies.ZERO) ? right : left;
     }
 
     /// Returns an entry that executes `WATCH`.
@@ -128,18 +128,18 @@ final class GroupHandlers {
     static Entry queue(CommandFacts facts, @Nullable GroupId group) {
         CommandHandler handler =
                 call -> call.answer(call.session().queue(new Transaction.Queued(facts, call.request()), group));
-        return routed(facts, handler, false);
+        return routedEntry(facts, handler, false);
     }
 
     /// Returns an entry that rejects a command with `error`.
     static Entry reject(CommandFacts facts, Reply error) {
-        return routed(facts, call -> call.answer(call.session().refuse(error)), false);
+        return routedEntry(facts, call -> call.answer(call.session().refuse(error)), false);
     }
 
     /// Returns an entry whose handler is marked as [Routed].
     ///
     /// @param runsAlone whether the command must not overlap with other commands of its connection
-    static Entry routed(CommandFacts facts, CommandHandler handler, boolean runsAlone) {
+    static Entry routedEntry(CommandFacts facts, CommandHandler handler, boolean runsAlone) {
         return new Entry(facts, facts.displayName(), new Routed(handler), runsAlone, false);
     }
 
@@ -151,7 +151,7 @@ final class GroupHandlers {
 
     private static byte[] firstKey(CommandFacts facts, Request request) {
         List<Integer> positions = CommandKeys.positionsOf(facts, request);
-        return positions.isEmpty() ? Settlement.NO_KEY : request.at(positions.getFirst());
+        return positions.isEmpty() ? Settlement.NO_KEY : request.bytesAt(positions.getFirst());
     }
 
     /// Returns whether a command changes nothing. Even a read-only command writes if it is wrapped in `KV.FENCE`, which
@@ -165,7 +165,7 @@ final class GroupHandlers {
     /// Allows the request of a blocking command, such as `BLPOP`, to wait for data. A command that is wrapped in
     /// another command never waits, just as in a transaction.
     private static GroupRequest blockingIfAllowed(GroupRequest request, Call call, CommandFacts facts) {
-        return mayBlock(facts) && !(call instanceof InnerCall) ? request.blocking() : request;
+        return mayBlock(facts) && !(call instanceof InnerCall) ? request.asBlocking() : request;
     }
 
     private static boolean mayBlock(CommandFacts facts) {

@@ -48,7 +48,7 @@ public final class GroupListing implements ClientOperations {
     private final ClientOperations leaderless;
     private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
-    private final AtomicLong connections = new AtomicLong();
+    private final AtomicLong lastConnectionId = new AtomicLong();
 
     /// @param leaderless executes the operations on keys of leaderless namespaces
     public GroupListing(ClientOperations leaderless, Supplier<GroupPlan> plans, ClientCommands commands) {
@@ -58,8 +58,8 @@ public final class GroupListing implements ClientOperations {
     }
 
     @Override
-    public void delivered(ClientOperation operation, List<Span> path) {
-        leaderless.delivered(operation, path);
+    public void recordDelivery(ClientOperation operation, List<Span> path) {
+        leaderless.recordDelivery(operation, path);
     }
 
     @Override
@@ -69,45 +69,45 @@ public final class GroupListing implements ClientOperations {
             leaderless.submit(operation, timeoutMillis, receiver);
             return;
         }
-        int timeout = (int) timeoutMillis;
+        int timeoutMs = (int) timeoutMillis;
         switch (operation) {
             // A listing with an explicit quorum comes from a backup, and covers only leaderless keys.
             case ClientOperation.List list
             when list.readQuorum() == 0 -> {
-                List<GroupId> groups = plan.at(list.partition());
-                MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.answered(outcome, null));
+                List<GroupId> groups = plan.groupsWithHome(list.partition());
+                MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
                 if (plan.hasLeaderless()) {
                     leaderless.submit(list, timeoutMillis, (outcome, _) -> pages.add(outcome));
                 } else {
                     pages.add(new Outcome.Listed(List.of(), 0, true));
                 }
-                groups.forEach(group -> list(group, list, timeout, pages));
+                groups.forEach(group -> list(group, list, timeoutMs, pages));
             }
             case ClientOperation.Count count -> {
-                List<GroupId> groups = plan.at(count.partition());
-                Sum sum = new Sum(1 + groups.size(), outcome -> receiver.answered(outcome, null));
+                List<GroupId> groups = plan.groupsWithHome(count.partition());
+                Sum sum = new Sum(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
                 if (plan.hasLeaderless()) {
                     leaderless.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
                 } else {
-                    sum.add(new Outcome.Counted(KeyCounts.NONE));
+                    sum.add(new Outcome.Counted(KeyCounts.EMPTY));
                 }
-                groups.forEach(group -> count(group, count, 0, KeyCounts.NONE, timeout, sum));
+                groups.forEach(group -> count(group, count, 0, KeyCounts.EMPTY, timeoutMs, sum));
             }
-            case ClientOperation.OfKey ofKey -> {
-                GroupId group = plan.groupOf(ofKey.key());
+            case ClientOperation.OfKey keyOperation -> {
+                GroupId group = plan.groupOf(keyOperation.key());
                 if (group == null) {
-                    leaderless.submit(ofKey, timeoutMillis, receiver);
+                    leaderless.submit(keyOperation, timeoutMillis, receiver);
                 } else {
-                    execute(group, ofKey, timeout, receiver);
+                    execute(group, keyOperation, timeoutMs, receiver);
                 }
             }
             case ClientOperation other -> leaderless.submit(other, timeoutMillis, receiver);
         }
     }
 
-    private void list(GroupId group, ClientOperation.List list, int timeout, MergedPages pages) {
+    private void list(GroupId group, ClientOperation.List list, int timeoutMs, MergedPages pages) {
         var request = new GroupOperation.ListKeys(list.fromHash(), list.limit(), list.database());
-        send(group, 0, request, timeout, (reply, failure) -> {
+        send(group, 0, request, timeoutMs, (reply, failure) -> {
             if (reply instanceof Reply.Array(var parts)) {
                 pages.add(parsePage(parts));
             } else {
@@ -123,34 +123,34 @@ public final class GroupListing implements ClientOperations {
         for (Reply part : parts.subList(2, parts.size())) {
             keys.add(Key.ofOwned(((Reply.Bulk) part).bytes()));
         }
-        return new Outcome.Listed(keys, numberIn(parts.get(0)), isLast(parts));
+        return new Outcome.Listed(keys, asLong(parts.get(0)), isLastPage(parts));
     }
 
     /// Counts the keys of a group from `fromHash` on, page by page, and adds the total to `sum`. An estimate reads
     /// only one page.
     private void count(
-            GroupId group, ClientOperation.Count count, long fromHash, KeyCounts before, int timeout, Sum sum) {
+            GroupId group, ClientOperation.Count count, long fromHash, KeyCounts earlierCounts, int timeoutMs, Sum sum) {
         boolean mayEstimate = count.mayEstimate();
         int rows = mayEstimate && !plans.get().isTogether(group) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
         var request = new GroupOperation.CountKeys(fromHash, rows, count.databases());
-        send(group, 0, request, timeout, (reply, failure) -> {
+        send(group, 0, request, timeoutMs, (reply, failure) -> {
             if (reply instanceof Reply.Array(var parts)) {
                 // Rows are sorted by hash. So the fraction of the hash range that the first page covers is an
                 // estimate of the fraction of all rows that it contains. Shifting and multiplying by 2^-63 maps the
                 // unsigned hash to the range from 0 to 1. The factor rows / (rows - 1) corrects the bias of a small
                 // sample.
-                double share = mayEstimate && !isLast(parts)
-                        ? (numberIn(parts.get(0)) >>> 1) * 0x1p-63 * rows / (rows - 1)
+                double sampledFraction = mayEstimate && !isLastPage(parts)
+                        ? (asLong(parts.get(0)) >>> 1) * 0x1p-63 * rows / (rows - 1)
                         : 1;
                 long[] counts = new long[Key.DATABASES];
                 for (int database = 0; database < counts.length; database++) {
-                    counts[database] = Math.round(numberIn(parts.get(2 + database)) / share);
+                    counts[database] = Math.round(asLong(parts.get(2 + database)) / sampledFraction);
                 }
-                KeyCounts known = before.plus(KeyCounts.of(counts));
-                if (mayEstimate || isLast(parts)) {
-                    sum.add(new Outcome.Counted(known));
+                KeyCounts countsSoFar = earlierCounts.plus(KeyCounts.of(counts));
+                if (mayEstimate || isLastPage(parts)) {
+                    sum.add(new Outcome.Counted(countsSoFar));
                 } else {
-                    count(group, count, numberIn(parts.get(0)), known, timeout, sum);
+                    count(group, count, asLong(parts.get(0)), countsSoFar, timeoutMs, sum);
                 }
             } else {
                 sum.add(new Outcome.Failed(failure));
@@ -158,60 +158,60 @@ public final class GroupListing implements ClientOperations {
         });
     }
 
-    private static long numberIn(Reply reply) {
+    private static long asLong(Reply reply) {
         return ((Reply.Int) reply).value();
     }
 
-    private static boolean isLast(List<Reply> parts) {
+    private static boolean isLastPage(List<Reply> parts) {
         return ((Reply.Bool) parts.get(1)).value();
     }
 
     /// Reads or deletes a key of a group. These are the only operations that commands apply to listed keys.
-    private void execute(GroupId group, ClientOperation.OfKey operation, int timeout, OutcomeReceiver receiver) {
+    private void execute(GroupId group, ClientOperation.OfKey operation, int timeoutMs, OutcomeReceiver receiver) {
         Key key = operation.key();
         int database = key.database();
         if (operation instanceof ClientOperation.Get) {
             List<Request> requests = List.of(
                     Request.ofBytes(Value.of("TYPE").bytes(), key.name()),
                     Request.ofBytes(Value.of("PEXPIRETIME").bytes(), key.name()),
-                    Lookups.UNCOUNTED);
+                    Lookups.UNCOUNTED_MARKER);
             send(
                     group,
                     database,
                     new GroupOperation.Transaction(requests, List.of()),
-                    timeout,
-                    (reply, failure) -> receiver.answered(
+                    timeoutMs,
+                    (reply, failure) -> receiver.onOutcome(
                             reply instanceof Reply.Array(var parts)
-                                    ? described(parts.get(0), numberIn(parts.get(1)))
+                                    ? toDescription(parts.get(0), asLong(parts.get(1)))
                                     : new Outcome.Failed(failure),
                             null));
         } else if (operation instanceof ClientOperation.Put put && put.mutation() instanceof Mutation.Delete) {
-            delete(group, KeyCommands.FLUSH_KEY, key, timeout, receiver);
+            delete(group, KeyCommands.FLUSH_KEY, key, timeoutMs, receiver);
         } else {
             // The calling command does not support Raft or Paxos keys. Reject it, because its write would bypass the
             // group's log.
-            receiver.answered(new Outcome.Failed(Failure.WRONG_TYPE), null);
+            receiver.onOutcome(new Outcome.Failed(Failure.WRONG_TYPE), null);
         }
     }
 
-    private void delete(GroupId group, String command, Key key, int timeout, OutcomeReceiver receiver) {
+    private void delete(GroupId group, String command, Key key, int timeoutMs, OutcomeReceiver receiver) {
         Request delete = Request.ofBytes(Value.of(command).bytes(), key.name());
-        send(group, key.database(), new GroupOperation.Command(delete), timeout, (reply, failure) -> {
+        send(group, key.database(), new GroupOperation.Command(delete), timeoutMs, (reply, failure) -> {
             if (reply instanceof Reply.Int(var deleted)) {
-                receiver.answered(new Outcome.Written(CausalPast.of(VersionVector.EMPTY), deleted == 1), null);
+                receiver.onOutcome(new Outcome.Written(CausalPast.of(VersionVector.EMPTY), deleted == 1), null);
             } else if (reply instanceof Reply.Failure(var code, _)
                     && code.equals("NOTSUPPORTED")
                     && !command.equals("DEL")) {
                 // A leader that runs an older release supports only DEL. The drawback of DEL is that it causes a
                 // keyspace event.
-                delete(group, "DEL", key, timeout, receiver);
+                delete(group, "DEL", key, timeoutMs, receiver);
             } else {
-                receiver.answered(new Outcome.Failed(failure), null);
+                receiver.onOutcome(new Outcome.Failed(failure), null);
             }
         });
     }
 
-    private static Outcome described(Reply type, long expiresAt) {
+    private static Outcome toDescription(Reply type, long expiresAt) {
         return new Outcome.Described(
                 type instanceof Reply.Simple(var name) && !name.equals("none") ? name : null, expiresAt);
     }
@@ -220,31 +220,31 @@ public final class GroupListing implements ClientOperations {
     /// one.
     @FunctionalInterface
     private interface ReplyHandler {
-        void take(@Nullable Reply reply, Failure failure);
+        void onReply(@Nullable Reply reply, Failure failure);
     }
 
-    private void send(GroupId group, int database, GroupOperation operation, int timeout, ReplyHandler handler) {
+    private void send(GroupId group, int database, GroupOperation operation, int timeoutMs, ReplyHandler handler) {
         // Each request gets its own negative connection id. No client connection has such an id, so the request never
         // waits for earlier requests of the same connection.
-        long connection = -connections.incrementAndGet();
-        var call = new GroupRequest(0, connection, database, operation);
-        commands.submit(group, call, timeout, new ClientCommands.Receiver() {
+        long connectionId = -lastConnectionId.incrementAndGet();
+        var call = new GroupRequest(0, connectionId, database, operation);
+        commands.submit(group, call, timeoutMs, new ClientCommands.Receiver() {
             @Override
-            public void answered(Reply reply, Served served) {
-                handler.take(reply, reply.equals(ShardClients.DISK_FULL) ? Failure.DISK_FULL : Failure.TRY_AGAIN);
+            public void onReply(Reply reply, Served served) {
+                handler.onReply(reply, reply.equals(ShardClients.DISK_FULL) ? Failure.DISK_FULL : Failure.TRY_AGAIN);
             }
 
             @Override
-            public void gaveUp(boolean mayHaveRun) {
+            public void onNoReply(boolean mayHaveRun) {
                 Request first = operation.commands().getFirst();
-                boolean writes = first.is(0, KeyCommands.FLUSH_KEY) || first.is(0, "DEL");
-                Failure timeoutFailure = writes ? Failure.UNKNOWN : Failure.TRY_AGAIN;
-                handler.take(null, mayHaveRun ? timeoutFailure : Failure.TOO_FEW_OWNERS);
+                boolean isWrite = first.is(0, KeyCommands.FLUSH_KEY) || first.is(0, "DEL");
+                Failure timeoutFailure = isWrite ? Failure.UNKNOWN : Failure.TRY_AGAIN;
+                handler.onReply(null, mayHaveRun ? timeoutFailure : Failure.TOO_FEW_OWNERS);
             }
 
             @Override
-            public void overloaded() {
-                handler.take(null, Failure.OVERLOADED);
+            public void onOverloaded() {
+                handler.onReply(null, Failure.OVERLOADED);
             }
         });
     }
@@ -252,28 +252,28 @@ public final class GroupListing implements ClientOperations {
     /// Adds up the counts of several sources, and passes on the total or the first failure. Thread-safe.
     private static final class Sum {
 
-        private final Consumer<Outcome> then;
-        private int waiting;
-        private Outcome result = new Outcome.Counted(KeyCounts.NONE);
+        private final Consumer<Outcome> onDone;
+        private int remaining;
+        private Outcome result = new Outcome.Counted(KeyCounts.EMPTY);
 
-        Sum(int waiting, Consumer<Outcome> then) {
-            this.waiting = waiting;
-            this.then = then;
+        Sum(int remaining, Consumer<Outcome> onDone) {
+            this.remaining = remaining;
+            this.onDone = onDone;
         }
 
         void add(Outcome outcome) {
-            Outcome whole;
+            Outcome finalResult;
             synchronized (this) {
                 if (result instanceof Outcome.Counted(var sum)) {
                     result = outcome instanceof Outcome.Counted(var keys)
                             ? new Outcome.Counted(sum.plus(keys))
                             : outcome;
                 }
-                waiting--;
-                whole = waiting == 0 ? result : null;
+                remaining--;
+                finalResult = remaining == 0 ? result : null;
             }
-            if (whole != null) {
-                then.accept(whole);
+            if (finalResult != null) {
+                onDone.accept(finalResult);
             }
         }
     }

@@ -37,7 +37,7 @@ public final class GroupRouter implements CommandRoute {
     private static final Reply NO_SUCH_DATABASE = Reply.error("DB index is out of range");
 
     /// The position of the first option in `COPY source destination ...`.
-    private static final int COPY_OPTIONS_AT = 3;
+    private static final int COPY_OPTIONS_INDEX = 3;
 
     private final GroupSender sender;
     private final GroupHandlers handlers;
@@ -99,17 +99,17 @@ public final class GroupRouter implements CommandRoute {
     /// transaction, or a command that groups do not support.
     private @Nullable Entry routeWithChecks(
             CommandFacts facts, Request request, List<Key> keys, Session session, GroupPlan plan) {
-        Key first = keys.getFirst();
+        Key firstKey = keys.getFirst();
         if (isWatch(facts)
                 && session.transaction() == null
-                && plan.namespaceOf(first).isPaxos()) {
+                && plan.namespaceOf(firstKey).isPaxos()) {
             // As for leaderless keys, WATCH succeeds, and the next EXEC fails with an error that names the namespace.
             return null;
         }
         if (PaxosCommands.handles(plan, keys, session)) {
             return PaxosCommands.entryOf(facts, keys, session, plan, sender);
         }
-        GroupId group = plan.groupOf(first);
+        GroupId group = plan.groupOf(firstKey);
         if (group != null
                 && keys.stream()
                         .allMatch(key -> CrossGroupCommands.canCommitTogether(plan, group, plan.groupOf(key)))) {
@@ -173,9 +173,9 @@ public final class GroupRouter implements CommandRoute {
     /// Routes a command without keys. It involves a group only if it is part of a transaction, a script, or `SCRIPT`.
     private @Nullable Entry routeWithoutKeys(CommandFacts facts, Request request, Session session, GroupPlan plan) {
         boolean isInTransaction = session.transaction() != null;
-        Reply invalid = isInTransaction ? queuingError(facts, request) : null;
-        if (invalid != null) {
-            return GroupHandlers.reject(facts, invalid);
+        Reply queuingFailure = isInTransaction ? queuingError(facts, request) : null;
+        if (queuingFailure != null) {
+            return GroupHandlers.reject(facts, queuingFailure);
         }
         // The handler of KV.ONCE routes the command that it wraps.
         if (isOnce(facts) || !groupsSupport(facts, request)) {
@@ -183,7 +183,7 @@ public final class GroupRouter implements CommandRoute {
         }
         // The group that runs scripts and transactions that name no key, or null if there is none.
         GroupId group = plan.groupWithoutKeys();
-        if (group == null && facts.group().equals("scripting") && facts.keys().hasAny()) {
+        if (group == null && facts.group().equals("scripting") && facts.keys().hasKeys()) {
             return GroupHandlers.reject(facts, NamespaceErrors.scriptWithoutKeys());
         }
         if (isInTransaction) {
@@ -197,7 +197,7 @@ public final class GroupRouter implements CommandRoute {
         if (facts.isSubcommand()) {
             return handlers.sendToAllGroups(facts);
         }
-        return facts.keys().hasAny() && group != null ? handlers.sendToGroup(facts, request, group) : null;
+        return facts.keys().hasKeys() && group != null ? handlers.sendToGroup(facts, request, group) : null;
     }
 
     /// Returns the error for a command that has to wait for a change of the cluster, or else null. Either the
@@ -205,17 +205,17 @@ public final class GroupRouter implements CommandRoute {
     private @Nullable Reply notYetAvailableError(CommandFacts facts, Request request, GroupPlan plan) {
         if (plan.hasReserved()
                 && CommandKeys.positionsOf(facts, request).stream()
-                        .anyMatch(at -> plan.isReserved(arguments.key(request, at, 0)))) {
-            return NamespaceErrors.reserved(plan.reserved());
+                        .anyMatch(index -> plan.isReserved(arguments.key(request, index, 0)))) {
+            return NamespaceErrors.reserved(plan.reservedNamespace());
         }
-        return !cluster.hasLocks() && LockCommands.NAMES.contains(facts.name()) ? LockCommands.NOT_YET : null;
+        return !cluster.hasLocks() && LockCommands.NAMES.contains(facts.name()) ? LockCommands.UPGRADE_REQUIRED : null;
     }
 
     /// Returns the error for a command without keys that a transaction cannot queue, or else null.
     private @Nullable Reply queuingError(CommandFacts facts, Request request) {
         if (isOnce(facts)) {
             // The keys of KV.ONCE belong to the command that it wraps, so a transaction could not find their group.
-            return OnceCommands.NOT_ONCE;
+            return OnceCommands.CANNOT_WRAP;
         }
         return facts.name().equals("SELECT") && !databaseExists(request.number(1)) ? NO_SUCH_DATABASE : null;
     }
@@ -245,11 +245,11 @@ public final class GroupRouter implements CommandRoute {
                 return Transaction.CROSS_SLOT;
             }
         }
-        boolean namesDatabase = isMove(facts);
-        for (int i = COPY_OPTIONS_AT; facts.name().equals("COPY") && i < request.size(); i++) {
-            namesDatabase |= request.is(i, "DB");
+        boolean hasTargetDatabase = isMove(facts);
+        for (int i = COPY_OPTIONS_INDEX; facts.name().equals("COPY") && i < request.size(); i++) {
+            hasTargetDatabase |= request.is(i, "DB");
         }
-        return namesDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
+        return hasTargetDatabase ? NamespaceErrors.otherDatabase(namespace) : null;
     }
 
     /// Rejects a command that groups cannot execute. Returns null if no namespace supports the command, because the
@@ -262,16 +262,16 @@ public final class GroupRouter implements CommandRoute {
     /// because of that key, and its error names the namespace.
     private void recordKeyWithoutLeader(CommandFacts facts, Request request, Session session, GroupPlan plan) {
         CommandKeys.positionsOf(facts, request).stream()
-                .map(at -> plan.namespaceOf(arguments.key(request, at, 0)))
+                .map(index -> plan.namespaceOf(arguments.key(request, index, 0)))
                 .filter(namespace -> namespace.isLeaderless() || namespace.isPaxos())
                 .findFirst()
-                .ifPresent(namespace -> session.noteLeaderless(namespace.errorSuffix()));
+                .ifPresent(namespace -> session.recordLeaderlessKey(namespace.errorSuffix()));
     }
 
     private List<Key> keysOf(CommandFacts facts, Request request, Session session) {
         int database = databaseOf(session);
         List<Key> keys = new ArrayList<>();
-        CommandKeys.positionsOf(facts, request).forEach(at -> keys.add(arguments.key(request, at, database)));
+        CommandKeys.positionsOf(facts, request).forEach(index -> keys.add(arguments.key(request, index, database)));
         return keys;
     }
 
@@ -288,7 +288,7 @@ public final class GroupRouter implements CommandRoute {
     }
 
     private boolean groupsSupport(CommandFacts facts, Request request) {
-        return facts.state() == CommandState.RAFT || (facts.isServed() && engine.knows(request.at(0)));
+        return facts.state() == CommandState.RAFT || (facts.isServed() && engine.hasCommand(request.bytesAt(0)));
     }
 
     private boolean databaseExists(long database) {

@@ -91,12 +91,12 @@ public final class GroupSender {
         boolean isResp3 = session.protocol() == RespVersion.RESP3;
         Reader reader = session.reader();
         // With CLIENT TRACKING, the writer id lets NOLOOP recognize the connection's own writes.
-        long writer = reader == null ? 0 : reader.writer();
+        long writerId = reader == null ? 0 : reader.writer();
         Client client = user != null
                         && (mayUseUndeclaredKeys(call.request())
                                 || operation.commands().stream().anyMatch(GroupSender::mayUseUndeclaredKeys))
-                ? new Client(session.database(), isResp3, user.name(), user.text(), writer)
-                : new Client(session.database(), isResp3, "", "", writer);
+                ? new Client(session.database(), isResp3, user.name(), user.text(), writerId)
+                : new Client(session.database(), isResp3, "", "", writerId);
         return new GroupRequest(0, session.id(), client, false, operation);
     }
 
@@ -106,9 +106,9 @@ public final class GroupSender {
 
     /// Sends a script or transaction. It may contain `FLUSHDB` or `FLUSHALL`, in which case [GuardedFlush] has to
     /// send it a second time.
-    void sendWithFlushGuard(Call call, GroupId group, GroupRequest sent, Consumer<Reply> then) {
+    void sendWithFlushGuard(Call call, GroupId group, GroupRequest groupRequest, Consumer<Reply> onReply) {
         GuardedFlush.Sender sender = (attempt, answered) -> send(call, group, false, attempt, answered);
-        new GuardedFlush(call, sent, sender, cluster, plans.get(), then).begin();
+        new GuardedFlush(call, groupRequest, sender, cluster, plans.get(), onReply).begin();
     }
 
     /// Sends a request to a group as soon as the earlier commands of the connection allow it. Must be called on the
@@ -116,43 +116,43 @@ public final class GroupSender {
     ///
     /// @param isRead whether the request changes nothing, so that it may overlap with other reads and is safe to
     ///     retry
-    /// @param then receives the group's reply or an error, on the connection's event loop
-    void send(Call call, GroupId group, boolean isRead, GroupRequest sent, Consumer<Reply> then) {
+    /// @param onReply receives the group's reply or an error, on the connection's event loop
+    void send(Call call, GroupId group, boolean isRead, GroupRequest groupRequest, Consumer<Reply> onReply) {
         Session session = call.session();
         long receivedNanos = System.nanoTime();
         // Only a single Raft group executes the requests of a connection in the order in which they were sent.
-        boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(sent.operation() instanceof CrossGroup);
-        session.order().submit(group, isRead, keepsOrder, () -> {
+        boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(groupRequest.operation() instanceof CrossGroup);
+        session.groupOrder().submit(group, isRead, keepsOrder, () -> {
             long sentNanos = System.nanoTime();
             meter.recordStart();
-            AtomicBoolean hasLeft = new AtomicBoolean();
-            if (sent.mayBlock()) {
-                session.whenLeaving(() -> hasLeft.set(true));
+            AtomicBoolean hasDisconnected = new AtomicBoolean();
+            if (groupRequest.mayBlock()) {
+                session.setDisconnectHook(() -> hasDisconnected.set(true));
             }
-            CompletableFuture<Answer> answer = new CompletableFuture<>();
-            commands.submit(group, sent, timeoutMillis, new ClientCommands.Receiver() {
+            CompletableFuture<TimedReply> replyFuture = new CompletableFuture<>();
+            commands.submit(group, groupRequest, timeoutMillis, new ClientCommands.Receiver() {
                 @Override
-                public void answered(Reply reply, Served served) {
+                public void onReply(Reply reply, Served served) {
                     // The time that a blocking command waits is the client's choice, so it does not count as latency.
-                    long nanos = sent.mayBlock() ? served.nanos() : System.nanoTime() - sentNanos;
+                    long nanos = groupRequest.mayBlock() ? served.nanos() : System.nanoTime() - sentNanos;
                     meter.recordEnd(
                             isRead,
                             reply.equals(ShardClients.DISK_FULL) ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED,
                             nanos);
                     List<Span> path = latencyStages(served, nanos);
                     meter.recordLatency(isRead, path);
-                    answer.complete(new Answer(reply, path));
+                    replyFuture.complete(new TimedReply(reply, path));
                 }
 
                 @Override
-                public void gaveUp(boolean mayHaveRun) {
+                public void onNoReply(boolean mayHaveRun) {
                     // If the request may have been executed, a read is safe to retry, but the outcome of a write is
                     // unknown.
                     fail(!mayHaveRun ? Failure.TOO_FEW_OWNERS : isRead ? Failure.TRY_AGAIN : Failure.UNKNOWN);
                 }
 
                 @Override
-                public void overloaded() {
+                public void onOverloaded() {
                     fail(Failure.OVERLOADED);
                 }
 
@@ -160,7 +160,7 @@ public final class GroupSender {
                 public boolean isAwaited() {
                     // This method is called while a blocking command waits, so the session counts as blocked.
                     session.block();
-                    return !hasLeft.get();
+                    return !hasDisconnected.get();
                 }
 
                 private void fail(Failure failure) {
@@ -168,13 +168,13 @@ public final class GroupSender {
                     meter.recordEnd(isRead, new Outcome.Failed(failure), nanos);
                     Reply error = failure == Failure.UNKNOWN ? OUTCOME_UNKNOWN : FailureReplies.of(failure);
                     Stage stage = failure == Failure.OVERLOADED ? Stage.COORDINATOR_QUEUE : Stage.SILENCE;
-                    answer.complete(new Answer(error, List.of(new Span(stage, self, nanos))));
+                    replyFuture.complete(new TimedReply(error, List.of(new Span(stage, self, nanos))));
                 }
             });
-            call.await(answer, answered -> {
+            call.await(replyFuture, answered -> {
                 call.recordLatency(receivedNanos, sentNanos, answered.path());
-                session.order().ended();
-                then.accept(answered.reply());
+                session.groupOrder().onReply();
+                onReply.accept(answered.reply());
             });
         });
     }
@@ -182,7 +182,7 @@ public final class GroupSender {
     /// A reply on its way back to the connection's event loop.
     ///
     /// @param path how long each stage took until this node had the reply
-    private record Answer(Reply reply, List<Span> path) {}
+    private record TimedReply(Reply reply, List<Span> path) {}
 
     /// Splits the latency of a request into its stages.
     ///
@@ -190,11 +190,11 @@ public final class GroupSender {
     ///     this node's queues
     private List<Span> latencyStages(Served served, long nanos) {
         List<Span> path = new ArrayList<>();
-        Span.add(path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));
-        Span.add(path, Stage.LINK, served.leader(), served.linkNanos());
-        Span.add(path, Stage.REPLICA_QUEUE, served.leader(), served.queuedNanos());
-        Span.add(path, Stage.REPLICA, served.leader(), served.ranNanos());
-        Span.add(path, Stage.MAJORITY, served.leader(), served.majorityNanos());
+        Span.addIfNotEmpty(path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));
+        Span.addIfNotEmpty(path, Stage.LINK, served.leader(), served.linkNanos());
+        Span.addIfNotEmpty(path, Stage.REPLICA_QUEUE, served.leader(), served.queuedNanos());
+        Span.addIfNotEmpty(path, Stage.REPLICA, served.leader(), served.ranNanos());
+        Span.addIfNotEmpty(path, Stage.MAJORITY, served.leader(), served.majorityNanos());
         path.addAll(served.rounds());
         return path;
     }

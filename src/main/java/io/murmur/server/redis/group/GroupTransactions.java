@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// in one group, or in one namespace that has a commit protocol.
 public final class GroupTransactions {
 
-    static final Reply WATCH_INSIDE = Reply.error("WATCH inside MULTI is not allowed");
+    static final Reply WATCH_INSIDE_MULTI = Reply.error("WATCH inside MULTI is not allowed");
 
     private static final String UNWATCHABLE =
             "Transaction discarded, not executed: a watched key is in a namespace without"
@@ -41,7 +41,7 @@ public final class GroupTransactions {
     private static final Reply WITHOUT_KEYS = new Reply.Failure(
             "NOTSUPPORTED", "with KV.ONCE and WATCH, a transaction needs a command with a key; not executed");
     private static final long WATCHED_BYTES_MAX = 2 << 20;
-    private static final long WATCHED_KEY_BYTES = 24;
+    private static final long WATCHED_KEY_OVERHEAD_BYTES = 24;
     private static final Reply WATCH_LIMIT_EXCEEDED = new Reply.Failure(
             "TOOLARGE", "a connection may watch " + (WATCHED_BYTES_MAX >> 20) + " MiB of keys; these are not watched");
 
@@ -66,7 +66,7 @@ public final class GroupTransactions {
 
     /// Records the current plan in a new transaction, so that `EXEC` can detect a change of the plan.
     void begin(Transaction transaction) {
-        transaction.beginUnder(sender.plan());
+        transaction.setPlanAtMulti(sender.plan());
     }
 
     /// Executes `WATCH`: reads the current version of each key from its group, and stores the versions in the
@@ -74,45 +74,45 @@ public final class GroupTransactions {
     void watch(Call call, GroupId group, List<Key> keys) {
         Session session = call.session();
         if (session.transaction() != null) {
-            call.answer(WATCH_INSIDE);
+            call.answer(WATCH_INSIDE_MULTI);
             return;
         }
-        WatchedKeys before = session.watched();
-        if (before.isUnwatchable()) {
+        WatchedKeys alreadyWatched = session.watched();
+        if (alreadyWatched.isUnwatchable()) {
             call.answer(new Reply.Failure(
                     "CROSSSLOT",
                     "this connection already watches a key that has no leader." + session.unwatchableHint()));
             return;
-        } else if (before.group() != null && areIncompatible(before.group(), group)) {
-            call.answer(NamespaceErrors.crossSlot(sender.plan(), before.group(), group));
+        } else if (alreadyWatched.group() != null && areIncompatible(alreadyWatched.group(), group)) {
+            call.answer(NamespaceErrors.crossSlot(sender.plan(), alreadyWatched.group(), group));
             return;
         }
         if (call.request().weight()
-                        + before.keys().stream()
-                                .mapToLong(one -> one.key().length() + WATCHED_KEY_BYTES)
+                        + alreadyWatched.keys().stream()
+                                .mapToLong(one -> one.key().length() + WATCHED_KEY_OVERHEAD_BYTES)
                                 .sum()
                 > WATCHED_BYTES_MAX) {
             call.answer(WATCH_LIMIT_EXCEEDED);
             return;
         }
-        SortedMap<GroupId, List<Key>> byGroup = new TreeMap<>();
+        SortedMap<GroupId, List<Key>> keysByGroup = new TreeMap<>();
         for (Key key : keys) {
             GroupId keyGroup = Objects.requireNonNullElse(sender.plan().groupOf(key), group);
-            byGroup.computeIfAbsent(keyGroup, _ -> new ArrayList<>()).add(key);
+            keysByGroup.computeIfAbsent(keyGroup, _ -> new ArrayList<>()).add(key);
         }
         List<Reply> replies = new ArrayList<>();
         List<Watched> watched = new ArrayList<>();
-        byGroup.forEach((keyGroup, groupKeys) -> sender.send(
+        keysByGroup.forEach((keyGroup, groupKeys) -> sender.send(
                 call, keyGroup, true, GroupSender.requestOf(call, GroupOperation.Watch.of(groupKeys)), reply -> {
                     // The loop does not run if the group has replied with an error.
                     for (int i = 0; reply instanceof Reply.Array(var versions) && i < groupKeys.size(); i++) {
                         watched.add(new Watched(groupKeys.get(i), ((Reply.Int) versions.get(i)).value()));
                     }
                     replies.add(reply);
-                    if (replies.size() < byGroup.size()) {
+                    if (replies.size() < keysByGroup.size()) {
                         return;
                     } else if (watched.size() == keys.size()) {
-                        session.watch(before.with(group, watched));
+                        session.watch(alreadyWatched.withKeys(group, watched));
                     }
                     call.answer(replies.stream()
                             .filter(one -> !(one instanceof Reply.Array))
@@ -136,9 +136,9 @@ public final class GroupTransactions {
     /// `call` is either `EXEC` or a `KV.ONCE` that wraps `EXEC` or `DISCARD`. With `KV.ONCE`, the group of the
     /// first key stores the reply for retries. `KV.ONCE ... DISCARD` ends the operation without executing it.
     ///
-    /// @param then receives the reply if the transaction was sent. If this method rejects the transaction, it
+    /// @param onReply receives the reply if the transaction was sent. If this method rejects the transaction, it
     ///     replies to `call` directly
-    void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> then) {
+    void execute(Call call, Transaction transaction, WatchedKeys watched, Consumer<Reply> onReply) {
         if (watched.isUnwatchable()) {
             call.answer(unwatchableError(call.session()));
             return;
@@ -174,41 +174,41 @@ public final class GroupTransactions {
         }
         List<Request> requests =
                 transaction.commands().stream().map(Transaction.Queued::request).toList();
-        boolean selects = transaction.database() != call.session().database();
-        Consumer<Reply> answered = reply -> {
+        boolean changesDatabase = transaction.database() != call.session().database();
+        Consumer<Reply> onExecuted = reply -> {
             // An array means that the transaction was executed, so its SELECT applies to the connection.
-            if (selects && reply instanceof Reply.Array) {
+            if (changesDatabase && reply instanceof Reply.Array) {
                 call.session().select(transaction.database());
             }
             // For an empty transaction, drop the reply to the placeholder PING (see `operationOf`).
-            then.accept(requests.isEmpty() && reply instanceof Reply.Array ? Replies.EMPTY : reply);
+            onReply.accept(requests.isEmpty() && reply instanceof Reply.Array ? Replies.EMPTY_ARRAY : reply);
         };
-        Sequenced once = isOnce ? OnceCommands.operationOf(call, requests) : null;
+        Sequenced sequenced = isOnce ? OnceCommands.operationOf(call, requests) : null;
         // For DISCARD, the group stores "aborted" as the reply, so that a delayed EXEC cannot succeed later.
-        GroupOperation operation = once != null && discards(call.request())
-                ? new GroupOperation.Command(once.settling(Settlement.NO_KEY, Replies.NULL_ARRAY))
-                : operationOf(call.session(), transaction, requests, watched, group, once);
+        GroupOperation operation = sequenced != null && isDiscard(call.request())
+                ? new GroupOperation.Command(sequenced.settleCommand(Settlement.NO_KEY, Replies.NULL_ARRAY))
+                : operationOf(call.session(), transaction, requests, watched, group, sequenced);
         if (operation == null) {
             call.answer(PROTOCOL_CHANGED);
             return;
         }
-        GroupRequest sent = GroupSender.requestOf(call, operation);
-        Consumer<Reply> settled = new Settlement(sender, call, group, sent).wrap(() -> Settlement.NO_KEY, answered);
+        GroupRequest groupRequest = GroupSender.requestOf(call, operation);
+        Consumer<Reply> onGroupReply = new Settlement(sender, call, group, groupRequest).wrap(() -> Settlement.NO_KEY, onExecuted);
         if (operation instanceof GroupOperation.Transaction) {
-            sender.sendWithFlushGuard(call, group, sent, settled);
+            sender.sendWithFlushGuard(call, group, groupRequest, onGroupReply);
         } else {
             sender.send(
                     call,
                     group,
                     operation instanceof CrossGroup crossGroupOperation && crossGroupOperation.isRead(),
-                    sent,
-                    settled);
+                    groupRequest,
+                    onGroupReply);
         }
     }
 
     /// Returns whether the request that ends a transaction is `KV.ONCE ... DISCARD` rather than a form of `EXEC`.
-    static boolean discards(Request end) {
-        return end.is(end.size() - 1, "DISCARD");
+    static boolean isDiscard(Request request) {
+        return request.is(request.size() - 1, "DISCARD");
     }
 
     /// Builds the operation for a transaction: a [CrossGroup] if its keys are in several groups, or else a
@@ -220,23 +220,23 @@ public final class GroupTransactions {
             List<Request> requests,
             WatchedKeys watched,
             GroupId group,
-            @Nullable Sequenced once) {
+            @Nullable Sequenced sequenced) {
         GroupPlan plan = sender.plan();
         if (!plan.isTogether(group) && !isKnownToBeIn(group, transaction, watched, plan)) {
             // The namespace's commit setting may have changed since the commands were queued.
-            CrossGroup crossGroupOperation = crossGroup.of(
+            CrossGroup crossGroupOperation = crossGroup.buildOperation(
                     transaction.commands(), watched.keys(), session.database(), plan.namespaceOf(group), plan);
             if (crossGroupOperation == null
                     || (crossGroupOperation.groups().size() > 1
                             && crossGroupOperation.protocol() == CommitProtocol.OFF)) {
                 return null;
             } else if (crossGroupOperation.groups().size() > 1) {
-                return once == null ? crossGroupOperation : crossGroupOperation.asSequenced(once, group);
+                return sequenced == null ? crossGroupOperation : crossGroupOperation.asSequenced(sequenced, group);
             }
         }
         List<Request> commands = new ArrayList<>(requests);
-        if (once != null) {
-            commands.addFirst(once.opening());
+        if (sequenced != null) {
+            commands.addFirst(sequenced.openingCommand());
         } else if (commands.isEmpty()) {
             // Even an empty transaction must report whether a watched key has changed, so send a command that does
             // nothing.

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// namespace can be flushed in this way.
 final class GuardedFlush {
 
-    private static final Reply OVERTAKEN = new Reply.Failure(
+    private static final Reply OVERTAKEN_BY_LATER_COMMAND = new Reply.Failure(
             "TRYAGAIN",
             "wait for the reply to a script that flushes a database before you send the next command;"
                     + " nothing was done");
@@ -34,58 +34,58 @@ final class GuardedFlush {
     /// Sends a request to the group that received the first attempt.
     @FunctionalInterface
     interface Sender {
-        void send(GroupRequest commands, Consumer<Reply> then);
+        void send(GroupRequest commands, Consumer<Reply> onDone);
     }
 
     private final Call call;
-    private final GroupRequest sent;
+    private final GroupRequest originalRequest;
     private final Sender sender;
     private final ShownClusterCache cluster;
     private final GroupPlan plan;
-    private final Consumer<Reply> then;
+    private final Consumer<Reply> onDone;
     /// The number of commands that the connection had started at the first attempt.
     private final long commands;
     /// The databases for which a permit was requested, with one bit for each.
-    private int permitted;
+    private int permittedDatabases;
 
-    /// @param then receives the final reply
+    /// @param onDone receives the final reply
     GuardedFlush(
             Call call,
-            GroupRequest sent,
+            GroupRequest originalRequest,
             Sender sender,
             ShownClusterCache cluster,
             GroupPlan plan,
-            Consumer<Reply> then) {
+            Consumer<Reply> onDone) {
         this.call = call;
-        this.sent = sent;
+        this.originalRequest = originalRequest;
         this.sender = sender;
         this.cluster = cluster;
         this.plan = plan;
-        this.then = then;
-        this.commands = call.session().commands();
+        this.onDone = onDone;
+        this.commands = call.session().commandCount();
     }
 
     void begin() {
-        sender.send(sent, this::answered);
+        sender.send(originalRequest, this::onReply);
     }
 
-    private void answered(Reply reply) {
+    private void onReply(Reply reply) {
         int neededPermits = FlushPermit.deniedDatabases(reply);
         // No new permit is needed, so the reply is final. This also prevents endless retries.
-        if ((neededPermits & ~permitted) == 0) {
-            then.accept(permitted == 0 ? reply : withoutPermit(reply));
+        if ((neededPermits & ~permittedDatabases) == 0) {
+            onDone.accept(permittedDatabases == 0 ? reply : withoutPermit(reply));
             return;
         }
-        permitted |= neededPermits;
-        GroupId first = plan.groupWithoutKeys();
-        Namespace own = first == null ? null : plan.namespaceOf(first);
+        permittedDatabases |= neededPermits;
+        GroupId defaultGroup = plan.groupWithoutKeys();
+        Namespace flushedNamespace = defaultGroup == null ? null : plan.namespaceOf(defaultGroup);
         new KeySearch(
                         call,
                         cluster.current(),
                         neededPermits,
-                        key -> !plan.namespaceOf(key).equals(own),
+                        key -> !plan.namespaceOf(key).equals(flushedNamespace),
                         this::onSearchDone)
-                .begin();
+                .searchNextDatabase();
     }
 
     /// Continues after the search for keys of other namespaces.
@@ -93,21 +93,21 @@ final class GuardedFlush {
     /// @param foreignKey the first such key, or null if there is none
     private void onSearchDone(@Nullable Key foreignKey) {
         if (foreignKey != null) {
-            then.accept(new Reply.Failure(
+            onDone.accept(new Reply.Failure(
                     "CROSSSLOT",
                     "a script or transaction cannot flush database " + foreignKey.database() + ", since the namespace "
                             + plan.namespaceOf(foreignKey).name()
                             + " has keys there; nothing was done. Send the command by itself"));
-        } else if (call.session().commands() != commands) {
+        } else if (call.session().commandCount() != commands) {
             // The connection has started another command meanwhile. A second attempt would take effect after that
             // command, which would break their order.
-            call.answer(OVERTAKEN);
+            call.answer(OVERTAKEN_BY_LATER_COMMAND);
         } else {
-            List<Request> requests = new ArrayList<>(sent.commands());
-            requests.addFirst(FlushPermit.of(permitted));
+            List<Request> requests = new ArrayList<>(originalRequest.commands());
+            requests.addFirst(FlushPermit.of(permittedDatabases));
             List<GroupMessage.Watched> watched =
-                    sent.operation() instanceof GroupOperation.Transaction(_, var keys) ? keys : List.of();
-            sender.send(sent.with(new GroupOperation.Transaction(requests, watched)), this::answered);
+                    originalRequest.operation() instanceof GroupOperation.Transaction(_, var keys) ? keys : List.of();
+            sender.send(originalRequest.withOperation(new GroupOperation.Transaction(requests, watched)), this::onReply);
         }
     }
 
@@ -117,7 +117,7 @@ final class GuardedFlush {
             return reply;
         }
         // A single script was wrapped in a transaction together with the permit, so it is unwrapped again.
-        return sent.operation() instanceof GroupOperation.Transaction
+        return originalRequest.operation() instanceof GroupOperation.Transaction
                 ? new Reply.Array(replies.subList(1, replies.size()))
                 : replies.getLast();
     }

@@ -34,7 +34,7 @@ final class KeyByKey {
     private final boolean isRead;
     private final List<Reply> replies = new ArrayList<>();
     private int inFlight;
-    private long bytes;
+    private long replyBytes;
     private @Nullable Reply failure;
 
     KeyByKey(Call call, CommandFacts facts, List<Key> keys, GroupPlan plan, GroupSender sender) {
@@ -55,7 +55,7 @@ final class KeyByKey {
             inFlight++;
             Key key = keys.get(index);
             var command =
-                    new GroupOperation.Command(Request.ofBytes(call.request().at(0), key.name()));
+                    new GroupOperation.Command(Request.ofBytes(call.request().bytesAt(0), key.name()));
             sender.send(
                     call,
                     Objects.requireNonNull(plan.groupOf(key)),
@@ -64,7 +64,7 @@ final class KeyByKey {
                     reply -> onReply(index, reply));
         }
         if (inFlight == 0) {
-            call.answer(failure == null ? combined() : failure);
+            call.answer(failure == null ? combineReplies() : failure);
         }
     }
 
@@ -73,11 +73,11 @@ final class KeyByKey {
         if (failure == null) {
             // MGET of one key replies with an array of one value.
             replies.set(index, reply instanceof Reply.Array(var values) ? values.getFirst() : reply);
-            bytes += Replies.weightOf(reply);
+            replyBytes += Replies.estimateBytes(reply);
             if (reply instanceof Reply.Failure) {
                 // If nothing was deleted yet, the client can be given the original error.
-                failure = isRead || count() == 0 ? reply : PARTLY_DONE;
-            } else if (bytes > REPLY_BYTES_MAX && call.request().is(0, "MGET")) {
+                failure = isRead || sumOfReplies() == 0 ? reply : PARTLY_DONE;
+            } else if (replyBytes > REPLY_BYTES_MAX && call.request().is(0, "MGET")) {
                 failure = TOO_LARGE;
             } else if (!call.renewTimeout() && replies.size() < keys.size()) {
                 failure = isRead ? FailureReplies.of(Failure.TRY_AGAIN) : PARTLY_DONE;
@@ -86,11 +86,11 @@ final class KeyByKey {
         proceed();
     }
 
-    private Reply combined() {
-        return call.request().is(0, "MGET") ? new Reply.Array(replies) : Reply.number(count());
+    private Reply combineReplies() {
+        return call.request().is(0, "MGET") ? new Reply.Array(replies) : Reply.number(sumOfReplies());
     }
 
-    private long count() {
+    private long sumOfReplies() {
         return replies.stream()
                 .mapToLong(reply -> reply instanceof Reply.Int(var number) ? number : 0)
                 .sum();

@@ -14,55 +14,55 @@ import org.jspecify.annotations.Nullable;
 /// source stopped. Keys beyond that hash are dropped here, and are listed again in the next page.
 public final class MergedPages {
 
-    private final int sources;
-    private final Consumer<Outcome> then;
+    private final int sourceCount;
+    private final Consumer<Outcome> onDone;
     private final List<Outcome.Listed> pages = new ArrayList<>();
-    private Outcome.@Nullable Failed failed;
-    private int answered;
+    private Outcome.@Nullable Failed lastFailure;
+    private int answeredCount;
 
-    public MergedPages(int sources, Consumer<Outcome> then) {
-        this.sources = sources;
-        this.then = then;
+    public MergedPages(int sourceCount, Consumer<Outcome> onDone) {
+        this.sourceCount = sourceCount;
+        this.onDone = onDone;
     }
 
     /// Adds the page or the failure of one source. After the last source, passes on the merged page, or a failure if
     /// any source has failed.
     public void add(Outcome outcome) {
-        Outcome whole;
+        Outcome result;
         synchronized (this) {
-            answered++;
+            answeredCount++;
             if (outcome instanceof Outcome.Listed page) {
                 pages.add(page);
             } else if (outcome instanceof Outcome.Failed failure) {
-                failed = failure;
+                lastFailure = failure;
             }
-            whole = answered < sources ? null : failed != null ? failed : merged();
+            result = answeredCount < sourceCount ? null : lastFailure != null ? lastFailure : merge();
         }
         // The callback runs outside the lock.
-        if (whole != null) {
-            then.accept(whole);
+        if (result != null) {
+            onDone.accept(result);
         }
     }
 
-    private Outcome merged() {
+    private Outcome merge() {
         boolean isLast = true;
-        long end = 0;
+        long endHash = 0;
         for (Outcome.Listed page : pages) {
             if (!page.last()) {
                 // `isLast` is still true at the first unfinished page, when there is no hash to compare with yet.
-                end = isLast || Long.compareUnsigned(page.nextHash(), end) < 0 ? page.nextHash() : end;
+                endHash = isLast || Long.compareUnsigned(page.nextHash(), endHash) < 0 ? page.nextHash() : endHash;
                 isLast = false;
             }
         }
         List<Key> keys = new ArrayList<>();
         for (Outcome.Listed page : pages) {
             for (Key key : page.keys()) {
-                if (isLast || Long.compareUnsigned(key.hash(), end) < 0) {
+                if (isLast || Long.compareUnsigned(key.hash(), endHash) < 0) {
                     keys.add(key);
                 }
             }
         }
         Collections.sort(keys);
-        return new Outcome.Listed(keys, end, isLast);
+        return new Outcome.Listed(keys, endHash, isLast);
     }
 }

@@ -18,7 +18,8 @@ public final class NamespaceErrors {
 
     private NamespaceErrors() {}
 
-    /// Returns the error for a command that needs a `raft` or `paxos` namespace, but was sent for leaderless keys.
+    /// Returns the error for a command that needs a `raft` or `paxosNamespace` namespace, but was sent for leaderless
+    /// keys.
     public static Reply needsLeader(CommandFacts facts, Call call, DataDependencies dependencies) {
         List<Integer> positions = CommandKeys.positionsOf(facts, call.request());
         return positions.isEmpty()
@@ -28,49 +29,49 @@ public final class NamespaceErrors {
 
     /// Returns the `CROSSSLOT` error for two keys that one command or transaction cannot use together. Either they
     /// are in different groups, or only one of them is in a group.
-    static Reply crossSlot(Namespace one, Namespace other) {
+    static Reply crossSlot(Namespace first, Namespace second) {
         // The keys are in different groups of one namespace, which is the case that Redis Cluster has too.
-        if (one.equals(other)) {
+        if (first.equals(second)) {
             return Transaction.CROSS_SLOT;
         }
         String reason;
-        if (one.protocol() != other.protocol()) {
+        if (first.protocol() != second.protocol()) {
             reason = "some of the keys are in a namespace with protocol = "
-                    + (one.isLeaderless() ? other : one).protocol().word() + ", others are not; not executed";
-        } else if (one.commit() == CommitProtocol.OFF && other.commit() == CommitProtocol.OFF) {
+                    + (first.isLeaderless() ? second : first).protocol().settingName() + ", others are not; not executed";
+        } else if (first.commit() == CommitProtocol.OFF && second.commit() == CommitProtocol.OFF) {
             reason = Transaction.CROSS_SLOT.message();
         } else {
             reason = "all keys of a command or transaction must be in one namespace; not executed";
         }
         return new Reply.Failure(
                 "CROSSSLOT",
-                reason + ". They are in the namespaces " + one.described() + " and " + other.described() + ".");
+                reason + ". They are in the namespaces " + first.describe() + " and " + second.describe() + ".");
     }
 
-    static Reply crossSlot(GroupPlan plan, GroupId one, GroupId other) {
-        return crossSlot(plan.namespaceOf(one), plan.namespaceOf(other));
+    static Reply crossSlot(GroupPlan plan, GroupId first, GroupId second) {
+        return crossSlot(plan.namespaceOf(first), plan.namespaceOf(second));
     }
 
     static Reply notServed(CommandFacts facts, Namespace namespace) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
                 facts.name() + " is not supported in namespaces with protocol = "
-                        + namespace.protocol().word() + ". Use a key of another namespace. "
+                        + namespace.protocol().settingName() + ". Use a key of another namespace. "
                         + namespace.errorSuffix());
     }
 
-    static Reply severalKeys(CommandFacts facts, Namespace paxos) {
+    static Reply severalKeys(CommandFacts facts, Namespace paxosNamespace) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
                 facts.name() + " on several keys cannot be atomic with protocol = paxos; not executed. Send a command"
-                        + " for each key, or use a namespace with protocol = raft. " + paxos.errorSuffix());
+                        + " for each key, or use a namespace with protocol = raft. " + paxosNamespace.errorSuffix());
     }
 
-    static Reply noTransactions(Namespace paxos) {
+    static Reply noTransactions(Namespace paxosNamespace) {
         return new Reply.Failure(
                 "NOTSUPPORTED",
                 "a transaction needs keys of a namespace with protocol = raft. Send the commands without MULTI, or"
-                        + " use a script for several commands on one key. " + paxos.errorSuffix());
+                        + " use a script for several commands on one key. " + paxosNamespace.errorSuffix());
     }
 
     static Reply scriptWithoutKeys() {

@@ -37,18 +37,18 @@ final class NodeReplies implements Call {
             "the replies about the server in one transaction may have " + (BYTES_MAX >> 20)
                     + " MiB; this command was not executed");
 
-    private final Call exec;
+    private final Call execCall;
     private final CommandRegistry registry;
     private final List<Transaction.NodeCommand> commands;
     private final List<Reply> replies = new ArrayList<>();
     private Iterator<Reply> leaderReplies = Collections.emptyIterator();
-    private int started;
-    private int answered;
-    private long bytes;
+    private int startedCount;
+    private int answeredCount;
+    private long replyBytes;
     private boolean isAdvancing;
 
-    NodeReplies(Call exec, CommandRegistry registry, List<Transaction.NodeCommand> commands) {
-        this.exec = exec;
+    NodeReplies(Call execCall, CommandRegistry registry, List<Transaction.NodeCommand> commands) {
+        this.execCall = execCall;
         this.registry = registry;
         this.commands = commands;
     }
@@ -61,7 +61,7 @@ final class NodeReplies implements Call {
             leaderReplies = elements.iterator();
             advance();
         } else {
-            exec.answer(outcome);
+            execCall.answer(outcome);
         }
     }
 
@@ -69,42 +69,42 @@ final class NodeReplies implements Call {
     /// loop: recursion through [#answer] could overflow the stack.
     private void advance() {
         isAdvancing = true;
-        while (answered == started && started < commands.size()) {
-            Transaction.NodeCommand next = commands.get(started++);
+        while (answeredCount == startedCount && startedCount < commands.size()) {
+            Transaction.NodeCommand command = commands.get(startedCount++);
             // First copy the leader's replies to the commands that were queued before this one.
-            while (replies.size() < next.position()) {
+            while (replies.size() < command.position()) {
                 replies.add(leaderReplies.next());
             }
-            if (bytes > BYTES_MAX) {
+            if (replyBytes > BYTES_MAX) {
                 answer(TOO_LARGE);
             } else {
-                run(() -> registry.entryOf(next.request(), session()).handler().handle(this));
+                runCatchingErrors(() -> registry.entryOf(command.request(), session()).handler().handle(this));
             }
         }
         isAdvancing = false;
-        if (answered == commands.size()) {
+        if (answeredCount == commands.size()) {
             leaderReplies.forEachRemaining(replies::add);
-            exec.answer(new Reply.Array(replies));
+            execCall.answer(new Reply.Array(replies));
         }
     }
 
-    private void run(Runnable step) {
+    private void runCatchingErrors(Runnable step) {
         try {
             step.run();
         } catch (CommandError error) {
             answer(error.reply());
         } catch (MalformedBytes malformed) {
             answer(Reply.error(String.valueOf(malformed.getMessage())));
-        } catch (RejectedExecutionException full) {
-            answer(new Reply.Failure("OVERLOADED", String.valueOf(full.getMessage())));
+        } catch (RejectedExecutionException overloaded) {
+            answer(new Reply.Failure("OVERLOADED", String.valueOf(overloaded.getMessage())));
         }
     }
 
     @Override
     public void answer(Reply reply) {
         replies.add(reply);
-        bytes += Replies.weightOf(reply);
-        answered++;
+        replyBytes += Replies.estimateBytes(reply);
+        answeredCount++;
         if (!isAdvancing) {
             advance();
         }
@@ -112,12 +112,12 @@ final class NodeReplies implements Call {
 
     @Override
     public Request request() {
-        return commands.get(started - 1).request();
+        return commands.get(startedCount - 1).request();
     }
 
     @Override
     public Session session() {
-        return exec.session();
+        return execCall.session();
     }
 
     @Override
@@ -126,42 +126,42 @@ final class NodeReplies implements Call {
     }
 
     @Override
-    public void hangUp() {
-        exec.hangUp();
+    public void closeWithoutReply() {
+        execCall.closeWithoutReply();
     }
 
     @Override
-    public void submit(ClientOperation operation, Consumer<Outcome> then) {
-        exec.submit(operation, outcome -> run(() -> then.accept(outcome)));
+    public void submit(ClientOperation operation, Consumer<Outcome> onDone) {
+        execCall.submit(operation, outcome -> runCatchingErrors(() -> onDone.accept(outcome)));
     }
 
     @Override
-    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> then) {
-        exec.await(work, result -> run(() -> then.accept(result)));
+    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone) {
+        execCall.await(work, result -> runCatchingErrors(() -> onDone.accept(result)));
     }
 
     @Override
-    public void recordLatency(long readNanos, long leftNanos, List<Span> path) {
-        exec.recordLatency(readNanos, leftNanos, path);
+    public void recordLatency(long readNanos, long dispatchedNanos, List<Span> path) {
+        execCall.recordLatency(readNanos, dispatchedNanos, path);
     }
 
     @Override
-    public void keepOnly(long kept) {
-        exec.keepOnly(bytes + kept);
+    public void setRetainedBytes(long retainedBytes) {
+        execCall.setRetainedBytes(replyBytes + retainedBytes);
     }
 
     @Override
     public boolean renewTimeout() {
-        return exec.renewTimeout();
+        return execCall.renewTimeout();
     }
 
     @Override
-    public void wantDelays() {
-        exec.wantDelays();
+    public void enableLatencyRecording() {
+        execCall.enableLatencyRecording();
     }
 
     @Override
     public List<OperationDelays> delays() {
-        return exec.delays();
+        return execCall.delays();
     }
 }

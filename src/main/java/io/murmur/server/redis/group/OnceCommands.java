@@ -26,67 +26,67 @@ import org.jspecify.annotations.Nullable;
 final class OnceCommands {
 
     static final String NAME = "KV.ONCE";
-    static final Reply NOT_ONCE = new Reply.Failure(
+    static final Reply CANNOT_WRAP = new Reply.Failure(
             "NOTSUPPORTED",
             "KV.ONCE is for single commands on keys of namespaces with protocol = raft or paxos; not executed."
                     + " In other namespaces, use KV.SET or KV.DEL with the ID option.");
 
     /// The position of the wrapped command in a request without a sequence number.
-    static final int COMMAND_AT = 2;
+    static final int COMMAND_INDEX = 2;
 
-    private static final int SEQUENCED_COMMAND_AT = 4;
+    private static final int SEQUENCED_COMMAND_INDEX = 4;
     private static final int ID_BYTES_MAX = 256;
     /// The position of the first option in `XREADGROUP GROUP group consumer ...`.
     private static final int FIRST_GROUP_OPTION = 4;
     private static final Reply BAD_ID =
             Reply.error("the operation id is empty, or longer than " + ID_BYTES_MAX + " bytes; not executed");
     private static final String BAD_NUMBER = "the sequence number must be a positive integer; not executed";
-    private static final Reply NOT_YET = new Reply.Failure(
+    private static final Reply UPGRADE_REQUIRED = new Reply.Failure(
             "NOTSUPPORTED",
             "not all members of the cluster run a version in which KV.ONCE takes SEQ, EXEC and DISCARD; not executed."
                     + " Upgrade all of them first");
-    private static final Reply BLOCKING = new Reply.Failure(
+    private static final Reply BLOCKING_NOT_ALLOWED = new Reply.Failure(
             "NOTSUPPORTED", "KV.ONCE with SEQ cannot wait; not executed. Use a command that does not block");
 
     private final CommandRegistry registry;
-    private final BooleanSupplier hasSequences;
+    private final BooleanSupplier supportsSequences;
 
-    /// @param hasSequences whether all members support `KV.ONCE` with a sequence number
-    OnceCommands(CommandRegistry registry, BooleanSupplier hasSequences) {
+    /// @param supportsSequences whether all members support `KV.ONCE` with a sequence number
+    OnceCommands(CommandRegistry registry, BooleanSupplier supportsSequences) {
         this.registry = registry;
-        this.hasSequences = hasSequences;
+        this.supportsSequences = supportsSequences;
     }
 
-    void once(Call call) {
+    void handle(Call call) {
         Request request = call.request();
-        boolean isSequenced = request.is(COMMAND_AT, "SEQ");
+        boolean isSequenced = request.is(COMMAND_INDEX, "SEQ");
         Reply error = isSequenced ? validate(request) : null;
         if (error != null) {
             call.answer(error);
             return;
         }
-        Request inner = request.from(isSequenced ? SEQUENCED_COMMAND_AT : COMMAND_AT);
-        CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
+        Request wrapped = request.subRequest(isSequenced ? SEQUENCED_COMMAND_INDEX : COMMAND_INDEX);
+        CommandRegistry.Entry entry = registry.entryOf(wrapped, call.session());
         CommandFacts facts = entry.facts();
         // An entry without facts belongs to an invalid or forbidden request, and its handler replies with the error.
         if (facts != null && !(entry.handler() instanceof GroupHandlers.Routed)) {
-            call.answer(NOT_ONCE);
-        } else if (facts != null && isSequenced && blocks(facts, inner)) {
-            call.answer(BLOCKING);
+            call.answer(CANNOT_WRAP);
+        } else if (facts != null && isSequenced && mayBlock(facts, wrapped)) {
+            call.answer(BLOCKING_NOT_ALLOWED);
         } else {
-            Request sent = isSequenced ? operationOf(call, List.of(inner)).wrap(inner) : request;
-            entry.handler().handle(new InnerCall(call, inner, sent, (reply, _) -> reply));
+            Request requestForGroup = isSequenced ? operationOf(call, List.of(wrapped)).wrap(wrapped) : request;
+            entry.handler().handle(new InnerCall(call, wrapped, requestForGroup, (reply, _) -> reply));
         }
     }
 
     /// Returns whether a command may block. `XREAD` and `XREADGROUP` block only with the option `BLOCK`.
-    private static boolean blocks(CommandFacts facts, Request command) {
+    private static boolean mayBlock(CommandFacts facts, Request command) {
         if (!facts.name().startsWith("XREAD")) {
             return facts.flags().contains("blocking");
         }
         return IntStream.range(facts.name().equals("XREAD") ? 1 : FIRST_GROUP_OPTION, command.size())
-                .takeWhile(at -> !command.is(at, "STREAMS"))
-                .anyMatch(at -> command.is(at, "BLOCK"));
+                .takeWhile(index -> !command.is(index, "STREAMS"))
+                .anyMatch(index -> command.is(index, "BLOCK"));
     }
 
     /// Checks a `KV.ONCE` that ends a transaction. Returns the error, or null if the request is valid and permitted.
@@ -100,9 +100,9 @@ final class OnceCommands {
     }
 
     private @Nullable Reply validate(Request request) {
-        if (request.at(1).length == 0 || request.at(1).length > ID_BYTES_MAX) {
+        if (request.bytesAt(1).length == 0 || request.bytesAt(1).length > ID_BYTES_MAX) {
             return BAD_ID;
-        } else if (request.is(COMMAND_AT, "SEQ") && request.size() <= SEQUENCED_COMMAND_AT) {
+        } else if (request.is(COMMAND_INDEX, "SEQ") && request.size() <= SEQUENCED_COMMAND_INDEX) {
             return Reply.error("wrong number of arguments for 'kv.once' command");
         }
         try {
@@ -110,15 +110,15 @@ final class OnceCommands {
         } catch (CommandError _) {
             return Reply.error(BAD_NUMBER);
         }
-        return hasSequences.getAsBoolean() ? null : NOT_YET;
+        return supportsSequences.getAsBoolean() ? null : UPGRADE_REQUIRED;
     }
 
     /// Returns the sequence number of a request. A transaction without a sequence number gets the number 0.
     private static long sequenceNumberOf(Request request) {
-        if (!request.is(COMMAND_AT, "SEQ")) {
+        if (!request.is(COMMAND_INDEX, "SEQ")) {
             return 0;
         }
-        long number = request.number(COMMAND_AT + 1);
+        long number = request.number(COMMAND_INDEX + 1);
         if (number < 1) {
             throw new CommandError(BAD_NUMBER);
         }
@@ -130,9 +130,9 @@ final class OnceCommands {
     static Sequenced operationOf(Call call, List<Request> commands) {
         String user = call.session().user().name();
         // The user's name is written with its length, so that two pairs of user and id never give the same bytes.
-        byte[] id = new BytesWriter(1 + call.request().at(1).length)
+        byte[] id = new BytesWriter(1 + call.request().bytesAt(1).length)
                 .bytes(Value.of(user.equals(User.DEFAULT) ? "" : user).bytes())
-                .raw(call.request().at(1))
+                .raw(call.request().bytesAt(1))
                 .toByteArray();
         return Sequenced.of(id, sequenceNumberOf(call.request()), call.session().database(), commands);
     }

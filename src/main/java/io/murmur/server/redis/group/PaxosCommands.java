@@ -16,7 +16,7 @@ import java.util.List;
 /// namespaces. All other commands with several keys, and all transactions, are rejected.
 final class PaxosCommands {
 
-    private static final List<String> KEY_BY_KEY = List.of("DEL", "UNLINK", "EXISTS", "TOUCH", "MGET");
+    private static final List<String> SPLITTABLE_COMMANDS = List.of("DEL", "UNLINK", "EXISTS", "TOUCH", "MGET");
 
     private PaxosCommands() {}
 
@@ -37,7 +37,7 @@ final class PaxosCommands {
             return GroupHandlers.reject(facts, NamespaceErrors.noTransactions(namespace));
         }
         Reply refusal = NamespaceErrors.severalKeys(facts, namespace);
-        if (!KEY_BY_KEY.contains(facts.name())) {
+        if (!SPLITTABLE_COMMANDS.contains(facts.name())) {
             return GroupHandlers.reject(facts, refusal);
         }
         CommandHandler handler = call -> {
@@ -49,6 +49,6 @@ final class PaxosCommands {
             }
         };
         // The command has several steps, so it must not overlap with other commands of its connection.
-        return GroupHandlers.routed(facts, handler, true);
+        return GroupHandlers.routedEntry(facts, handler, true);
     }
 }

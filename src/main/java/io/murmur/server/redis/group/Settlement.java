@@ -23,38 +23,38 @@ import java.util.function.Supplier;
 /// duplicate has succeeded first, the client gets the reply of that duplicate instead.
 ///
 /// @param group the group that stores the reply
-/// @param sent the request that was sent to the group or to the transaction coordinator
-record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest sent) {
+/// @param request the request that was sent to the group or to the transaction coordinator
+record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest request) {
 
     /// The key argument for operations that cannot be in a `paxos` namespace. Only Paxos needs the key.
     static final byte[] NO_KEY = {};
 
     /// The error codes of [Aborted], except for `TRYAGAIN`.
-    private static final List<String> ABORTED = List.of("TOOLARGE", "CROSSSLOT", "NOTSUPPORTED", "NOSCRIPT");
+    private static final List<String> ABORT_CODES = List.of("TOOLARGE", "CROSSSLOT", "NOTSUPPORTED", "NOSCRIPT");
 
-    /// Wraps `then` so that the reply is stored first if necessary. Returns `then` itself if the request is not a
+    /// Wraps `onReply` so that the reply is stored first if necessary. Returns `onReply` itself if the request is not a
     /// sequenced operation.
     ///
-    /// @param key supplies the key that selects the Paxos register, see [Sequenced#settling]
-    /// @param then receives the final reply, or an error that tells the client to retry
-    Consumer<Reply> wrap(Supplier<byte[]> key, Consumer<Reply> then) {
-        Request first = sent.commands().getFirst();
-        if (!first.is(0, Sequenced.RUN)) {
-            return then;
+    /// @param key supplies the key that selects the Paxos register, see [Sequenced#settleCommand]
+    /// @param onReply receives the final reply, or an error that tells the client to retry
+    Consumer<Reply> wrap(Supplier<byte[]> key, Consumer<Reply> onReply) {
+        Request firstCommand = request.commands().getFirst();
+        if (!firstCommand.is(0, Sequenced.RUN)) {
+            return onReply;
         }
         return reply -> {
             // A null array is the reply to a transaction whose watched key has changed.
-            if (isAborted(reply) || (Sequenced.opens(first) && reply.equals(Replies.NULL_ARRAY))) {
-                Request settling = Objects.requireNonNull(Sequenced.in(first)).settling(key.get(), reply);
-                sender.send(call, group, false, sent.with(new GroupOperation.Command(settling)), then);
+            if (isAborted(reply) || (Sequenced.isOpeningCommand(firstCommand) && reply.equals(Replies.NULL_ARRAY))) {
+                Request storeReplyCommand = Objects.requireNonNull(Sequenced.in(firstCommand)).settleCommand(key.get(), reply);
+                sender.send(call, group, false, request.withOperation(new GroupOperation.Command(storeReplyCommand)), onReply);
             } else {
-                then.accept(reply);
+                onReply.accept(reply);
             }
         };
     }
 
     private static boolean isAborted(Reply reply) {
         return reply instanceof Reply.Failure failure
-                && (ABORTED.contains(failure.code()) || CommandDefect.caused(failure));
+                && (ABORT_CODES.contains(failure.code()) || CommandDefect.isDefectReply(failure));
     }
 }

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
 /// each retry of the transaction.
 public final class TransactionCommands {
 
-    private final @Nullable GroupTransactions groups;
+    private final @Nullable GroupTransactions groupTransactions;
 
-    /// @param groups executes transactions on Raft groups; null if there are no `raft` namespaces
-    public TransactionCommands(@Nullable GroupTransactions groups) {
-        this.groups = groups;
+    /// @param groupTransactions executes transactions on Raft groups; null if there are no `raft` namespaces
+    public TransactionCommands(@Nullable GroupTransactions groupTransactions) {
+        this.groupTransactions = groupTransactions;
     }
 
     /// Registers the handlers of these commands and of `KV.ONCE`.
-    public void writeInto(CommandRegistry registry) {
-        OnceCommands once = new OnceCommands(registry, () -> groups == null || groups.hasSequencedOnce());
-        registry.serveInTransaction("MULTI", this::begin)
-                .serveInTransaction("EXEC", call -> execute(call, registry, once))
-                .serveInTransaction("DISCARD", TransactionCommands::discard)
-                .serveInTransaction("WATCH", TransactionCommands::watch)
-                .serve(OnceCommands.NAME, once::once)
+    public void registerIn(CommandRegistry registry) {
+        OnceCommands onceCommands = new OnceCommands(registry, () -> groupTransactions == null || groupTransactions.hasSequencedOnce());
+        registry.serveUnqueued("MULTI", this::begin)
+                .serveUnqueued("EXEC", call -> execute(call, registry, onceCommands))
+                .serveUnqueued("DISCARD", TransactionCommands::discard)
+                .serveUnqueued("WATCH", TransactionCommands::watch)
+                .serve(OnceCommands.NAME, onceCommands::handle)
                 .serve("UNWATCH", call -> {
                     call.session().watch(WatchedKeys.NONE);
                     call.answer(Replies.OK);
@@ -49,42 +49,42 @@ public final class TransactionCommands {
             return;
         }
         call.session().beginTransaction();
-        if (groups != null) {
-            groups.begin(Objects.requireNonNull(call.session().transaction()));
+        if (groupTransactions != null) {
+            groupTransactions.begin(Objects.requireNonNull(call.session().transaction()));
         }
         call.answer(Replies.OK);
     }
 
     /// Handles `EXEC`, or a `KV.ONCE` that ends the transaction. The connection leaves the transaction regardless of
     /// the reply.
-    private void execute(Call call, CommandRegistry registry, OnceCommands once) {
+    private void execute(Call call, CommandRegistry registry, OnceCommands onceCommands) {
         Session session = call.session();
-        Transaction open = session.transaction();
-        if (open == null) {
+        Transaction transaction = session.transaction();
+        if (transaction == null) {
             session.endTransaction(false);
             call.answer(Reply.error("EXEC without MULTI"));
             return;
         }
         // A plain EXEC has no arguments, so a longer request is a KV.ONCE.
         boolean isOnce = call.request().size() > 1;
-        boolean discards = GroupTransactions.discards(call.request());
-        WatchedKeys watched = discards ? WatchedKeys.NONE : session.watched();
+        boolean isDiscard = GroupTransactions.isDiscard(call.request());
+        WatchedKeys watched = isDiscard ? WatchedKeys.NONE : session.watched();
         session.watch(WatchedKeys.NONE);
-        boolean isEmpty = groups != null && groups.isInUse() && open.isEmpty();
-        Reply onceError = isOnce ? once.validateTransactionEnd(call.request(), session) : null;
+        boolean isEmpty = groupTransactions != null && groupTransactions.isInUse() && transaction.isEmpty();
+        Reply onceError = isOnce ? onceCommands.validateTransactionEnd(call.request(), session) : null;
         // An error of KV.ONCE takes precedence. An empty transaction is not rejected if the cluster has groups.
-        Reply refusal = onceError != null || isEmpty ? onceError : open.refusal();
+        Reply refusal = onceError != null || isEmpty ? onceError : transaction.refusal();
         session.endTransaction(refusal != null);
         if (refusal != null) {
-            call.answer(session.database() == 0 || isOnce ? refusal : eachRefused(open, refusal));
+            call.answer(session.database() == 0 || isOnce ? refusal : errorPerCommand(transaction, refusal));
             return;
         }
-        NodeReplies replies = new NodeReplies(call, registry, open.nodeCommands());
+        NodeReplies replies = new NodeReplies(call, registry, transaction.nodeCommands());
         // With no command for a group and no watched key, no leader needs to be asked.
-        if (open.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
-            replies.completeWith(discards ? Replies.NULL_ARRAY : Replies.EMPTY);
-        } else if (groups != null) {
-            groups.execute(call, open, watched, replies::completeWith);
+        if (transaction.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
+            replies.completeWith(isDiscard ? Replies.NULL_ARRAY : Replies.EMPTY_ARRAY);
+        } else if (groupTransactions != null) {
+            groupTransactions.execute(call, transaction, watched, replies::completeWith);
         } else {
             call.answer(GroupTransactions.unwatchableError(session));
         }
@@ -93,8 +93,8 @@ public final class TransactionCommands {
     /// Returns the reply to a rejected `EXEC` in a database other than 0: an array with an error for each command.
     /// After a single error, phpredis reconnects without selecting its database again. It would then use the keys
     /// of other applications in database 0.
-    private static Reply eachRefused(Transaction open, Reply refusal) {
-        return new Reply.Array(Collections.nCopies(open.queued(), refusal));
+    private static Reply errorPerCommand(Transaction transaction, Reply refusal) {
+        return new Reply.Array(Collections.nCopies(transaction.queuedCount(), refusal));
     }
 
     /// Handles `DISCARD`. It also succeeds after a rejected `EXEC`, although that has already discarded the commands.
@@ -116,10 +116,10 @@ public final class TransactionCommands {
     /// Handles a `WATCH` that [GroupRouter] did not take, because its keys cannot be in a transaction. The reply is
     /// `OK`, but the next `EXEC` fails.
     private static void watch(Call call) {
-        boolean isInside = call.session().transaction() != null;
-        if (!isInside) {
+        boolean isInTransaction = call.session().transaction() != null;
+        if (!isInTransaction) {
             call.session().watch(WatchedKeys.UNWATCHABLE);
         }
-        call.answer(isInside ? GroupTransactions.WATCH_INSIDE : Replies.OK);
+        call.answer(isInTransaction ? GroupTransactions.WATCH_INSIDE_MULTI : Replies.OK);
     }
 }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// that other clients are not delayed.
 final class Flush implements KeyWalk.Visitor {
 
-    private static final int KEYS_AT_ONCE = 128;
+    private static final int BATCH_SIZE = 128;
     /// The tolerance for clock differences between nodes. A value counts as written after the start of the command
     /// only if its timestamp is later by more than this.
     private static final long CLOCK_SKEW_MILLIS = 500;
@@ -47,11 +47,11 @@ final class Flush implements KeyWalk.Visitor {
     private final int lastDatabase;
     private KeyWalk walk;
     private int database;
-    private final long beganMillis;
+    private final long startMillis;
     private final List<Key> batch = new ArrayList<>();
-    private int waiting;
+    private int pendingKeys;
     private long deleted;
-    private long deletedBefore;
+    private long deletedBeforeBatch;
     private @Nullable Outcome failed;
     private boolean shouldStop;
     /// Whether keys may have been deleted in addition to those counted in `deleted`.
@@ -59,7 +59,7 @@ final class Flush implements KeyWalk.Visitor {
 
     /// Matches the keys of groups that were flushed completely. If such a key exists, it was written during the flush
     /// and must be kept.
-    private Predicate<Key> isKept = _ -> false;
+    private Predicate<Key> mustKeep = _ -> false;
 
     /// Whether concurrent commands may have moved old data to keys that the flush had already passed.
     private boolean mayHaveMissedData;
@@ -71,7 +71,7 @@ final class Flush implements KeyWalk.Visitor {
         this.database = firstDatabase;
         this.lastDatabase = lastDatabase;
         this.walk = new KeyWalk(call, cluster, this, ScanCursor.START, firstDatabase);
-        this.beganMillis = dependencies.expiryOptions().now();
+        this.startMillis = dependencies.expiryOptions().now();
         Request request = call.request();
         boolean hasMode = request.size() == 2 && (request.is(1, "ASYNC") || request.is(1, "SYNC"));
         if (request.size() > 1 && !hasMode) {
@@ -85,13 +85,13 @@ final class Flush implements KeyWalk.Visitor {
 
     /// Starts the flush by having these groups delete their own keys, which costs far less per key. The remaining
     /// keys are then deleted one by one.
-    void beginWith(GroupPlan plan, List<GroupId> groups, ClientCommands commands, int timeoutMillis) {
-        new GroupFlush(call, plan, commands, timeoutMillis, first -> {
-                    deleted = first.keys();
-                    mayHaveDeleted = first.mayBeMore();
-                    mayHaveMissedData = first.raft() == FlushCoordinator.Ending.FAILED;
-                    if (first.raft() == FlushCoordinator.Ending.COMPLETE) {
-                        isKept = key -> plan.groupOf(key) != null
+    void beginWithGroups(GroupPlan plan, List<GroupId> groups, ClientCommands commands, int timeoutMillis) {
+        new GroupFlush(call, plan, commands, timeoutMillis, groupResult -> {
+                    deleted = groupResult.deletedKeys();
+                    mayHaveDeleted = groupResult.mayHaveDeletedMore();
+                    mayHaveMissedData = groupResult.raftEnding() == FlushCoordinator.Outcome.FAILED;
+                    if (groupResult.raftEnding() == FlushCoordinator.Outcome.COMPLETE) {
+                        mustKeep = key -> plan.groupOf(key) != null
                                 && !plan.namespaceOf(key).isPaxos();
                     }
                     begin();
@@ -100,23 +100,23 @@ final class Flush implements KeyWalk.Visitor {
     }
 
     @Override
-    public void take(List<Key> keys) {
-        keys.stream().filter(isKept.negate()).forEach(batch::add);
+    public void onKeys(List<Key> keys) {
+        keys.stream().filter(mustKeep.negate()).forEach(batch::add);
         if (batch.isEmpty() && !keys.isEmpty()) {
             // Any number of kept keys may come before the next batch, so release their memory and renew the timeout.
-            call.keepOnly(0);
+            call.setRetainedBytes(0);
             shouldStop |= !call.renewTimeout();
         }
     }
 
     @Override
-    public int wanted() {
-        return shouldStop ? 0 : Math.max(0, KEYS_AT_ONCE - batch.size());
+    public int keysWanted() {
+        return shouldStop ? 0 : Math.max(0, BATCH_SIZE - batch.size());
     }
 
     /// Deletes the collected batch. If there is none, continues with the next database or replies.
     @Override
-    public void stopped() {
+    public void onStopped() {
         if (batch.isEmpty() && database < lastDatabase && !shouldStop) {
             database++;
             walk = new KeyWalk(call, cluster, this, ScanCursor.START, database);
@@ -128,27 +128,27 @@ final class Flush implements KeyWalk.Visitor {
         }
         List<Key> keys = List.copyOf(batch);
         batch.clear();
-        waiting = keys.size();
-        deletedBefore = deleted;
-        keys.forEach(key -> call.submit(new ClientOperation.Get(key, 0), outcome -> read(key, outcome)));
+        pendingKeys = keys.size();
+        deletedBeforeBatch = deleted;
+        keys.forEach(key -> call.submit(new ClientOperation.Get(key, 0), outcome -> onRead(key, outcome)));
     }
 
-    private void read(Key key, Outcome outcome) {
+    private void onRead(Key key, Outcome outcome) {
         if (outcome instanceof Outcome.Read(var object)) {
             if (existedAtStart(object)) {
-                call.submit(deleteOf(key, object.past()), this::deleted);
+                call.submit(newDelete(key, object.past()), this::deleted);
                 return;
             }
         // A `raft` or `paxos` key: a read returns only its type, which is null if the key does not exist.
         } else if (outcome instanceof Outcome.Described(var type, _)) {
             if (type != null) {
-                call.submit(deleteOf(key, CausalPast.of(VersionVector.EMPTY)), this::deleted);
+                call.submit(newDelete(key, CausalPast.of(VersionVector.EMPTY)), this::deleted);
                 return;
             }
         } else {
             recordFailure(outcome);
         }
-        finishOne();
+        finishKey();
     }
 
     /// Returns whether the key has a value that may have been written before the command started. A timestamp in the
@@ -157,14 +157,14 @@ final class Flush implements KeyWalk.Visitor {
         long nowMillis = dependencies.expiryOptions().now();
         for (Sibling sibling : object.siblings()) {
             long writtenMillis = HybridTime.millisOf(sibling.hybridTime()) - CLOCK_SKEW_MILLIS;
-            if (sibling.isValue() && (writtenMillis <= beganMillis || writtenMillis > nowMillis)) {
+            if (sibling.isValue() && (writtenMillis <= startMillis || writtenMillis > nowMillis)) {
                 return true;
             }
         }
         return false;
     }
 
-    private ClientOperation deleteOf(Key key, CausalPast past) {
+    private ClientOperation newDelete(Key key, CausalPast past) {
         return dependencies.newWrite(key, Mutation.of(null, Lifetime.PLAIN), past);
     }
 
@@ -174,19 +174,19 @@ final class Flush implements KeyWalk.Visitor {
         } else {
             recordFailure(outcome);
         }
-        finishOne();
+        finishKey();
     }
 
     private void recordFailure(Outcome outcome) {
         failed = failed == null ? outcome : failed;
     }
 
-    private void finishOne() {
-        waiting--;
-        if (waiting == 0) {
-            call.keepOnly(0);
+    private void finishKey() {
+        pendingKeys--;
+        if (pendingKeys == 0) {
+            call.setRetainedBytes(0);
             // After a failure, the flush continues only as long as each batch deletes something.
-            boolean madeNoProgress = failed != null && deleted == deletedBefore;
+            boolean madeNoProgress = failed != null && deleted == deletedBeforeBatch;
             shouldStop |= madeNoProgress || (!call.renewTimeout() && !isAtEnd());
             walk.proceed();
         }
@@ -198,7 +198,7 @@ final class Flush implements KeyWalk.Visitor {
 
     /// Skips a partition that has no quorum. Any other error ends the command, because it may affect all partitions.
     @Override
-    public void failed(Outcome outcome) {
+    public void onFailure(Outcome outcome) {
         recordFailure(outcome);
         if (outcome instanceof Outcome.Failed(var failure) && failure == Failure.TOO_FEW_OWNERS) {
             walk.skipPartition();

@@ -31,34 +31,34 @@ import java.util.function.Consumer;
 final class GroupFlush implements FlushCoordinator.Host {
 
     /// The maximum number of pages in flight, so that other clients are not delayed.
-    private static final int PAGES_AT_ONCE = 16;
+    private static final int CONCURRENT_PAGES_MAX = 16;
 
     private record Page(GroupId group, int database, long fromHash) {}
 
     /// The result of this step.
     ///
-    /// @param keys the number of keys that are known to be deleted
-    /// @param mayBeMore whether further keys may have been deleted
-    /// @param raft how the coordinated flush of the Raft groups ended
-    record Deleted(long keys, boolean mayBeMore, FlushCoordinator.Ending raft) {}
+    /// @param deletedKeys the number of keys that are known to be deleted
+    /// @param mayHaveDeletedMore whether further keys may have been deleted
+    /// @param raftEnding how the coordinated flush of the Raft groups ended
+    record Result(long deletedKeys, boolean mayHaveDeletedMore, FlushCoordinator.Outcome raftEnding) {}
 
     private final Call call;
     private final GroupPlan plan;
     private final ClientCommands commands;
     private final int timeoutMillis;
-    private final Consumer<Deleted> then;
+    private final Consumer<Result> onDone;
     private final ArrayDeque<Page> pages = new ArrayDeque<>();
-    private FlushCoordinator.Ending raft = FlushCoordinator.Ending.FAILED;
+    private FlushCoordinator.Outcome raftEnding = FlushCoordinator.Outcome.FAILED;
     private int inFlight;
-    private long keys;
-    private boolean mayBeMore;
+    private long deletedKeys;
+    private boolean mayHaveDeletedMore;
 
-    GroupFlush(Call call, GroupPlan plan, ClientCommands commands, int timeoutMillis, Consumer<Deleted> then) {
+    GroupFlush(Call call, GroupPlan plan, ClientCommands commands, int timeoutMillis, Consumer<Result> onDone) {
         this.call = call;
         this.plan = plan;
         this.commands = commands;
         this.timeoutMillis = timeoutMillis;
-        this.then = then;
+        this.onDone = onDone;
     }
 
     void begin(List<GroupId> groups, int firstDatabase, int lastDatabase) {
@@ -92,21 +92,21 @@ final class GroupFlush implements FlushCoordinator.Host {
     }
 
     @Override
-    public void ended(FlushCoordinator.Ending ending, long deleted, boolean mayHaveDeleted) {
-        raft = ending;
-        keys = deleted;
-        mayBeMore = mayHaveDeleted;
-        pages.removeIf(page -> ending == FlushCoordinator.Ending.COMPLETE && isRaft(page.group()));
+    public void ended(FlushCoordinator.Outcome ending, long deleted, boolean mayHaveDeleted) {
+        raftEnding = ending;
+        deletedKeys = deleted;
+        mayHaveDeletedMore = mayHaveDeleted;
+        pages.removeIf(page -> ending == FlushCoordinator.Outcome.COMPLETE && isRaft(page.group()));
         proceed();
     }
 
     private void proceed() {
-        while (inFlight < PAGES_AT_ONCE && !pages.isEmpty()) {
+        while (inFlight < CONCURRENT_PAGES_MAX && !pages.isEmpty()) {
             inFlight++;
             sendPage(pages.remove());
         }
         if (inFlight == 0) {
-            then.accept(new Deleted(keys, mayBeMore, raft));
+            onDone.accept(new Result(deletedKeys, mayHaveDeletedMore, raftEnding));
         }
     }
 
@@ -120,31 +120,31 @@ final class GroupFlush implements FlushCoordinator.Host {
                 reply -> onPageReply(page, reply));
     }
 
-    /// Sends an operation to a group. If no reply arrives and the operation may have been executed, `answered`
+    /// Sends an operation to a group. If no reply arrives and the operation may have been executed, `onReply`
     /// receives nil.
     ///
-    /// @param notExecuted the reply that `answered` receives if the operation was certainly not executed
+    /// @param notExecuted the reply that `onReply` receives if the operation was certainly not executed
     private void submit(
             GroupId group, int database, GroupOperation operation, Reply notExecuted, Consumer<Reply> answered) {
         var request = new GroupRequest(0, call.session().id(), database, operation);
-        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        CompletableFuture<Reply> replyFuture = new CompletableFuture<>();
         commands.submit(group, request, timeoutMillis, new ClientCommands.Receiver() {
             @Override
-            public void answered(Reply reply, Served served) {
-                answer.complete(reply);
+            public void onReply(Reply reply, Served served) {
+                replyFuture.complete(reply);
             }
 
             @Override
-            public void gaveUp(boolean mayHaveRun) {
-                answer.complete(mayHaveRun ? Replies.NULL : notExecuted);
+            public void onNoReply(boolean mayHaveRun) {
+                replyFuture.complete(mayHaveRun ? Replies.NULL : notExecuted);
             }
 
             @Override
-            public void overloaded() {
-                answer.complete(notExecuted);
+            public void onOverloaded() {
+                replyFuture.complete(notExecuted);
             }
         });
-        call.await(answer, answered);
+        call.await(replyFuture, answered);
     }
 
     /// Handles the reply for one page, and queues the next page of the same group.
@@ -155,12 +155,12 @@ final class GroupFlush implements FlushCoordinator.Host {
         inFlight--;
         if (reply instanceof Reply.Array(var parts)) {
             // The reply has the number of deleted keys and, unless this was the last page, the next hash.
-            keys += ((Reply.Int) parts.getFirst()).value();
+            deletedKeys += ((Reply.Int) parts.getFirst()).value();
             if (parts.size() > 1) {
                 pages.addFirst(new Page(page.group(), page.database(), ((Reply.Int) parts.getLast()).value()));
             }
         } else {
-            mayBeMore |= reply.equals(Replies.NULL);
+            mayHaveDeletedMore |= reply.equals(Replies.NULL);
             pages.removeIf(other -> other.group().equals(page.group()));
         }
         if (!call.renewTimeout()) {

@@ -18,37 +18,37 @@ final class KeyCount {
     ///
     /// @param mayEstimate true to estimate the counts of all databases, false to count the selected database
     ///     exactly
-    /// @param then receives [Outcome.Counted], or the error of a partition that could not be counted
-    static void count(Call call, ShownCluster cluster, boolean mayEstimate, Consumer<Outcome> then) {
-        int databases = mayEstimate ? Key.ALL_DATABASES : 1 << call.session().database();
-        List<Integer> partitions = cluster.mine();
-        Sum sum = new Sum(partitions.size(), then);
+    /// @param onDone receives [Outcome.Counted], or the error of a partition that could not be counted
+    static void count(Call call, ShownCluster cluster, boolean mayEstimate, Consumer<Outcome> onDone) {
+        int databaseMask = mayEstimate ? Key.ALL_DATABASES : 1 << call.session().database();
+        List<Integer> partitions = cluster.localPartitions();
+        Sum sum = new Sum(partitions.size(), onDone);
         partitions.forEach(
-                partition -> call.submit(new ClientOperation.Count(partition, mayEstimate, databases), sum::add));
+                partition -> call.submit(new ClientOperation.Count(partition, mayEstimate, databaseMask), sum::add));
         if (partitions.isEmpty()) {
-            then.accept(new Outcome.Counted(0));
+            onDone.accept(new Outcome.Counted(0));
         }
     }
 
     /// Adds up the counts of the partitions, and passes on the total or the first failure.
     private static final class Sum {
 
-        private final Consumer<Outcome> then;
-        private int waiting;
+        private final Consumer<Outcome> onDone;
+        private int remaining;
         private Outcome result = new Outcome.Counted(0);
 
-        Sum(int waiting, Consumer<Outcome> then) {
-            this.waiting = waiting;
-            this.then = then;
+        Sum(int remaining, Consumer<Outcome> onDone) {
+            this.remaining = remaining;
+            this.onDone = onDone;
         }
 
         void add(Outcome outcome) {
             if (result instanceof Outcome.Counted(var sum)) {
                 result = outcome instanceof Outcome.Counted(var keys) ? new Outcome.Counted(sum.plus(keys)) : outcome;
             }
-            waiting--;
-            if (waiting == 0) {
-                then.accept(result);
+            remaining--;
+            if (remaining == 0) {
+                onDone.accept(result);
             }
         }
     }

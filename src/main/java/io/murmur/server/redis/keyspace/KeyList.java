@@ -20,7 +20,7 @@ final class KeyList implements KeyWalk.Visitor {
     private static final int KEYS_MAX = 100_000;
     private static final long BYTES_MAX = 8 << 20;
     private static final int OVERHEAD_BYTES_PER_KEY = 32;
-    private static final Reply TOO_MANY =
+    private static final Reply TOO_MANY_KEYS =
             Reply.error("more than " + KEYS_MAX + " keys match, or 8 MiB of them; use SCAN with MATCH instead");
     private static final Reply TOO_SLOW = new Reply.Failure(
             "TRYAGAIN", "there are too many keys to check before the timeout; use SCAN with MATCH instead");
@@ -28,13 +28,13 @@ final class KeyList implements KeyWalk.Visitor {
     private final Call call;
     private final KeyWalk walk;
     private final GlobPattern pattern;
-    private final List<Reply> found = new ArrayList<>();
-    private long bytes;
+    private final List<Reply> matchingKeys = new ArrayList<>();
+    private long replyBytes;
 
     KeyList(Call call, ShownCluster cluster) {
         this.call = call;
         this.walk = new KeyWalk(call, cluster, this, ScanCursor.START);
-        this.pattern = new GlobPattern(call.request().at(1));
+        this.pattern = new GlobPattern(call.request().bytesAt(1));
     }
 
     void begin() {
@@ -42,36 +42,36 @@ final class KeyList implements KeyWalk.Visitor {
     }
 
     @Override
-    public void take(List<Key> keys) {
+    public void onKeys(List<Key> keys) {
         // Bounds the work of matching, because a glob pattern can be very expensive.
         MatchLimit limit = new MatchLimit();
         for (Key key : keys) {
             byte[] name = key.name();
             if (pattern.matches(name, limit)) {
-                found.add(Reply.bulk(name));
-                bytes += OVERHEAD_BYTES_PER_KEY + name.length;
+                matchingKeys.add(Reply.bulk(name));
+                replyBytes += OVERHEAD_BYTES_PER_KEY + name.length;
             }
         }
-        call.keepOnly(bytes);
+        call.setRetainedBytes(replyBytes);
     }
 
     private boolean exceedsLimit() {
-        return found.size() > KEYS_MAX || bytes > BYTES_MAX;
+        return matchingKeys.size() > KEYS_MAX || replyBytes > BYTES_MAX;
     }
 
     @Override
-    public int wanted() {
+    public int keysWanted() {
         return exceedsLimit() ? 0 : PAGE_KEYS;
     }
 
     @Override
-    public void stopped() {
-        call.answer(exceedsLimit() ? TOO_MANY : new Reply.Array(found));
+    public void onStopped() {
+        call.answer(exceedsLimit() ? TOO_MANY_KEYS : new Reply.Array(matchingKeys));
     }
 
     @Override
-    public void failed(Outcome outcome) {
-        boolean isSlow = outcome instanceof Outcome.Failed(var failure) && failure == Failure.TRY_AGAIN;
-        call.answer(isSlow ? TOO_SLOW : FailureReplies.of(outcome));
+    public void onFailure(Outcome outcome) {
+        boolean hasTimedOut = outcome instanceof Outcome.Failed(var failure) && failure == Failure.TRY_AGAIN;
+        call.answer(hasTimedOut ? TOO_SLOW : FailureReplies.of(outcome));
     }
 }

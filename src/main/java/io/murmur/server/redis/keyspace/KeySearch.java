@@ -17,55 +17,55 @@ public final class KeySearch implements KeyWalk.Visitor {
 
     private final Call call;
     private final ShownCluster cluster;
-    private final Predicate<Key> isWanted;
-    private final Consumer<@Nullable Key> then;
-    private int databasesLeft;
-    private @Nullable Key found;
+    private final Predicate<Key> predicate;
+    private final Consumer<@Nullable Key> onDone;
+    private int remainingDatabases;
+    private @Nullable Key match;
 
     /// @param databases the databases to search, with one bit for each
-    /// @param then receives the key, or null if there is none. If the search fails, `call` gets the error reply
+    /// @param onDone receives the key, or null if there is none. If the search fails, `call` gets the error reply
     ///     instead
     public KeySearch(
-            Call call, ShownCluster cluster, int databases, Predicate<Key> isWanted, Consumer<@Nullable Key> then) {
+            Call call, ShownCluster cluster, int databases, Predicate<Key> predicate, Consumer<@Nullable Key> onDone) {
         this.call = call;
         this.cluster = cluster;
-        this.databasesLeft = databases;
-        this.isWanted = isWanted;
-        this.then = then;
+        this.remainingDatabases = databases;
+        this.predicate = predicate;
+        this.onDone = onDone;
     }
 
     /// Searches the next database, or reports the result if a key was found or no database is left.
-    public void begin() {
-        if (found != null || databasesLeft == 0) {
-            then.accept(found);
+    public void searchNextDatabase() {
+        if (match != null || remainingDatabases == 0) {
+            onDone.accept(match);
             return;
         }
         // Takes the lowest remaining database out of the bit mask.
-        int database = Integer.numberOfTrailingZeros(databasesLeft);
-        databasesLeft &= ~(1 << database);
+        int database = Integer.numberOfTrailingZeros(remainingDatabases);
+        remainingDatabases &= ~(1 << database);
         new KeyWalk(call, cluster, this, ScanCursor.START_OF_ALL, database).proceed();
     }
 
     @Override
-    public void take(List<Key> keys) {
-        keys.stream().filter(isWanted).findFirst().ifPresent(key -> found = key);
-        call.keepOnly(0);
+    public void onKeys(List<Key> keys) {
+        keys.stream().filter(predicate).findFirst().ifPresent(key -> match = key);
+        call.setRetainedBytes(0);
         // Give each page a new timeout. Otherwise a large namespace could never be searched.
         var _ = call.renewTimeout();
     }
 
     @Override
-    public int wanted() {
-        return found == null ? PAGE_KEYS : 0;
+    public int keysWanted() {
+        return match == null ? PAGE_KEYS : 0;
     }
 
     @Override
-    public void stopped() {
-        begin();
+    public void onStopped() {
+        searchNextDatabase();
     }
 
     @Override
-    public void failed(Outcome outcome) {
+    public void onFailure(Outcome outcome) {
         call.answer(FailureReplies.of(outcome));
     }
 }

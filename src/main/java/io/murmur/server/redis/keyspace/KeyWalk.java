@@ -31,66 +31,66 @@ final class KeyWalk {
     interface Visitor {
 
         /// Receives the next keys.
-        void take(List<Key> keys);
+        void onKeys(List<Key> keys);
 
         /// Returns approximately how many more keys are wanted, or 0 to stop.
-        int wanted();
+        int keysWanted();
 
         /// Called when the iteration has stopped, because no more keys are wanted or none are left.
-        void stopped();
+        void onStopped();
 
         /// Called when the keys at the current position could not be listed.
-        void failed(Outcome outcome);
+        void onFailure(Outcome outcome);
     }
 
     private final Call call;
     private final ShownCluster cluster;
     private final Partitions partitions;
     private final Visitor visitor;
-    private final ScanCursor from;
+    private final ScanCursor startCursor;
     private final int database;
     private int slot;
     private long hash;
     private int pagesRequested;
     /// The number of keys that were passed to the visitor so far.
     private long shown;
-    private boolean listsOnePartition;
+    private boolean isRetryingAlone;
 
-    /// Creates an iteration over the selected database, from the cursor `from`. Call [#proceed] to start it.
-    KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor from) {
-        this(call, shown, visitor, from, call.session().database());
+    /// Creates an iteration over the selected database, from the cursor `startCursor`. Call [#proceed] to start it.
+    KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor startCursor) {
+        this(call, shown, visitor, startCursor, call.session().database());
     }
 
     /// Creates an iteration over the given database.
-    KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor from, int database) {
+    KeyWalk(Call call, ShownCluster shown, Visitor visitor, ScanCursor startCursor, int database) {
         this.database = database;
         this.call = call;
         this.cluster = shown;
         this.partitions = cluster.snapshot().partitions();
         this.visitor = visitor;
-        this.from = from;
-        this.slot = from.slot();
-        this.hash = from.hash();
+        this.startCursor = startCursor;
+        this.slot = startCursor.slot();
+        this.hash = startCursor.hash();
     }
 
     /// Returns the current position as a cursor.
     ScanCursor cursor() {
-        SlotShare share = from.share();
-        return ScanCursor.at(share == null ? cluster.share() : share, slot, hash);
+        SlotShare share = startCursor.share();
+        return ScanCursor.roundedDown(share == null ? cluster.share() : share, slot, hash);
     }
 
     /// Returns whether the cursor has advanced since this iteration started.
-    boolean hasMoved() {
-        ScanCursor now = cursor();
-        return now.slot() != from.slot() || now.hash() != from.hash();
+    boolean hasAdvanced() {
+        ScanCursor current = cursor();
+        return current.slot() != startCursor.slot() || current.hash() != startCursor.hash();
     }
 
     /// Returns whether an iteration from the current cursor would list `key` again. A cursor has limited precision,
     /// so it may point before the last keys that were listed.
-    boolean isAhead(Key key, NamespaceSource namespaces) {
-        ScanCursor now = cursor();
-        return GroupPlan.homeOf(key, namespaces.current(), partitions) == partitions.ofSlot(now.slot())
-                && Long.compareUnsigned(key.hash(), now.hash()) >= 0;
+    boolean wouldListAgain(Key key, NamespaceSource namespaces) {
+        ScanCursor current = cursor();
+        return GroupPlan.homeOf(key, namespaces.current(), partitions) == partitions.ofSlot(current.slot())
+                && Long.compareUnsigned(key.hash(), current.hash()) >= 0;
     }
 
     /// Returns the number of pages requested so far.
@@ -100,83 +100,83 @@ final class KeyWalk {
 
     /// Skips the rest of the current partition.
     void skipPartition() {
-        slot = partitions.firstSlotOf(partitions.ofSlot(slot)) + partitions.slotsPer();
+        slot = partitions.firstSlotOf(partitions.ofSlot(slot)) + partitions.slotsPerPartition();
         hash = 0;
     }
 
     /// Starts or continues the iteration, until the visitor wants no more keys or none are left.
     void proceed() {
-        int wanted = visitor.wanted();
-        List<Integer> chosen = wanted > 0 ? choose(wanted) : List.of();
-        if (chosen.isEmpty()) {
-            visitor.stopped();
+        int keysWanted = visitor.keysWanted();
+        List<Integer> nextPartitions = keysWanted > 0 ? choosePartitions(keysWanted) : List.of();
+        if (nextPartitions.isEmpty()) {
+            visitor.onStopped();
             return;
         }
-        slot = partitions.firstSlotOf(chosen.getFirst());
-        Outcome[] pages = new Outcome[chosen.size()];
-        int[] waiting = {pages.length};
+        slot = partitions.firstSlotOf(nextPartitions.getFirst());
+        Outcome[] pages = new Outcome[nextPartitions.size()];
+        int[] pendingPages = {pages.length};
         pagesRequested += pages.length;
         for (int i = 0; i < pages.length; i++) {
             int index = i;
             // Only the first partition continues at `hash`. The others start at their beginning.
-            call.submit(new ClientOperation.List(chosen.get(i), i == 0 ? hash : 0, wanted, database), outcome -> {
+            call.submit(new ClientOperation.List(nextPartitions.get(i), i == 0 ? hash : 0, keysWanted, database), outcome -> {
                 pages[index] = outcome;
-                waiting[0]--;
-                if (waiting[0] == 0) {
-                    deliverPages(chosen, Arrays.asList(pages));
+                pendingPages[0]--;
+                if (pendingPages[0] == 0) {
+                    deliverPages(nextPartitions, Arrays.asList(pages));
                 }
             });
         }
     }
 
     /// Returns the partitions to list next. The list is empty at the end of the iteration.
-    private List<Integer> choose(int wanted) {
+    private List<Integer> choosePartitions(int keysWanted) {
         // The number of keys wanted, divided by the average number of keys per page so far.
-        long atOnce = listsOnePartition
+        long concurrency = isRetryingAlone
                 ? 1
-                : Math.clamp(wanted * (long) pagesRequested / Math.max(1, shown), 1, CONCURRENT_PARTITIONS_MAX);
-        List<Integer> chosen = new ArrayList<>();
+                : Math.clamp(keysWanted * (long) pagesRequested / Math.max(1, shown), 1, CONCURRENT_PARTITIONS_MAX);
+        List<Integer> nextPartitions = new ArrayList<>();
         for (int partition = partitions.ofSlot(slot);
-                partition < partitions.count() && chosen.size() < atOnce;
+                partition < partitions.count() && nextPartitions.size() < concurrency;
                 partition++) {
             if (isListed(partition)) {
-                chosen.add(partition);
+                nextPartitions.add(partition);
             }
         }
-        if (chosen.isEmpty()) {
+        if (nextPartitions.isEmpty()) {
             slot = ScanCursor.END_SLOT;
             hash = 0;
         }
-        return chosen;
+        return nextPartitions;
     }
 
     private boolean isListed(int partition) {
-        SlotShare share = from.share();
+        SlotShare share = startCursor.share();
         return share == null ? cluster.isListed(partition) : cluster.isListed(partition, share);
     }
 
     /// Passes the pages to the visitor in order. If one of several requests failed, it is retried alone, because the
     /// number of concurrent requests may have caused the failure.
-    private void deliverPages(List<Integer> chosen, List<Outcome> pages) {
-        listsOnePartition = false;
+    private void deliverPages(List<Integer> nextPartitions, List<Outcome> pages) {
+        isRetryingAlone = false;
         for (int i = 0; i < pages.size(); i++) {
             if (i > 0) {
-                slot = partitions.firstSlotOf(chosen.get(i));
+                slot = partitions.firstSlotOf(nextPartitions.get(i));
             }
-            if (!(pages.get(i) instanceof Outcome.Listed(var keys, var nextHash, var last))) {
-                listsOnePartition = true;
+            if (!(pages.get(i) instanceof Outcome.Listed(var keys, var nextHash, var isLastPage))) {
+                isRetryingAlone = true;
                 if (pages.size() == 1) {
-                    visitor.failed(pages.get(i));
+                    visitor.onFailure(pages.get(i));
                     return;
                 }
                 break;
             }
-            hash = last ? 0 : nextHash;
-            slot = last ? slot + partitions.slotsPer() : slot;
+            hash = isLastPage ? 0 : nextHash;
+            slot = isLastPage ? slot + partitions.slotsPerPartition() : slot;
             shown += keys.size();
-            visitor.take(keys);
+            visitor.onKeys(keys);
             // If this partition has more keys, the pages of the later partitions are dropped and requested again.
-            if (!last || visitor.wanted() == 0) {
+            if (!isLastPage || visitor.keysWanted() == 0) {
                 break;
             }
         }

@@ -42,47 +42,47 @@ public final class KeyspaceCommands {
     }
 
     /// Registers the handlers of these commands.
-    public void writeInto(CommandRegistry registry) {
-        registry.serveAfterEarlier("SCAN", call -> new Scan(call, dependencies, slotsOf(call)).begin())
-                .serveAfterEarlier("DBSIZE", this::databaseSize)
-                .serveAfterEarlier("KEYS", call -> new KeyList(call, slotsOf(call)).begin())
-                .serveAfterEarlier("RANDOMKEY", call -> new RandomKey(call, slotsOf(call)).begin())
-                .serveAfterEarlier("FLUSHDB", call -> {
+    public void registerIn(CommandRegistry registry) {
+        registry.serveExclusively("SCAN", call -> new Scan(call, dependencies, assignmentFor(call)).begin())
+                .serveExclusively("DBSIZE", this::databaseSize)
+                .serveExclusively("KEYS", call -> new KeyList(call, assignmentFor(call)).begin())
+                .serveExclusively("RANDOMKEY", call -> new RandomKey(call, assignmentFor(call)).begin())
+                .serveExclusively("FLUSHDB", call -> {
                     int selected = call.session().database();
                     flush(call, selected, selected);
                 })
-                .serveAfterEarlier("FLUSHALL", call -> flush(call, 0, cluster.databases() - 1));
+                .serveExclusively("FLUSHALL", call -> flush(call, 0, cluster.databases() - 1));
         if (cluster.mode() == ServerMode.CLUSTER) {
             var slots = new SlotCommands(
                     cluster,
                     () -> groups == null ? List.of() : groups.plan().get().homesOfTogether());
-            registry.serveAfterEarlier("CLUSTER COUNTKEYSINSLOT", slots::count)
-                    .serveAfterEarlier("CLUSTER GETKEYSINSLOT", slots::keys);
+            registry.serveExclusively("CLUSTER COUNTKEYSINSLOT", slots::count)
+                    .serveExclusively("CLUSTER GETKEYSINSLOT", slots::keys);
         }
     }
 
     private void flush(Call call, int firstDatabase, int lastDatabase) {
-        ShownCluster shown = slotsOf(call);
-        Call announced = new InnerCall(call, call.request(), call.request(), (reply, _) -> {
+        ShownCluster assignment = assignmentFor(call);
+        Call invalidatingCall = new InnerCall(call, call.request(), call.request(), (reply, _) -> {
             // Replicas already send an invalidation for each deleted key. But Redis clients also expect one message
             // that invalidates all keys.
-            tracking.flushed();
+            tracking.onFlushed();
             return reply;
         });
-        Flush flush = new Flush(announced, dependencies, shown, firstDatabase, lastDatabase);
+        Flush flush = new Flush(invalidatingCall, dependencies, assignment, firstDatabase, lastDatabase);
         if (groups == null) {
             flush.begin();
             return;
         }
         GroupPlan plan = groups.plan().get();
         // Each group belongs to one partition. This node flushes the groups of the partitions that it lists.
-        List<GroupId> listed = plan.replicas().keySet().stream()
-                .filter(group -> shown.isListed(plan.homeOf(group)))
+        List<GroupId> localGroups = plan.replicas().keySet().stream()
+                .filter(group -> assignment.isListed(plan.homeOf(group)))
                 .toList();
-        flush.beginWith(plan, listed, groups.commands(), groups.timeoutMillis());
+        flush.beginWithGroups(plan, localGroups, groups.commands(), groups.timeoutMillis());
     }
 
-    private ShownCluster slotsOf(Call call) {
+    private ShownCluster assignmentFor(Call call) {
         return cluster.forListing(call.session().mapReader());
     }
 
@@ -91,13 +91,13 @@ public final class KeyspaceCommands {
     /// as well.
     private void databaseSize(Call call) {
         MapReader reader = call.session().mapReader();
-        ShownCluster.SlotRange unknown = cluster.unknownTo(reader);
-        if (unknown != null) {
+        ShownCluster.SlotRange unknownRange = cluster.rangeUnknownTo(reader);
+        if (unknownRange != null) {
             Reply moved = new Reply.Failure(
                     "MOVED",
-                    unknown.first() + " " + unknown.node().host() + ":"
-                            + unknown.node().port());
-            if (reader.redirect()) {
+                    unknownRange.first() + " " + unknownRange.node().host() + ":"
+                            + unknownRange.node().port());
+            if (reader.recordRedirect()) {
                 call.answerAndClose(moved);
             } else {
                 call.answer(moved);

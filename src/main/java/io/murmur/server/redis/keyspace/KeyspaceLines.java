@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// number of keys that expire, and their average time to live.
 ///
 /// Replicas do not count the keys that expire, but Redis tools need that number. So this class reads a sample of up
-/// to [#SAMPLE] keys. If the database has more keys, it extrapolates from the sample and caches the result for a
-/// while. Keys are sorted by hash, so the first keys are a random sample.
+/// to [#SAMPLE_KEYS_MAX] keys. If the database has more keys, it extrapolates from the sample and caches the result
+/// for a while. Keys are sorted by hash, so the first keys are a random sample.
 ///
 /// Sampling stops after about 1 MiB, because values are read whole and clients send `INFO` whenever they connect.
 public final class KeyspaceLines {
 
-    private static final int SAMPLE = 64;
-    private static final int READ_AT_ONCE = 8;
+    private static final int SAMPLE_KEYS_MAX = 64;
+    private static final int CONCURRENT_READS_MAX = 8;
     private static final long SAMPLE_BYTES_MAX = 1 << 20;
     private static final long CACHE_MILLIS = 10_000;
 
@@ -47,7 +47,7 @@ public final class KeyspaceLines {
     private final DataDependencies dependencies;
     private final ShownClusterCache cluster;
     /// The cached sample of each database, indexed by its number.
-    private final AtomicReferenceArray<@Nullable SampleResult> last = new AtomicReferenceArray<>(Key.DATABASES);
+    private final AtomicReferenceArray<@Nullable SampleResult> cachedSamples = new AtomicReferenceArray<>(Key.DATABASES);
 
     public KeyspaceLines(DataDependencies dependencies, ShownClusterCache cluster) {
         this.dependencies = dependencies;
@@ -56,43 +56,44 @@ public final class KeyspaceLines {
 
     /// Builds the lines on behalf of `call`.
     ///
-    /// @param then receives the lines, or null if the keys could not be counted. As in Redis, the text is empty if
+    /// @param onDone receives the lines, or null if the keys could not be counted. As in Redis, the text is empty if
     ///     there are no keys
-    public void find(Call call, Consumer<@Nullable String> then) {
+    public void build(Call call, Consumer<@Nullable String> onDone) {
         KeyCount.count(call, cluster.current(), true, outcome -> {
             if (outcome instanceof Outcome.Counted(var keys)) {
-                addLines(call, keys, 0, "", then);
+                addLines(call, keys, 0, "", onDone);
             } else {
-                then.accept(null);
+                onDone.accept(null);
             }
         });
     }
 
-    /// Appends the lines of database `first` and all later databases to `lines`, and passes the result to `then`.
-    private void addLines(Call call, KeyCounts all, int first, String lines, Consumer<@Nullable String> then) {
-        int database = first;
-        StringBuilder known = new StringBuilder(lines);
+    /// Appends the lines of database `firstDatabase` and all later databases to `lines`, and passes the result to
+    /// `onDone`.
+    private void addLines(Call call, KeyCounts counts, int firstDatabase, String lines, Consumer<@Nullable String> onDone) {
+        int database = firstDatabase;
+        StringBuilder text = new StringBuilder(lines);
         // Uses cached samples, and stops at the first database that needs a new sample.
         for (; database < cluster.databases(); database++) {
-            long keys = all.in(database);
-            SampleResult found = last.get(database);
-            boolean isRecent = found != null && dependencies.expiryOptions().now() - found.atMillis() < CACHE_MILLIS;
-            if (keys > 0 && found != null && isRecent) {
-                known.append(found.lineOf(database, keys));
+            long keys = counts.in(database);
+            SampleResult sample = cachedSamples.get(database);
+            boolean isRecent = sample != null && dependencies.expiryOptions().now() - sample.atMillis() < CACHE_MILLIS;
+            if (keys > 0 && sample != null && isRecent) {
+                text.append(sample.lineOf(database, keys));
             } else if (keys > 0) {
                 break;
             }
         }
         if (database == cluster.databases()) {
-            then.accept(known.toString());
+            onDone.accept(text.toString());
             return;
         }
-        int sampled = database;
-        new Sample(call, database, all.in(database), line -> {
+        int sampledDatabase = database;
+        new Sample(call, database, counts.in(database), line -> {
                     if (line == null) {
-                        then.accept(null);
+                        onDone.accept(null);
                     } else {
-                        addLines(call, all, sampled + 1, known + line, then);
+                        addLines(call, counts, sampledDatabase + 1, text + line, onDone);
                     }
                 })
                 .begin();
@@ -104,20 +105,20 @@ public final class KeyspaceLines {
         private final Call call;
         private final int database;
         private final long keys;
-        private final Consumer<@Nullable String> then;
-        private final List<Key> chosen = new ArrayList<>();
-        private int begun;
-        private int waiting;
+        private final Consumer<@Nullable String> onDone;
+        private final List<Key> sampledKeys = new ArrayList<>();
+        private int startedReads;
+        private int pendingReads;
         private long bytes;
         private int sampleSize;
         private int expiring;
-        private long millisLeft;
+        private long totalTtlMillis;
 
-        Sample(Call call, int database, long keys, Consumer<@Nullable String> then) {
+        Sample(Call call, int database, long keys, Consumer<@Nullable String> onDone) {
             this.call = call;
             this.database = database;
             this.keys = keys;
-            this.then = then;
+            this.onDone = onDone;
         }
 
         void begin() {
@@ -125,66 +126,66 @@ public final class KeyspaceLines {
         }
 
         @Override
-        public void take(List<Key> next) {
-            chosen.addAll(next.subList(0, Math.min(next.size(), wanted())));
+        public void onKeys(List<Key> batch) {
+            sampledKeys.addAll(batch.subList(0, Math.min(batch.size(), keysWanted())));
         }
 
         @Override
-        public int wanted() {
-            return SAMPLE - chosen.size();
+        public int keysWanted() {
+            return SAMPLE_KEYS_MAX - sampledKeys.size();
         }
 
         @Override
-        public void stopped() {
-            if (chosen.isEmpty()) {
-                then.accept(null);
+        public void onStopped() {
+            if (sampledKeys.isEmpty()) {
+                onDone.accept(null);
             } else {
                 readMore();
             }
         }
 
         private void readMore() {
-            List<Key> next = chosen.subList(begun, Math.min(begun + READ_AT_ONCE, chosen.size()));
-            begun += next.size();
-            waiting = next.size();
-            next.forEach(key -> call.submit(new ClientOperation.Get(key, 0), outcome -> add(key, outcome)));
+            List<Key> batch = sampledKeys.subList(startedReads, Math.min(startedReads + CONCURRENT_READS_MAX, sampledKeys.size()));
+            startedReads += batch.size();
+            pendingReads = batch.size();
+            batch.forEach(key -> call.submit(new ClientOperation.Get(key, 0), outcome -> onRead(key, outcome)));
         }
 
         @Override
-        public void failed(Outcome outcome) {
-            then.accept(null);
+        public void onFailure(Outcome outcome) {
+            onDone.accept(null);
         }
 
-        private void add(Key key, Outcome outcome) {
+        private void onRead(Key key, Outcome outcome) {
             // PLAIN stands for a key that does not exist or could not be read. Such a key is left out of the sample.
-            long end = Lifetime.PLAIN;
+            long expiryMillis = Lifetime.PLAIN;
             if (outcome instanceof Outcome.Read(var object)) {
-                end = dependencies.expiryOf(key, object);
-                bytes += object.weight();
+                expiryMillis = dependencies.expiryOf(key, object);
+                bytes += object.memoryBytes();
             } else if (outcome instanceof Outcome.Described(var type, var expiresAt) && type != null) {
-                end = expiresAt < 0 ? Expiry.NEVER : expiresAt;
+                expiryMillis = expiresAt < 0 ? Expiry.NEVER : expiresAt;
             }
-            sampleSize += end == Lifetime.PLAIN ? 0 : 1;
-            if (end != Lifetime.PLAIN && end != Expiry.NEVER) {
+            sampleSize += expiryMillis == Lifetime.PLAIN ? 0 : 1;
+            if (expiryMillis != Lifetime.PLAIN && expiryMillis != Expiry.NEVER) {
                 expiring++;
-                millisLeft += Math.max(0, end - dependencies.expiryOptions().now());
+                totalTtlMillis += Math.max(0, expiryMillis - dependencies.expiryOptions().now());
             }
-            waiting--;
-            if (waiting > 0) {
+            pendingReads--;
+            if (pendingReads > 0) {
                 return;
             }
-            call.keepOnly(0);
-            if (begun < chosen.size() && bytes < SAMPLE_BYTES_MAX) {
+            call.setRetainedBytes(0);
+            if (startedReads < sampledKeys.size() && bytes < SAMPLE_BYTES_MAX) {
                 readMore();
             } else {
-                SampleResult found = new SampleResult(
+                SampleResult sample = new SampleResult(
                         sampleSize,
                         expiring,
-                        millisLeft / Math.max(1, expiring),
+                        totalTtlMillis / Math.max(1, expiring),
                         dependencies.expiryOptions().now());
                 // A sample that covers the whole database is cheap to repeat, so it is not cached.
-                last.set(database, keys > SAMPLE || bytes >= SAMPLE_BYTES_MAX ? found : null);
-                then.accept(found.lineOf(database, keys));
+                cachedSamples.set(database, keys > SAMPLE_KEYS_MAX || bytes >= SAMPLE_BYTES_MAX ? sample : null);
+                onDone.accept(sample.lineOf(database, keys));
             }
         }
     }

@@ -16,13 +16,13 @@ import java.util.concurrent.ThreadLocalRandom;
 /// keys, all have the same probability.
 final class RandomKey implements KeyWalk.Visitor {
 
-    private static final int CANDIDATES = 16;
+    private static final int CANDIDATE_COUNT = 16;
 
     private final Call call;
     private final ShownCluster cluster;
     private final TreeSet<Key> candidates = new TreeSet<>();
     private KeyWalk walk;
-    private boolean isSecondRound;
+    private boolean hasWrappedAround;
 
     RandomKey(Call call, ShownCluster cluster) {
         this.call = call;
@@ -30,14 +30,14 @@ final class RandomKey implements KeyWalk.Visitor {
         this.walk = new KeyWalk(call, cluster, this, randomPosition(cluster));
     }
 
-    private static ScanCursor randomPosition(ShownCluster shown) {
-        List<Integer> partitions = shown.mine();
+    private static ScanCursor randomPosition(ShownCluster assignment) {
+        List<Integer> partitions = assignment.localPartitions();
         ThreadLocalRandom random = ThreadLocalRandom.current();
         return partitions.isEmpty()
                 ? ScanCursor.START
                 : new ScanCursor(
                         null,
-                        shown.snapshot().partitions().firstSlotOf(partitions.get(random.nextInt(partitions.size()))),
+                        assignment.snapshot().partitions().firstSlotOf(partitions.get(random.nextInt(partitions.size()))),
                         random.nextLong());
     }
 
@@ -46,35 +46,35 @@ final class RandomKey implements KeyWalk.Visitor {
     }
 
     @Override
-    public void take(List<Key> keys) {
+    public void onKeys(List<Key> keys) {
         candidates.addAll(keys);
     }
 
     @Override
-    public int wanted() {
-        return Math.max(0, CANDIDATES - candidates.size());
+    public int keysWanted() {
+        return Math.max(0, CANDIDATE_COUNT - candidates.size());
     }
 
     /// Replies with a random candidate. If the last key was reached with too few candidates, the iteration first
     /// wraps around to the beginning once.
     @Override
-    public void stopped() {
-        if (wanted() > 0 && !isSecondRound) {
-            isSecondRound = true;
+    public void onStopped() {
+        if (keysWanted() > 0 && !hasWrappedAround) {
+            hasWrappedAround = true;
             walk = new KeyWalk(call, cluster, this, ScanCursor.START);
             walk.proceed();
             return;
         }
-        int chosen = ThreadLocalRandom.current().nextInt(Math.max(1, candidates.size()));
+        int chosenIndex = ThreadLocalRandom.current().nextInt(Math.max(1, candidates.size()));
         call.answer(candidates.stream()
-                .skip(chosen)
+                .skip(chosenIndex)
                 .findFirst()
                 .map(key -> Reply.bulk(key.name()))
                 .orElse(Replies.NULL));
     }
 
     @Override
-    public void failed(Outcome outcome) {
+    public void onFailure(Outcome outcome) {
         call.answer(FailureReplies.of(outcome));
     }
 }

@@ -43,19 +43,19 @@ final class Scan implements KeyWalk.Visitor {
     private final Call call;
     private final DataDependencies dependencies;
     private final KeyWalk walk;
-    private final List<Key> found = new ArrayList<>();
+    private final List<Key> matchingKeys = new ArrayList<>();
     private @Nullable GlobPattern pattern;
     private @Nullable String type;
     private int count = COUNT_DEFAULT;
 
-    private int listed;
+    private int listedCount;
 
     Scan(Call call, DataDependencies dependencies, ShownCluster cluster) {
         this.call = call;
         this.dependencies = dependencies;
         Request request = call.request();
-        ScanCursor from = positionOf(ScanCursor.parse(request.text(1)), cluster);
-        this.walk = new KeyWalk(call, cluster, this, from);
+        ScanCursor startCursor = positionOf(ScanCursor.parse(request.text(1)), cluster);
+        this.walk = new KeyWalk(call, cluster, this, startCursor);
         if (request.size() % 2 != 0) {
             throw Arguments.syntaxError();
         }
@@ -72,21 +72,21 @@ final class Scan implements KeyWalk.Visitor {
     /// keys. This is allowed, because `SCAN` may list a key twice.
     private static ScanCursor positionOf(ScanCursor cursor, ShownCluster shown) {
         SlotShare share = cursor.share();
-        boolean isKnownHere = share == null || share.equals(SlotShare.ALL) || shown.isOwn(share);
-        if (!isKnownHere) {
+        boolean canContinueHere = share == null || share.equals(SlotShare.ALL) || shown.startedHere(share);
+        if (!canContinueHere) {
             return ScanCursor.START_OF_ALL;
         }
         // After replicas have moved, the cursor's share means other partitions, so the scan covers all from here on.
         return shown.hasMoved() ? new ScanCursor(SlotShare.ALL, cursor.slot(), cursor.hash()) : cursor;
     }
 
-    private void readOption(Request request, int at) {
-        if (request.is(at, "MATCH")) {
-            pattern = new GlobPattern(request.at(at + 1));
-        } else if (request.is(at, "COUNT")) {
-            count = Math.min(COUNT_MAX, Arguments.pageSize(request, at + 1));
-        } else if (request.is(at, "TYPE")) {
-            type = request.text(at + 1).toLowerCase(Locale.ROOT);
+    private void readOption(Request request, int index) {
+        if (request.is(index, "MATCH")) {
+            pattern = new GlobPattern(request.bytesAt(index + 1));
+        } else if (request.is(index, "COUNT")) {
+            count = Math.min(COUNT_MAX, Arguments.pageSize(request, index + 1));
+        } else if (request.is(index, "TYPE")) {
+            type = request.text(index + 1).toLowerCase(Locale.ROOT);
         } else {
             throw Arguments.syntaxError();
         }
@@ -104,9 +104,9 @@ final class Scan implements KeyWalk.Visitor {
 
     /// Returns whether any key of this cluster can have the type `name`.
     private boolean isSupportedType(String name) {
-        boolean hasLeaders = !dependencies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
+        boolean hasConsensusNamespace = !dependencies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
         return Arrays.stream(KeyType.values()).map(ReadCommands::typeName).anyMatch(name::equals)
-                || (hasLeaders
+                || (hasConsensusNamespace
                         && Arrays.stream(CollectionType.values())
                                 .map(CollectionType::typeName)
                                 .anyMatch(name::equals));
@@ -116,51 +116,51 @@ final class Scan implements KeyWalk.Visitor {
         if (type == null || isSupportedType(type)) {
             walk.proceed();
         } else {
-            call.answer(page(ScanCursor.END));
+            call.answer(pageReply(ScanCursor.END));
         }
     }
 
     @Override
-    public void take(List<Key> keys) {
-        listed += keys.size();
+    public void onKeys(List<Key> keys) {
+        listedCount += keys.size();
         MatchLimit limit = new MatchLimit();
         for (Key key : keys) {
             if (pattern == null || pattern.matches(key.name(), limit)) {
-                found.add(key);
+                matchingKeys.add(key);
             }
         }
     }
 
     @Override
-    public int wanted() {
-        boolean isEnough = listed >= count || walk.pagesRequested() >= PAGE_REQUESTS_MAX;
+    public int keysWanted() {
+        boolean isEnough = listedCount >= count || walk.pagesRequested() >= PAGE_REQUESTS_MAX;
         if (isEnough) {
             // Keep listing until the cursor has advanced. Otherwise the client would get the same page forever.
-            return walk.hasMoved() ? 0 : COUNT_MAX;
+            return walk.hasAdvanced() ? 0 : COUNT_MAX;
         }
-        return count - listed;
+        return count - listedCount;
     }
 
     @Override
-    public void stopped() {
+    public void onStopped() {
         // The next page will list these keys again, so they are left out of this one.
-        found.removeIf(key -> walk.isAhead(key, dependencies.namespaces()));
+        matchingKeys.removeIf(key -> walk.wouldListAgain(key, dependencies.namespaces()));
         String wanted = type;
         if (wanted == null) {
-            call.answer(page(walk.cursor()));
+            call.answer(pageReply(walk.cursor()));
         } else {
             new TypeFilter(wanted).begin();
         }
     }
 
     @Override
-    public void failed(Outcome outcome) {
+    public void onFailure(Outcome outcome) {
         call.answer(FailureReplies.of(outcome));
     }
 
-    private Reply page(ScanCursor next) {
-        List<Reply> shown = new ArrayList<>(found.size());
-        found.forEach(key -> shown.add(Reply.bulk(key.name())));
+    private Reply pageReply(ScanCursor next) {
+        List<Reply> shown = new ArrayList<>(matchingKeys.size());
+        matchingKeys.forEach(key -> shown.add(Reply.bulk(key.name())));
         return Reply.array(Reply.bulk(next.toString()), new Reply.Array(shown));
     }
 
@@ -168,8 +168,8 @@ final class Scan implements KeyWalk.Visitor {
     private final class TypeFilter {
 
         private final String wanted;
-        private final TreeSet<Key> others = new TreeSet<>();
-        private int waiting = found.size();
+        private final TreeSet<Key> keysOfOtherTypes = new TreeSet<>();
+        private int pendingReads = matchingKeys.size();
         private @Nullable Outcome failed;
 
         TypeFilter(String wanted) {
@@ -177,29 +177,29 @@ final class Scan implements KeyWalk.Visitor {
         }
 
         void begin() {
-            for (Key key : found) {
+            for (Key key : matchingKeys) {
                 call.submit(new ClientOperation.Get(key, 0), outcome -> add(key, outcome));
             }
             answerIfDone();
         }
 
         private void add(Key key, Outcome outcome) {
-            String actual = typeIn(outcome, key);
-            if (actual == null) {
+            String actualType = typeIn(outcome, key);
+            if (actualType == null) {
                 failed = outcome;
-            } else if (!actual.equals(wanted)) {
-                others.add(key);
+            } else if (!actualType.equals(wanted)) {
+                keysOfOtherTypes.add(key);
             }
-            waiting--;
+            pendingReads--;
             answerIfDone();
         }
 
         private void answerIfDone() {
-            if (waiting > 0) {
+            if (pendingReads > 0) {
                 return;
             }
-            found.removeIf(others::contains);
-            call.answer(failed == null ? page(walk.cursor()) : FailureReplies.of(failed));
+            matchingKeys.removeIf(keysOfOtherTypes::contains);
+            call.answer(failed == null ? pageReply(walk.cursor()) : FailureReplies.of(failed));
         }
     }
 }

@@ -33,23 +33,23 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
     static final ScanCursor START_OF_ALL = new ScanCursor(SlotShare.ALL, 0, 0);
     static final ScanCursor END = new ScanCursor(null, END_SLOT, 0);
 
-    private static final int HASH_BITS_OF_ALL = 38;
-    private static final long MARK_OF_ALL = 1L << 52;
-    private static final int EARLIER_HASH_BITS = 50;
-    private static final int SHARE_SHIFT = 50;
+    private static final int ALL_KEYS_HASH_BITS = 38;
+    private static final long ALL_KEYS_MARKER = 1L << 52;
+    private static final int LEGACY_HASH_BITS = 50;
+    private static final int LAYOUT_SHIFT = 50;
     private static final int BITS_AFTER_SLOT = 36;
     private static final int FEW_NODES_BITS = 4;
     private static final int MANY_NODES_BITS = 10;
 
     /// Returns the last position at or before the given one that a cursor can represent.
-    static ScanCursor at(SlotShare share, int slot, long hash) {
+    static ScanCursor roundedDown(SlotShare share, int slot, long hash) {
         int droppedBits =
-                Long.SIZE - (share.equals(SlotShare.ALL) ? HASH_BITS_OF_ALL : BITS_AFTER_SLOT - 2 * bitsOf(share));
+                Long.SIZE - (share.equals(SlotShare.ALL) ? ALL_KEYS_HASH_BITS : BITS_AFTER_SLOT - 2 * bitsPerNodeIndex(share));
         return new ScanCursor(share, slot, hash >>> droppedBits << droppedBits);
     }
 
-    private static int bitsOf(SlotShare share) {
-        return Math.max(share.node(), share.without()) < 1 << FEW_NODES_BITS ? FEW_NODES_BITS : MANY_NODES_BITS;
+    private static int bitsPerNodeIndex(SlotShare share) {
+        return Math.max(share.nodeIndex(), share.unusableNodeIndex()) < 1 << FEW_NODES_BITS ? FEW_NODES_BITS : MANY_NODES_BITS;
     }
 
     /// Parses the cursor that a client has sent.
@@ -66,25 +66,25 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
             return START;
         }
         // The first layout: bit 52 is set, and all higher bits are clear.
-        if ((bits & -MARK_OF_ALL) == MARK_OF_ALL) {
-            int slot = (int) ((bits ^ MARK_OF_ALL) >>> HASH_BITS_OF_ALL);
-            return new ScanCursor(SlotShare.ALL, slot, bits << (Long.SIZE - HASH_BITS_OF_ALL));
+        if ((bits & -ALL_KEYS_MARKER) == ALL_KEYS_MARKER) {
+            int slot = (int) ((bits ^ ALL_KEYS_MARKER) >>> ALL_KEYS_HASH_BITS);
+            return new ScanCursor(SlotShare.ALL, slot, bits << (Long.SIZE - ALL_KEYS_HASH_BITS));
         }
         // The bits above bit 49 are the prefix 001 or 010, or else the slot in the layout of the first release.
-        int first = (int) (bits >>> SHARE_SHIFT);
-        return switch (first) {
-            case 1 -> ofShare(bits, FEW_NODES_BITS);
-            case 2 -> ofShare(bits, MANY_NODES_BITS);
-            default -> at(SlotShare.ALL, first, bits << (Long.SIZE - EARLIER_HASH_BITS));
+        int prefix = (int) (bits >>> LAYOUT_SHIFT);
+        return switch (prefix) {
+            case 1 -> parseWithShare(bits, FEW_NODES_BITS);
+            case 2 -> parseWithShare(bits, MANY_NODES_BITS);
+            default -> roundedDown(SlotShare.ALL, prefix, bits << (Long.SIZE - LEGACY_HASH_BITS));
         };
     }
 
-    private static ScanCursor ofShare(long bits, int nodeBits) {
+    private static ScanCursor parseWithShare(long bits, int nodeBits) {
         int slot = (int) (bits >>> BITS_AFTER_SLOT) & (END_SLOT - 1);
-        int nodes = (int) bits & ((1 << (2 * nodeBits)) - 1);
+        int nodeIndexes = (int) bits & ((1 << (2 * nodeBits)) - 1);
         // Drops the two node indexes, and moves the hash bits to the top, which shifts out the prefix and the slot.
         long hash = bits >>> (2 * nodeBits) << (Long.SIZE - BITS_AFTER_SLOT + 2 * nodeBits);
-        return new ScanCursor(new SlotShare(nodes >>> nodeBits, nodes & ((1 << nodeBits) - 1)), slot, hash);
+        return new ScanCursor(new SlotShare(nodeIndexes >>> nodeBits, nodeIndexes & ((1 << nodeBits) - 1)), slot, hash);
     }
 
     /// Returns whether this cursor is past the last slot, which ends the scan.
@@ -99,14 +99,14 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
         }
         if (share.equals(SlotShare.ALL)) {
             return Long.toString(
-                    MARK_OF_ALL | (long) slot << HASH_BITS_OF_ALL | hash >>> (Long.SIZE - HASH_BITS_OF_ALL));
+                    ALL_KEYS_MARKER | (long) slot << ALL_KEYS_HASH_BITS | hash >>> (Long.SIZE - ALL_KEYS_HASH_BITS));
         }
-        int nodeBits = bitsOf(share);
+        int nodeBits = bitsPerNodeIndex(share);
         long layout = nodeBits == FEW_NODES_BITS ? 1 : 2;
-        long nodes = (long) share.node() << nodeBits | share.without();
-        return Long.toString(layout << SHARE_SHIFT
+        long nodeIndexes = (long) share.nodeIndex() << nodeBits | share.unusableNodeIndex();
+        return Long.toString(layout << LAYOUT_SHIFT
                 | (long) slot << BITS_AFTER_SLOT
                 | hash >>> (Long.SIZE - BITS_AFTER_SLOT + 2 * nodeBits) << (2 * nodeBits)
-                | nodes);
+                | nodeIndexes);
     }
 }

@@ -23,21 +23,21 @@ final class SlotCommands {
     private static final int KEYS_MAX = 10_000;
 
     private final ShownClusterCache cluster;
-    private final Supplier<Collection<Integer>> mixed;
+    private final Supplier<Collection<Integer>> mixedSlotPartitions;
 
-    /// @param mixed supplies the partitions that host a namespace with `together = on`, and so can have keys of any
-    ///     slot
-    SlotCommands(ShownClusterCache cluster, Supplier<Collection<Integer>> mixed) {
+    /// @param mixedSlotPartitions supplies the partitions that host a namespace with `together = on`, and so can have
+    ///     keys of any slot
+    SlotCommands(ShownClusterCache cluster, Supplier<Collection<Integer>> mixedSlotPartitions) {
         this.cluster = cluster;
-        this.mixed = mixed;
+        this.mixedSlotPartitions = mixedSlotPartitions;
     }
 
     void count(Call call) {
-        new Walk(call, Integer.MAX_VALUE, false).requestPage(0);
+        new SlotScan(call, Integer.MAX_VALUE, false).requestPage(0);
     }
 
     void keys(Call call) {
-        Walk walk = new Walk(call, call.request().number(3, 0, KEYS_MAX), true);
+        SlotScan walk = new SlotScan(call, call.request().number(3, 0, KEYS_MAX), true);
         if (walk.limit == 0) {
             walk.answer();
         } else {
@@ -46,24 +46,24 @@ final class SlotCommands {
     }
 
     /// Lists the partitions page by page for one command, and counts or collects the keys of its slot.
-    private final class Walk {
+    private final class SlotScan {
 
         private final Call call;
         private final int slot;
         private final int limit;
         private final boolean collectsKeys;
-        private final List<Reply> kept = new ArrayList<>();
+        private final List<Reply> collectedKeys = new ArrayList<>();
         private final ArrayDeque<Integer> partitions = new ArrayDeque<>();
         private long count;
 
-        Walk(Call call, int limit, boolean collectsKeys) {
+        SlotScan(Call call, int limit, boolean collectsKeys) {
             this.call = call;
             this.slot = call.request().number(2, 0, SlotHash.SLOTS - 1);
             this.limit = limit;
             this.collectsKeys = collectsKeys;
-            int own = cluster.current().snapshot().partitions().ofSlot(slot);
-            partitions.add(own);
-            mixed.get().stream().filter(other -> other != own).forEach(partitions::add);
+            int slotPartition = cluster.current().snapshot().partitions().ofSlot(slot);
+            partitions.add(slotPartition);
+            mixedSlotPartitions.get().stream().filter(other -> other != slotPartition).forEach(partitions::add);
         }
 
         void requestPage(long fromHash) {
@@ -71,7 +71,7 @@ final class SlotCommands {
         }
 
         private void onPage(Outcome outcome) {
-            if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var last))) {
+            if (!(outcome instanceof Outcome.Listed(var keys, var nextHash, var isLastPage))) {
                 call.answer(FailureReplies.of(outcome));
                 return;
             }
@@ -79,23 +79,23 @@ final class SlotCommands {
                 if (key.slot() == slot && count < limit) {
                     count++;
                     if (collectsKeys) {
-                        kept.add(Reply.bulk(key.bytes()));
+                        collectedKeys.add(Reply.bulk(key.bytes()));
                     }
                 }
             }
-            if (last) {
+            if (isLastPage) {
                 partitions.remove();
             }
             if (partitions.isEmpty() || count >= limit) {
                 answer();
             // If the timeout cannot be renewed, the connection is closing, so the command ends without a reply.
             } else if (call.renewTimeout()) {
-                requestPage(last ? 0 : nextHash);
+                requestPage(isLastPage ? 0 : nextHash);
             }
         }
 
         void answer() {
-            call.answer(collectsKeys ? new Reply.Array(kept) : Reply.number(count));
+            call.answer(collectsKeys ? new Reply.Array(collectedKeys) : Reply.number(count));
         }
     }
 }

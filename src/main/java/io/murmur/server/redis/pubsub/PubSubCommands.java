@@ -24,7 +24,7 @@ public final class PubSubCommands {
 
     /// The length of `__keyspace@15__:`. A channel name may exceed the limit for keys by this much, so that clients
     /// can subscribe to the events of any key.
-    private static final int PREFIX_BYTES = 16;
+    private static final int KEYSPACE_PREFIX_BYTES = 16;
 
     private final Broker broker;
     private final int nameBytesMax;
@@ -34,52 +34,52 @@ public final class PubSubCommands {
 
     public PubSubCommands(Broker broker, ServerMode mode, int keyBytesMax) {
         this.broker = broker;
-        this.nameBytesMax = keyBytesMax + PREFIX_BYTES;
+        this.nameBytesMax = keyBytesMax + KEYSPACE_PREFIX_BYTES;
         this.countsAllNodes = mode == ServerMode.STANDALONE;
     }
 
     /// Registers the handlers of these commands.
-    public void writeInto(CommandRegistry registry) {
-        registry.serveAfterEarlier("SUBSCRIBE", call -> subscribe(call, Topic.Kind.CHANNEL))
-                .serveAfterEarlier("UNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.CHANNEL))
-                .serveAfterEarlier("PSUBSCRIBE", call -> subscribe(call, Topic.Kind.PATTERN))
-                .serveAfterEarlier("PUNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.PATTERN))
-                .serveAfterEarlier("SSUBSCRIBE", call -> subscribe(call, Topic.Kind.SHARD_CHANNEL))
-                .serveAfterEarlier("SUNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.SHARD_CHANNEL))
-                .serveAfterEarlier("PUBLISH", call -> publish(call, Topic.Kind.CHANNEL))
-                .serveAfterEarlier("SPUBLISH", call -> publish(call, Topic.Kind.SHARD_CHANNEL))
-                .serveAfterEarlier("PUBSUB CHANNELS", query(request -> channels(request, Topic.Kind.CHANNEL)))
-                .serveAfterEarlier(
-                        "PUBSUB SHARDCHANNELS", query(request -> channels(request, Topic.Kind.SHARD_CHANNEL)))
-                .serveAfterEarlier("PUBSUB NUMSUB", query(request -> subscribers(request, Topic.Kind.CHANNEL)))
-                .serveAfterEarlier(
-                        "PUBSUB SHARDNUMSUB", query(request -> subscribers(request, Topic.Kind.SHARD_CHANNEL)))
-                .serveAfterEarlier("PUBSUB NUMPAT", query(_ -> patterns()));
+    public void registerIn(CommandRegistry registry) {
+        registry.serveExclusively("SUBSCRIBE", call -> subscribe(call, Topic.Kind.CHANNEL))
+                .serveExclusively("UNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.CHANNEL))
+                .serveExclusively("PSUBSCRIBE", call -> subscribe(call, Topic.Kind.PATTERN))
+                .serveExclusively("PUNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.PATTERN))
+                .serveExclusively("SSUBSCRIBE", call -> subscribe(call, Topic.Kind.SHARD_CHANNEL))
+                .serveExclusively("SUNSUBSCRIBE", call -> unsubscribe(call, Topic.Kind.SHARD_CHANNEL))
+                .serveExclusively("PUBLISH", call -> publish(call, Topic.Kind.CHANNEL))
+                .serveExclusively("SPUBLISH", call -> publish(call, Topic.Kind.SHARD_CHANNEL))
+                .serveExclusively("PUBSUB CHANNELS", queryHandler(request -> channels(request, Topic.Kind.CHANNEL)))
+                .serveExclusively(
+                        "PUBSUB SHARDCHANNELS", queryHandler(request -> channels(request, Topic.Kind.SHARD_CHANNEL)))
+                .serveExclusively("PUBSUB NUMSUB", queryHandler(request -> subscriberCounts(request, Topic.Kind.CHANNEL)))
+                .serveExclusively(
+                        "PUBSUB SHARDNUMSUB", queryHandler(request -> subscriberCounts(request, Topic.Kind.SHARD_CHANNEL)))
+                .serveExclusively("PUBSUB NUMPAT", queryHandler(_ -> patternCount()));
     }
 
     private void subscribe(Call call, Topic.Kind kind) {
         List<Topic> topics = topics(call.request(), 1, kind);
-        change(call, subscriber -> subscriber.subscribe(topics));
+        changeSubscriptions(call, subscriber -> subscriber.subscribe(topics));
     }
 
     private void unsubscribe(Call call, Topic.Kind kind) {
         List<Topic> topics = topics(call.request(), 1, kind);
-        change(call, subscriber -> subscriber.unsubscribe(kind, topics));
+        changeSubscriptions(call, subscriber -> subscriber.unsubscribe(kind, topics));
     }
 
     /// Changes the subscriptions of a connection. Before the first change, the connection moves to a thread for
     /// subscribers.
-    private void change(Call call, Function<Subscriber, CompletionStage<List<Reply>>> change) {
+    private void changeSubscriptions(Call call, Function<Subscriber, CompletionStage<List<Reply>>> changeSubscriptions) {
         if (call.session().subscriber() == null) {
-            call.await(call.session().link().moveToSubscribers(), _ -> confirm(call, change));
+            call.await(call.session().link().moveToSubscribers(), _ -> applyAndConfirm(call, changeSubscriptions));
         } else {
-            confirm(call, change);
+            applyAndConfirm(call, changeSubscriptions);
         }
     }
 
-    private void confirm(Call call, Function<Subscriber, CompletionStage<List<Reply>>> change) {
-        Subscriber subscriber = call.session().subscriberAt(broker);
-        call.await(change.apply(subscriber), confirmations -> {
+    private void applyAndConfirm(Call call, Function<Subscriber, CompletionStage<List<Reply>>> changeSubscriptions) {
+        Subscriber subscriber = call.session().getOrCreateSubscriber(broker);
+        call.await(changeSubscriptions.apply(subscriber), confirmations -> {
             subscriber.confirm(confirmations, call.session().protocol());
             call.answerByPushes();
         });
@@ -87,13 +87,13 @@ public final class PubSubCommands {
 
     private void publish(Call call, Topic.Kind kind) {
         Request request = call.request();
-        call.await(broker.publish(topic(request, 1, kind), request.at(2)), count -> call.answer(Reply.number(count)));
+        call.await(broker.publish(topic(request, 1, kind), request.bytesAt(2)), count -> call.answer(Reply.number(count)));
     }
 
     /// Creates the handler of a `PUBSUB` subcommand. It first waits until the broker knows the subscriptions of
     /// other nodes.
-    private CommandHandler query(Function<Request, Reply> answer) {
-        return call -> call.await(broker.informed(), _ -> call.answer(answer.apply(call.request())));
+    private CommandHandler queryHandler(Function<Request, Reply> toReply) {
+        return call -> call.await(broker.whenTopicsKnown(), _ -> call.answer(toReply.apply(call.request())));
     }
 
     private Reply channels(Request request, Topic.Kind kind) {
@@ -101,7 +101,7 @@ public final class PubSubCommands {
             return Reply.error(
                     "unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try PUBSUB HELP.");
         }
-        GlobPattern pattern = new GlobPattern(request.size() == 3 ? name(request, 2) : new byte[] {'*'});
+        GlobPattern pattern = new GlobPattern(request.size() == 3 ? parseName(request, 2) : new byte[] {'*'});
         return new Reply.Array(broker.topics(kind, countsAllNodes).stream()
                 .map(topic -> topic.name().bytes())
                 .filter(pattern::matches)
@@ -109,7 +109,7 @@ public final class PubSubCommands {
                 .toList());
     }
 
-    private Reply subscribers(Request request, Topic.Kind kind) {
+    private Reply subscriberCounts(Request request, Topic.Kind kind) {
         List<Reply> pairs = new ArrayList<>();
         for (Topic topic : topics(request, 2, kind)) {
             pairs.add(Reply.bulk(topic.name().bytes()));
@@ -118,24 +118,24 @@ public final class PubSubCommands {
         return new Reply.Array(pairs);
     }
 
-    private Reply patterns() {
+    private Reply patternCount() {
         return Reply.number(broker.topics(Topic.Kind.PATTERN, countsAllNodes).size());
     }
 
-    private List<Topic> topics(Request request, int from, Topic.Kind kind) {
-        return IntStream.range(from, request.size())
-                .mapToObj(at -> topic(request, at, kind))
+    private List<Topic> topics(Request request, int firstIndex, Topic.Kind kind) {
+        return IntStream.range(firstIndex, request.size())
+                .mapToObj(index -> topic(request, index, kind))
                 .toList();
     }
 
-    private Topic topic(Request request, int at, Topic.Kind kind) {
-        return new Topic(kind, Value.ofOwned(name(request, at)));
+    private Topic topic(Request request, int index, Topic.Kind kind) {
+        return new Topic(kind, Value.ofOwned(parseName(request, index)));
     }
 
-    private byte[] name(Request request, int at) {
-        if (request.at(at).length > nameBytesMax) {
+    private byte[] parseName(Request request, int index) {
+        if (request.bytesAt(index).length > nameBytesMax) {
             throw new CommandError("a channel or pattern may have " + nameBytesMax + " bytes at most");
         }
-        return request.at(at);
+        return request.bytesAt(index);
     }
 }

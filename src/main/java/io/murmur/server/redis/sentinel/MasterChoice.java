@@ -17,7 +17,7 @@ final class MasterChoice {
 
     /// The delay of an announcement, which equals three heartbeats. A node that is being cut off loses the other
     /// nodes one by one, and may briefly choose itself. Subscribers must not be notified of that choice.
-    static final long ANNOUNCE_MILLIS = 750;
+    static final long ANNOUNCE_DELAY_MILLIS = 750;
 
     /// How long a node that is cut off waits before it disconnects its clients. By then the other nodes have stopped
     /// naming it as the master, so the clients do not come straight back.
@@ -45,46 +45,46 @@ final class MasterChoice {
     /// @param members all members, starting with the preferred one
     /// @param nowMillis the current monotonic time
     void update(List<Topology.Member> members, boolean isCutOffNow, long nowMillis) {
-        List<Topology.Member> before = eligible;
+        List<Topology.Member> previouslyEligible = eligible;
         eligible = members.stream().filter(Topology.Member::isEligible).toList();
-        if (!eligible.isEmpty() && (before.isEmpty() || !before.getFirst().hasSameAddressAs(eligible.getFirst()))) {
+        if (!eligible.isEmpty() && (previouslyEligible.isEmpty() || !previouslyEligible.getFirst().hasSameAddressAs(eligible.getFirst()))) {
             preferredSinceMillis = nowMillis;
         }
         // Announce every node that stops being eligible. Another sentinel may have named it as the master, and some
         // clients ask again only after an announcement.
-        for (Topology.Member member : before) {
+        for (Topology.Member member : previouslyEligible) {
             if (eligible.stream().noneMatch(member::hasSameAddressAs)) {
                 scheduleAnnouncement(member, nowMillis);
             }
         }
-        choose(nowMillis);
+        chooseMaster(nowMillis);
         if (isCutOffNow && !isCutOff) {
             disconnectAtMillis = nowMillis + DISCONNECT_AFTER_MILLIS;
         }
         isCutOff = isCutOffNow;
     }
 
-    private void choose(long nowMillis) {
-        Topology.Member last = master;
+    private void chooseMaster(long nowMillis) {
+        Topology.Member previousMaster = master;
         // Keep an eligible master until another node has been preferred for long enough.
-        if (last != null
-                && eligible.stream().anyMatch(last::hasSameAddressAs)
+        if (previousMaster != null
+                && eligible.stream().anyMatch(previousMaster::hasSameAddressAs)
                 && nowMillis - preferredSinceMillis < SETTLE_MILLIS) {
             return;
         }
-        Topology.Member next = eligible.isEmpty() ? null : eligible.getFirst();
-        master = next;
-        if (last == null) {
+        Topology.Member newMaster = eligible.isEmpty() ? null : eligible.getFirst();
+        master = newMaster;
+        if (previousMaster == null) {
             // The former master was recorded when it was lost. Its announcement is delayed again from now.
-            announceAtMillis = nowMillis + ANNOUNCE_MILLIS;
-        } else if (next == null || !next.hasSameAddressAs(last)) {
-            scheduleAnnouncement(last, nowMillis);
+            announceAtMillis = nowMillis + ANNOUNCE_DELAY_MILLIS;
+        } else if (newMaster == null || !newMaster.hasSameAddressAs(previousMaster)) {
+            scheduleAnnouncement(previousMaster, nowMillis);
         }
     }
 
     private void scheduleAnnouncement(Topology.Member member, long nowMillis) {
         formerMaster = member;
-        announceAtMillis = nowMillis + ANNOUNCE_MILLIS;
+        announceAtMillis = nowMillis + ANNOUNCE_DELAY_MILLIS;
     }
 
     /// Returns the master, or null if no node is eligible.
@@ -94,7 +94,7 @@ final class MasterChoice {
 
     /// Returns the change that must be announced now, or null if there is none. Each change is returned only once.
     @Nullable
-    Switch takeSwitch(long nowMillis) {
+    Switch pollSwitch(long nowMillis) {
         Topology.Member from = formerMaster;
         if (from == null || master == null || nowMillis < announceAtMillis) {
             return null;
@@ -105,7 +105,7 @@ final class MasterChoice {
 
     /// Returns whether this node should disconnect its clients now. While the node is cut off, this becomes true at
     /// regular intervals, to catch clients that have connected since.
-    boolean takeDisconnect(long nowMillis) {
+    boolean pollDisconnect(long nowMillis) {
         if (!isCutOff || nowMillis < disconnectAtMillis) {
             return false;
         }

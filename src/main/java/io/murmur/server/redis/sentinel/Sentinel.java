@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class Sentinel {
 
     /// The interval at which the node should call [#tick].
-    public static final Duration TICK = Duration.ofMillis(250);
+    public static final Duration TICK_INTERVAL = Duration.ofMillis(250);
 
     private static final Logger LOG = LoggerFactory.getLogger(Sentinel.class);
     private static final int OTHER_NAMES_MAX = 64;
@@ -43,9 +43,9 @@ public final class Sentinel {
 
     /// The master names for which changes are announced: the configured names, and the names that clients have asked
     /// for. A client ignores announcements for names other than its own.
-    private final Set<String> announced;
+    private final Set<String> announcedNames;
 
-    private int guesses;
+    private int guessCount;
 
     /// @param names the master names that `SENTINEL MASTERS` lists
     public Sentinel(List<String> names, TopologyView view, Broker broker, SessionDirectory sessions) {
@@ -53,7 +53,7 @@ public final class Sentinel {
         this.view = view;
         this.broker = broker;
         this.sessions = sessions;
-        this.announced = new LinkedHashSet<>(names);
+        this.announcedNames = new LinkedHashSet<>(names);
     }
 
     List<String> names() {
@@ -62,9 +62,9 @@ public final class Sentinel {
 
     /// Records that a client uses this master name.
     synchronized void recordClientOf(String name) {
-        view.noteSentinelClient();
-        if (name.length() <= NAME_LENGTH_MAX && announced.size() < names.size() + OTHER_NAMES_MAX) {
-            announced.add(name);
+        view.recordSentinelClient();
+        if (name.length() <= NAME_LENGTH_MAX && announcedNames.size() < names.size() + OTHER_NAMES_MAX) {
+            announcedNames.add(name);
         }
     }
 
@@ -86,9 +86,9 @@ public final class Sentinel {
         if (state.master() != null || !view.isCutOff()) {
             return state.master();
         }
-        List<Topology.Member> lost =
+        List<Topology.Member> candidates =
                 state.members().stream().filter(Topology.Member::isServing).toList();
-        return lost.isEmpty() ? null : lost.get(Math.floorMod(guesses++, lost.size()));
+        return candidates.isEmpty() ? null : candidates.get(Math.floorMod(guessCount++, candidates.size()));
     }
 
     /// Announces a change of the master, and disconnects clients while this node is cut off.
@@ -97,11 +97,11 @@ public final class Sentinel {
             return;
         }
         State state = refresh();
-        MasterChoice.Switch change = choice.takeSwitch(nowMillis());
+        MasterChoice.Switch change = choice.pollSwitch(nowMillis());
         if (change != null) {
             announce(change);
         }
-        if (choice.takeDisconnect(nowMillis())) {
+        if (choice.pollDisconnect(nowMillis())) {
             state.members().stream().filter(member -> member.node().self()).forEach(this::disconnectClients);
         }
     }
@@ -109,10 +109,10 @@ public final class Sentinel {
     /// Publishes a change of the master. It also publishes `+sdown`, because node-redis ignores `+switch-master` and
     /// asks again only after `+sdown`.
     private void announce(MasterChoice.Switch change) {
-        for (String name : announced) {
-            String from = name + " " + addressOf(change.from());
-            publish("+sdown", "master " + from);
-            publish("+switch-master", from + " " + addressOf(change.to()));
+        for (String name : announcedNames) {
+            String nameAndOldAddress = name + " " + addressOf(change.from());
+            publish("+sdown", "master " + nameAndOldAddress);
+            publish("+switch-master", nameAndOldAddress + " " + addressOf(change.to()));
         }
     }
 
@@ -121,7 +121,7 @@ public final class Sentinel {
     }
 
     private void publish(String channel, String message) {
-        broker.deliverHere(channel.getBytes(StandardCharsets.UTF_8), message.getBytes(StandardCharsets.UTF_8), false);
+        broker.deliverLocally(channel.getBytes(StandardCharsets.UTF_8), message.getBytes(StandardCharsets.UTF_8), false);
     }
 
     /// Closes the connections of the plain port, because most clients ask for the master only when they connect. The
@@ -130,7 +130,7 @@ public final class Sentinel {
     private void disconnectClients(Topology.Member self) {
         String port = Integer.toString(self.plainPort());
         List<Session> clients = sessions.all().stream()
-                .filter(session -> session.localPort().equals(port) && !session.findsNodes())
+                .filter(session -> session.localPort().equals(port) && !session.isUsedForDiscovery())
                 .toList();
         clients.forEach(session -> session.link().drain());
         if (!clients.isEmpty()) {

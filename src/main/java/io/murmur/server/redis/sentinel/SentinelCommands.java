@@ -25,9 +25,9 @@ public final class SentinelCommands {
             Reply.error("SENTINEL is served on the plain port (murmur.ports.single), not on the cluster port");
     private static final Reply NO_MASTER =
             Reply.error("this sentinel knows of no node that is ready; ask another sentinel");
-    private static final Reply MASTER_ROLE = Reply.array(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY);
+    private static final Reply MASTER_ROLE = Reply.array(Reply.bulk("master"), Replies.ZERO, Replies.EMPTY_ARRAY);
     private static final Reply NOT_FOR_PROBES = Reply.error("StackExchange.Redis must use Murmur without serviceName");
-    private static final int NAME_AT = 2;
+    private static final int NAME_INDEX = 2;
 
     private final Sentinel sentinel;
     private final ShownClusterCache cluster;
@@ -38,17 +38,17 @@ public final class SentinelCommands {
     }
 
     /// Registers the handlers of these commands.
-    public void writeInto(CommandRegistry registry) {
+    public void registerIn(CommandRegistry registry) {
         registry.serve("ROLE", call -> call.answer(isPlainPort() ? role() : MASTER_ROLE))
-                .serve("SENTINEL GET-MASTER-ADDR-BY-NAME", handler(this::address))
-                .serve("SENTINEL MASTER", handler(this::master))
+                .serve("SENTINEL GET-MASTER-ADDR-BY-NAME", sentinelHandler(this::masterAddress))
+                .serve("SENTINEL MASTER", sentinelHandler(this::master))
                 .serve("SENTINEL MASTERS", this::mastersUnlessProbe)
-                .serve("SENTINEL REPLICAS", handler(_ -> replicas()))
-                .serve("SENTINEL SLAVES", handler(_ -> replicas()))
-                .serve("SENTINEL SENTINELS", handler(_ -> sentinels()))
+                .serve("SENTINEL REPLICAS", sentinelHandler(_ -> replicas()))
+                .serve("SENTINEL SLAVES", sentinelHandler(_ -> replicas()))
+                .serve("SENTINEL SENTINELS", sentinelHandler(_ -> sentinels()))
                 .serve(
                         "SENTINEL MYID",
-                        handler(_ -> Reply.bulk(cluster.current().self().shownId())));
+                        sentinelHandler(_ -> Reply.bulk(cluster.current().self().redisNodeId())));
     }
 
     private boolean isPlainPort() {
@@ -57,9 +57,9 @@ public final class SentinelCommands {
 
     /// Creates the handler of a `SENTINEL` subcommand. It marks the connection as one that discovers nodes, and
     /// rejects the command on the cluster port.
-    private CommandHandler handler(Function<Request, Reply> reply) {
+    private CommandHandler sentinelHandler(Function<Request, Reply> reply) {
         return call -> {
-            call.session().noteFindsNodes();
+            call.session().markUsedForDiscovery();
             call.answer(isPlainPort() ? reply.apply(call.request()) : WRONG_PORT);
         };
     }
@@ -70,7 +70,7 @@ public final class SentinelCommands {
         if (call.session().isNamedLike("SE.Redis")) {
             call.answer(NOT_FOR_PROBES);
         } else {
-            handler(_ -> masters()).handle(call);
+            sentinelHandler(_ -> masters()).handle(call);
         }
     }
 
@@ -91,8 +91,8 @@ public final class SentinelCommands {
                 Reply.number(-1));
     }
 
-    private Reply address(Request request) {
-        sentinel.recordClientOf(request.text(NAME_AT));
+    private Reply masterAddress(Request request) {
+        sentinel.recordClientOf(request.text(NAME_INDEX));
         Topology.Member master = sentinel.masterOrGuess(sentinel.refresh());
         return master == null
                 ? new Reply.NullArray()
@@ -100,7 +100,7 @@ public final class SentinelCommands {
     }
 
     private Reply master(Request request) {
-        String name = request.text(NAME_AT);
+        String name = request.text(NAME_INDEX);
         sentinel.recordClientOf(name);
         Sentinel.State state = sentinel.refresh();
         Topology.Member master = sentinel.masterOrGuess(state);
@@ -113,19 +113,19 @@ public final class SentinelCommands {
         sentinel.names().forEach(sentinel::recordClientOf);
         Sentinel.State state = sentinel.refresh();
         Topology.Member master = state.master();
-        List<Topology.Member> shown = master != null
+        List<Topology.Member> shownMasters = master != null
                 ? List.of(master)
                 : state.members().stream()
                         .filter(member -> member.node().self())
                         .toList();
         return new Reply.Array(sentinel.names().stream()
-                .flatMap(name -> shown.stream().map(member -> masterEntry(name, member, master != null, state)))
+                .flatMap(name -> shownMasters.stream().map(member -> masterEntry(name, member, master != null, state)))
                 .toList());
     }
 
     private Reply masterEntry(String name, Topology.Member master, boolean isUp, Sentinel.State state) {
-        int members = state.members().size();
-        return entry(
+        int memberCount = state.members().size();
+        return describeNode(
                 name,
                 master,
                 flags("master", isUp),
@@ -133,11 +133,11 @@ public final class SentinelCommands {
                         "config-epoch",
                         cluster.current().snapshot().configEpoch(),
                         "num-slaves",
-                        members - 1,
+                        memberCount - 1,
                         "num-other-sentinels",
-                        members - 1,
+                        memberCount - 1,
                         "quorum",
-                        Quorums.majorityOf(members)));
+                        Quorums.majorityOf(memberCount)));
     }
 
     private Reply replicas() {
@@ -145,7 +145,7 @@ public final class SentinelCommands {
         Topology.Member master = state.master();
         return new Reply.Array(state.members().stream()
                 .filter(member -> master == null || !member.hasSameAddressAs(master))
-                .map(member -> entry(
+                .map(member -> describeNode(
                         member.node().host() + ":" + member.plainPort(),
                         member,
                         flags("slave", member.isEligible()),
@@ -160,8 +160,8 @@ public final class SentinelCommands {
     private Reply sentinels() {
         return new Reply.Array(sentinel.refresh().members().stream()
                 .filter(member -> !member.node().self())
-                .map(member -> entry(
-                        member.node().shownId(),
+                .map(member -> describeNode(
+                        member.node().redisNodeId(),
                         member,
                         flags("sentinel", member.node().reachable()),
                         Map.of()))
@@ -173,14 +173,14 @@ public final class SentinelCommands {
     }
 
     /// Builds the description of one node. As in Redis, all values are strings.
-    private static Reply entry(String name, Topology.Member member, String flags, Map<String, Object> more) {
+    private static Reply describeNode(String name, Topology.Member member, String flags, Map<String, Object> extraFields) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", name);
         fields.put("ip", member.node().host());
         fields.put("port", member.plainPort());
-        fields.put("runid", member.node().shownId());
+        fields.put("runid", member.node().redisNodeId());
         fields.put("flags", flags);
-        fields.putAll(new TreeMap<>(more));
+        fields.putAll(new TreeMap<>(extraFields));
         return new Reply.Map(fields.entrySet().stream()
                 .flatMap(field -> Stream.of(
                         Reply.bulk(field.getKey()), Reply.bulk(field.getValue().toString())))

@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 /// do not preserve the order, so only reads overlap there.
 public final class GroupOrder {
 
-    private record Waiting(GroupId group, boolean isRead, boolean keepsOrder, Runnable start) {}
+    private record PendingSend(GroupId group, boolean isRead, boolean keepsOrder, Runnable start) {}
 
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ArrayDeque<PendingSend> waiting = new ArrayDeque<>();
     /// The number of commands that were sent and have no reply yet.
     private int inFlight;
     /// The group of the commands in flight; null if they are in several groups, or in a group that does not preserve
     /// the order.
     private @Nullable GroupId group;
     /// Whether all commands in flight only read.
-    private boolean areReads;
+    private boolean areAllReads;
     private boolean hasWritten;
 
-    /// Runs `start` as soon as the command may be sent, possibly at once. The caller must call [#ended] when the
+    /// Runs `start` as soon as the command may be sent, possibly at once. The caller must call [#onReply] when the
     /// command has its reply.
     ///
     /// @param keepsOrder whether the group executes commands in the order in which they are sent
     public void submit(GroupId target, boolean isRead, boolean keepsOrder, Runnable start) {
         hasWritten |= !isRead;
-        Waiting command = new Waiting(target, isRead, keepsOrder, start);
+        PendingSend command = new PendingSend(target, isRead, keepsOrder, start);
         if (waiting.isEmpty() && mayStart(command)) {
             start(command);
         } else {
@@ -42,23 +42,23 @@ public final class GroupOrder {
         }
     }
 
-    private boolean mayStart(Waiting command) {
+    private boolean mayStart(PendingSend command) {
         return inFlight == 0
                 || (command.keepsOrder() && command.group().equals(group))
-                || (areReads && command.isRead());
+                || (areAllReads && command.isRead());
     }
 
-    private void start(Waiting command) {
+    private void start(PendingSend command) {
         group = command.keepsOrder() && (inFlight == 0 || command.group().equals(group)) ? command.group() : null;
-        areReads = command.isRead() && (inFlight == 0 || areReads);
+        areAllReads = command.isRead() && (inFlight == 0 || areAllReads);
         inFlight++;
         command.start().run();
     }
 
     /// Records that a command has its reply, and starts the waiting commands that may be sent now.
-    public void ended() {
+    public void onReply() {
         inFlight--;
-        for (Waiting next = waiting.peek(); next != null && mayStart(next); next = waiting.peek()) {
+        for (PendingSend next = waiting.peek(); next != null && mayStart(next); next = waiting.peek()) {
             waiting.remove();
             start(next);
         }

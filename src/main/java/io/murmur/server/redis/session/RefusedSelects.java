@@ -24,7 +24,7 @@ public final class RefusedSelects {
     public record Program(String host, String user, String client, int database) {}
 
     /// A program, with the number of its rejected `SELECT` commands and the time of the last one.
-    public record Refused(Program program, long times, long lastMillis) {}
+    public record Refused(Program program, long count, long lastMillis) {}
 
     private final Map<Program, Refused> byProgram = new ConcurrentHashMap<>();
 
@@ -35,11 +35,11 @@ public final class RefusedSelects {
         if (byProgram.size() >= PROGRAMS_MAX && !byProgram.containsKey(program)) {
             return;
         }
-        Refused now = byProgram.merge(
+        Refused updated = byProgram.merge(
                 program,
                 new Refused(program, 1, nowMillis),
-                (before, _) -> new Refused(program, before.times() + 1, nowMillis));
-        if (now.times() == 1) {
+                (previous, _) -> new Refused(program, previous.count() + 1, nowMillis));
+        if (updated.count() == 1) {
             LOG.warn(
                     "A program at {} (user {}{}) has selected database {}, which is not enabled. The program"
                             + " is probably using database 0 instead. Run \"murmur databases\" for advice",

@@ -10,10 +10,10 @@ public final class ServerStatistics {
 
     private final LongAdder commands = new LongAdder();
     private final LongAdder errors = new LongAdder();
-    private final LongAdder accepted = new LongAdder();
-    private final LongAdder rejected = new LongAdder();
+    private final LongAdder acceptedConnections = new LongAdder();
+    private final LongAdder rejectedConnections = new LongAdder();
     private final LongAdder protocolErrors = new LongAdder();
-    private final LongAdder evicted = new LongAdder();
+    private final LongAdder evictedConnections = new LongAdder();
     private final LongAdder bytesIn = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();
     private final RefusedSelects refusedSelects = new RefusedSelects();
@@ -63,13 +63,13 @@ public final class ServerStatistics {
     }
 
     /// Returns the counter of accepted connections.
-    public LongAdder accepted() {
-        return accepted;
+    public LongAdder acceptedConnections() {
+        return acceptedConnections;
     }
 
     /// Returns the counter of connections that were rejected because the connection limit was reached.
-    public LongAdder rejected() {
-        return rejected;
+    public LongAdder rejectedConnections() {
+        return rejectedConnections;
     }
 
     /// Returns the counter of connections that were closed because the client did not send valid RESP.
@@ -79,8 +79,8 @@ public final class ServerStatistics {
 
     /// Returns the counter of connections that were closed because the client did not read its replies or used too
     /// much memory.
-    public LongAdder evicted() {
-        return evicted;
+    public LongAdder evictedConnections() {
+        return evictedConnections;
     }
 
     /// Returns the programs that tried to select a database that is not enabled.

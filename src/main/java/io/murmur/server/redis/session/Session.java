@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
 
     /// The placeholder user of a connection that has not logged in. No real user can have this password hash.
-    private static final User NOT_LOGGED_IN = User.of(User.DEFAULT, "off #nobody");
+    private static final User NOT_LOGGED_IN = User.parse(User.DEFAULT, "off #nobody");
 
     private final long id;
-    private final String remote;
-    private final String local;
+    private final String remoteAddress;
+    private final String localAddress;
     private final long createdMillis;
     private final SessionLink link;
     private final MapReader mapReader;
-    private long commands;
+    private long commandCount;
     private volatile User user = NOT_LOGGED_IN;
     private volatile @Nullable User restrictedUser = NOT_LOGGED_IN;
     private volatile @Nullable UserUsage usage;
@@ -46,37 +46,37 @@ public final class Session {
     private volatile RespVersion protocol = RespVersion.RESP2;
     private volatile ReplyMode replyMode = ReplyMode.ON;
     private volatile String lastCommand = "NULL";
-    private volatile long lastMillis;
+    private volatile long lastCommandMillis;
     private volatile @Nullable Transaction transaction;
     private boolean isRefusedAtExec;
-    private boolean isIntroduced;
-    private volatile boolean findsNodes;
+    private boolean hasIdentifiedItself;
+    private volatile boolean isUsedForDiscovery;
     private volatile @Nullable Subscriber subscriber;
     private volatile @Nullable Reader reader;
     private volatile @Nullable Invalidations invalidations;
     private boolean isCachingMarked;
-    private boolean isLeaving;
-    private @Nullable Runnable leavingHook;
-    private volatile @Nullable CausalSession causal;
+    private boolean isDisconnecting;
+    private @Nullable Runnable disconnectHook;
+    private volatile @Nullable CausalSession causalSession;
     private volatile int database;
     private final ConnectionWrites writes = new ConnectionWrites();
-    private final GroupOrder order = new GroupOrder();
+    private final GroupOrder groupOrder = new GroupOrder();
     private volatile WatchedKeys watched = WatchedKeys.NONE;
     private final SessionBuffers buffers = new SessionBuffers();
     private volatile boolean isBlocked;
     private String unwatchableHint = "";
 
-    /// @param remote the client's address as `host:port`
-    /// @param local the server's address as `host:port`
+    /// @param remoteAddress the client's address as `host:port`
+    /// @param localAddress the server's address as `host:port`
     /// @param nowMillis the wall clock time, used only for `CLIENT LIST`
-    Session(long id, String remote, String local, long nowMillis, SessionLink link) {
+    Session(long id, String remoteAddress, String localAddress, long nowMillis, SessionLink link) {
         this.id = id;
-        this.remote = remote;
-        this.local = local;
+        this.remoteAddress = remoteAddress;
+        this.localAddress = localAddress;
         this.createdMillis = nowMillis;
-        this.lastMillis = nowMillis;
+        this.lastCommandMillis = nowMillis;
         this.link = link;
-        this.mapReader = new MapReader(remote.substring(0, Math.max(0, remote.lastIndexOf(':'))), System.nanoTime());
+        this.mapReader = new MapReader(remoteAddress.substring(0, Math.max(0, remoteAddress.lastIndexOf(':'))), System.nanoTime());
     }
 
     /// Resets all settings, for `RESET`. The connection is logged in as the default user afterwards if that user
@@ -88,14 +88,14 @@ public final class Session {
         protocol = RespVersion.RESP2;
         // A `CLIENT REPLY SKIP` that came just before still applies to the reply to RESET.
         replyMode = replyMode == ReplyMode.SKIP_THIS ? ReplyMode.SKIP_THIS : ReplyMode.ON;
-        causal = null;
+        causalSession = null;
         endTransaction(false);
         watch(WatchedKeys.NONE);
         database = 0;
         stopTracking();
-        Subscriber known = subscriber;
-        if (known != null) {
-            known.reset();
+        Subscriber current = subscriber;
+        if (current != null) {
+            current.reset();
         }
     }
 
@@ -120,9 +120,9 @@ public final class Session {
         return usage;
     }
 
-    /// Logs the connection in as `known`. Returns false if that user has reached its connection limit.
-    public boolean logIn(User known, SessionDirectory directory) {
-        boolean isAccepted = switchUser(known, directory.usageOf(known.name()));
+    /// Logs the connection in as `current`. Returns false if that user has reached its connection limit.
+    public boolean logIn(User current, SessionDirectory directory) {
+        boolean isAccepted = switchUser(current, directory.usageOf(current.name()));
         // The user may have been changed since the password was checked.
         refresh(directory);
         return isAccepted;
@@ -130,7 +130,7 @@ public final class Session {
 
     /// Switches to another user or to a new version of the same user. Returns false if the connection cannot be
     /// counted for that user, because the user's connection limit is reached or the connection is closed.
-    private synchronized boolean switchUser(User now, @Nullable UserUsage newUsage) {
+    private synchronized boolean switchUser(User definition, @Nullable UserUsage newUsage) {
         if (newUsage != usage) {
             if (isClosed || (newUsage != null && !newUsage.tryAddConnection())) {
                 return false;
@@ -140,26 +140,26 @@ public final class Session {
             }
             usage = newUsage;
         }
-        user = now;
+        user = definition;
         // Null lets every command skip the permission checks.
-        restrictedUser = now.isUnlimited() && now.mayUseAllChannels() && newUsage == null ? null : now;
+        restrictedUser = definition.isUnlimited() && definition.mayUseAllChannels() && newUsage == null ? null : definition;
         return true;
     }
 
     /// Applies the current definition of the user. Closes the connection if the user was deleted, or has lost access
     /// to a channel that the connection subscribes to.
     synchronized void refresh(SessionDirectory directory) {
-        User now = directory.users().find(user.name());
-        if (now == null) {
+        User definition = directory.users().find(user.name());
+        if (definition == null) {
             // The user was deleted. A blank user has no permissions for the commands that are still pending.
-            switchUser(User.blank(user.name()), usage);
+            switchUser(User.withoutPermissions(user.name()), usage);
             link.drain();
-        } else if (hasLoggedIn() || (now.isOn() && now.needsNoPassword())) {
-            switchUser(now, directory.usageOf(now.name()));
-            Subscriber known = subscriber;
-            if (known != null && !now.mayUseAllChannels()) {
+        } else if (hasLoggedIn() || (definition.isEnabled() && definition.needsNoPassword())) {
+            switchUser(definition, directory.usageOf(definition.name()));
+            Subscriber current = subscriber;
+            if (current != null && !definition.mayUseAllChannels()) {
                 // Closes the connection unless the user may still use all subscribed topics.
-                known.unlessAll(
+                current.runIfAnyForbidden(
                         topic -> user.mayUseChannel(topic.name().bytes(), topic.kind() == Topic.Kind.PATTERN),
                         link::close);
             }
@@ -172,9 +172,9 @@ public final class Session {
         isClosed = true;
         mapReader.close();
         stopTracking();
-        Invalidations waiting = invalidations;
-        if (waiting != null) {
-            waiting.close();
+        Invalidations pendingInvalidations = invalidations;
+        if (pendingInvalidations != null) {
+            pendingInvalidations.close();
         }
     }
 
@@ -183,24 +183,24 @@ public final class Session {
     /// event loop, and the hook runs there too.
     ///
     /// @param hook replaces the previous hook; null removes it
-    public void whenLeaving(@Nullable Runnable hook) {
-        leavingHook = hook;
-        if (isLeaving) {
-            leave();
+    public void setDisconnectHook(@Nullable Runnable hook) {
+        disconnectHook = hook;
+        if (isDisconnecting) {
+            onDisconnect();
         }
     }
 
     /// Returns whether a hook is waiting for the client to disconnect.
-    public boolean hasLeavingHook() {
-        return leavingHook != null;
+    public boolean hasDisconnectHook() {
+        return disconnectHook != null;
     }
 
-    /// Runs the hook of [#whenLeaving]. Called when the client has closed its side, or when the server closes or
+    /// Runs the hook of [#setDisconnectHook]. Called when the client has closed its side, or when the server closes or
     /// drains the connection.
-    public void leave() {
-        isLeaving = true;
-        Runnable hook = leavingHook;
-        leavingHook = null;
+    public void onDisconnect() {
+        isDisconnecting = true;
+        Runnable hook = disconnectHook;
+        disconnectHook = null;
         if (hook != null) {
             hook.run();
         }
@@ -210,13 +210,13 @@ public final class Session {
         return id;
     }
 
-    public String remote() {
-        return remote;
+    public String remoteAddress() {
+        return remoteAddress;
     }
 
     /// Returns the client's address without the port.
     String remoteHost() {
-        return remote.substring(0, remote.lastIndexOf(':'));
+        return remoteAddress.substring(0, remoteAddress.lastIndexOf(':'));
     }
 
     /// Returns whether the name of the connection or of its client library contains `part`.
@@ -229,13 +229,13 @@ public final class Session {
         return name.isEmpty() ? (libraryName + " " + libraryVersion).strip() : name;
     }
 
-    public String local() {
-        return local;
+    public String localAddress() {
+        return localAddress;
     }
 
     /// Returns the port to which the client is connected.
     public String localPort() {
-        return local.substring(local.lastIndexOf(':') + 1);
+        return localAddress.substring(localAddress.lastIndexOf(':') + 1);
     }
 
     public SessionLink link() {
@@ -246,31 +246,31 @@ public final class Session {
         return name;
     }
 
-    public void rename(String to) {
-        name = to;
+    public void setName(String value) {
+        name = value;
     }
 
     /// Returns whether the client has sent `HELLO` or `CLIENT SETINFO`, as most maintained client libraries do.
-    public boolean isIntroduced() {
-        return isIntroduced;
+    public boolean hasIdentifiedItself() {
+        return hasIdentifiedItself;
     }
 
     /// Returns whether the client has used this connection to discover nodes, with `SENTINEL` or `KV.TOPOLOGY`.
-    public boolean findsNodes() {
-        return findsNodes;
+    public boolean isUsedForDiscovery() {
+        return isUsedForDiscovery;
     }
 
-    public void noteFindsNodes() {
-        findsNodes = true;
+    public void markUsedForDiscovery() {
+        isUsedForDiscovery = true;
     }
 
-    public void setLibraryName(String to) {
-        isIntroduced = true;
-        libraryName = to;
+    public void setLibraryName(String value) {
+        hasIdentifiedItself = true;
+        libraryName = value;
     }
 
-    public void setLibraryVersion(String to) {
-        libraryVersion = to;
+    public void setLibraryVersion(String value) {
+        libraryVersion = value;
     }
 
     public RespVersion protocol() {
@@ -278,9 +278,9 @@ public final class Session {
     }
 
     /// Sets the protocol version, for `HELLO`.
-    public void setProtocol(RespVersion in) {
-        isIntroduced = true;
-        protocol = in;
+    public void setProtocol(RespVersion version) {
+        hasIdentifiedItself = true;
+        protocol = version;
     }
 
     public ReplyMode replyMode() {
@@ -296,8 +296,8 @@ public final class Session {
         return database;
     }
 
-    public void select(int chosen) {
-        database = chosen;
+    public void select(int newDatabase) {
+        database = newDatabase;
     }
 
     /// Returns the open transaction, or null if there is none.
@@ -311,10 +311,10 @@ public final class Session {
 
     /// Ends the open transaction, if there is one.
     ///
-    /// @param atExec whether the transaction ends because `EXEC` rejected it
-    public void endTransaction(boolean atExec) {
+    /// @param rejectedByExec whether the transaction ends because `EXEC` rejected it
+    public void endTransaction(boolean rejectedByExec) {
         transaction = null;
-        isRefusedAtExec = atExec;
+        isRefusedAtExec = rejectedByExec;
     }
 
     /// Returns whether the last transaction was rejected by `EXEC`.
@@ -325,11 +325,11 @@ public final class Session {
     /// Counts a command that cannot be part of a transaction, and returns `QUEUED`. `EXEC` will reject the open
     /// transaction because of this command.
     public Reply queue(@Nullable CommandFacts facts) {
-        Transaction open = transaction;
-        if (open != null && facts != null && !facts.keys().hasAny()) {
-            open.addUnsupported(facts.name());
-        } else if (open != null) {
-            open.add();
+        Transaction openTransaction = transaction;
+        if (openTransaction != null && facts != null && !facts.keys().hasKeys()) {
+            openTransaction.addUnsupported(facts.name());
+        } else if (openTransaction != null) {
+            openTransaction.add();
         }
         return Replies.QUEUED;
     }
@@ -338,9 +338,9 @@ public final class Session {
     ///
     /// @param group the group of the command's keys; null if it has no keys
     public Reply queue(Transaction.Queued command, @Nullable GroupId group) {
-        Transaction open = transaction;
-        if (open != null) {
-            open.add(command, group);
+        Transaction openTransaction = transaction;
+        if (openTransaction != null) {
+            openTransaction.add(command, group);
         }
         return Replies.QUEUED;
     }
@@ -348,12 +348,12 @@ public final class Session {
     /// Returns the reply for a command that is rejected with `error`. An open transaction stores the error for
     /// `EXEC`, and the reply may then be `QUEUED` (see [Transaction]).
     public Reply refuse(Reply error) {
-        Transaction open = transaction;
-        if (open == null || !(error instanceof Reply.Failure failure)) {
+        Transaction openTransaction = transaction;
+        if (openTransaction == null || !(error instanceof Reply.Failure failure)) {
             return error;
         }
-        open.refuse(failure);
-        return Transaction.isReportedAtOnce(failure) ? failure : Replies.QUEUED;
+        openTransaction.refuse(failure);
+        return Transaction.isReportedImmediately(failure) ? failure : Replies.QUEUED;
     }
 
     /// Returns what this node knows about the client's slot map.
@@ -362,23 +362,23 @@ public final class Session {
     }
 
     /// Returns the number of commands that the connection has started.
-    public long commands() {
-        return commands;
+    public long commandCount() {
+        return commandCount;
     }
 
     /// Returns the object that orders this connection's commands on keys of `raft` and `paxos` namespaces.
-    public GroupOrder order() {
-        return order;
+    public GroupOrder groupOrder() {
+        return groupOrder;
     }
 
     /// Records that `WATCH` or the open transaction uses a key without a leader, so that `EXEC` can name the key's
     /// namespace in its error.
     ///
     /// @param namespaceHint the text that names the namespace
-    public void noteLeaderless(String namespaceHint) {
-        Transaction open = transaction;
-        if (open != null) {
-            open.noteLeaderless(namespaceHint);
+    public void recordLeaderlessKey(String namespaceHint) {
+        Transaction openTransaction = transaction;
+        if (openTransaction != null) {
+            openTransaction.recordLeaderlessKey(namespaceHint);
         } else {
             unwatchableHint = " " + namespaceHint;
         }
@@ -401,13 +401,13 @@ public final class Session {
 
     /// Returns the causal session, which holds the events that this client has seen. Returns null unless the client
     /// has started one.
-    public @Nullable CausalSession causal() {
-        return causal;
+    public @Nullable CausalSession causalSession() {
+        return causalSession;
     }
 
     /// Starts a causal session, or ends it if `session` is null.
     public void setCausalSession(@Nullable CausalSession session) {
-        causal = session;
+        causalSession = session;
     }
 
     /// Returns the record of this connection's leaderless writes, for `WAIT`.
@@ -421,13 +421,13 @@ public final class Session {
     }
 
     /// Returns the subscriptions of this connection. The first call registers the connection with `broker`.
-    public Subscriber subscriberAt(Broker broker) {
-        Subscriber known = subscriber;
-        if (known == null) {
-            known = broker.subscriber(link.outlet());
-            subscriber = known;
+    public Subscriber getOrCreateSubscriber(Broker broker) {
+        Subscriber current = subscriber;
+        if (current == null) {
+            current = broker.subscriber(link.outlet());
+            subscriber = current;
         }
-        return known;
+        return current;
     }
 
     /// Returns the state of `CLIENT TRACKING`, or null while tracking is off.
@@ -440,8 +440,8 @@ public final class Session {
     /// @param target the session that receives the invalidations
     public void track(Tracking tracking, TrackingOptions options, Session target) {
         var outlet = new Reader.Outlet(
-                invalidationsAt(tracking),
-                target.invalidationsAt(tracking),
+                getOrCreateInvalidations(tracking),
+                target.getOrCreateInvalidations(tracking),
                 name -> user.mayRead(name.bytes()),
                 isNamedLike("Lettuce"));
         if (!isClosed) {
@@ -450,11 +450,11 @@ public final class Session {
     }
 
     public void stopTracking() {
-        Reader known = reader;
+        Reader current = reader;
         reader = null;
         isCachingMarked = false;
-        if (known != null) {
-            known.stop();
+        if (current != null) {
+            current.stop();
         }
     }
 
@@ -473,36 +473,36 @@ public final class Session {
         return invalidations;
     }
 
-    private synchronized Invalidations invalidationsAt(Tracking tracking) {
-        Invalidations known = invalidations;
-        if (known == null) {
-            known = tracking.invalidations(link::wake);
-            invalidations = known;
+    private synchronized Invalidations getOrCreateInvalidations(Tracking tracking) {
+        Invalidations current = invalidations;
+        if (current == null) {
+            current = tracking.invalidations(link::wake);
+            invalidations = current;
         }
         if (isClosed) {
-            known.close();
+            current.close();
         }
-        return known;
+        return current;
     }
 
     /// Returns the id of the connection that receives this connection's invalidations. The result is 0 without a
     /// redirect, and -1 if tracking is off.
-    public long redirect() {
-        Reader known = reader;
-        return known == null ? -1 : known.options().redirect();
+    public long redirectTargetId() {
+        Reader current = reader;
+        return current == null ? -1 : current.options().redirect();
     }
 
     private String trackingFlags() {
-        Reader known = reader;
-        return known == null
+        Reader current = reader;
+        return current == null
                 ? ""
-                : "t" + (known.isRedirectBroken() ? "R" : "")
-                        + (known.options().mode() == TrackingOptions.Mode.BCAST ? "B" : "");
+                : "t" + (current.isRedirectBroken() ? "R" : "")
+                        + (current.options().mode() == TrackingOptions.Mode.BCAST ? "B" : "");
     }
 
     public boolean isSubscribed() {
-        Subscriber known = subscriber;
-        return known != null && known.isSubscribed();
+        Subscriber current = subscriber;
+        return current != null && current.isSubscribed();
     }
 
     /// Returns whether the connection accepts only the commands for subscribers.
@@ -511,18 +511,18 @@ public final class Session {
     }
 
     private int subscriptions(Topic.Kind kind) {
-        Subscriber known = subscriber;
-        return known == null ? 0 : known.count(kind);
+        Subscriber current = subscriber;
+        return current == null ? 0 : current.count(kind);
     }
 
     /// Records the last command, for `CLIENT LIST`.
     public void recordCommand(String shownName, long nowMillis) {
-        commands++;
+        commandCount++;
         // Reading first avoids a volatile write when the client repeats a command.
         if (!Objects.equals(lastCommand, shownName)) {
             lastCommand = shownName;
         }
-        lastMillis = nowMillis;
+        lastCommandMillis = nowMillis;
     }
 
     /// Marks the connection as blocked: its command waits for something that may never happen, like `BLPOP` on an
@@ -554,17 +554,17 @@ public final class Session {
     /// Returns this connection's line of `CLIENT LIST`, without the line ending. Java does not expose file
     /// descriptors, so `fd` is -1.
     public String describe(long nowMillis) {
-        Transaction open = transaction;
+        Transaction openTransaction = transaction;
         String flags =
-                (isSubscribed() ? "P" : "") + (open == null ? "" : "x") + (isBlocked ? "b" : "") + trackingFlags();
-        return "id=" + id + " addr=" + remote + " laddr=" + local + " fd=-1 name=" + name + " age="
-                + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastMillis) / 1000
+                (isSubscribed() ? "P" : "") + (openTransaction == null ? "" : "x") + (isBlocked ? "b" : "") + trackingFlags();
+        return "id=" + id + " addr=" + remoteAddress + " laddr=" + localAddress + " fd=-1 name=" + name + " age="
+                + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastCommandMillis) / 1000
                 + " flags=" + (flags.isEmpty() ? "N" : flags) + " db=" + database + " sub="
                 + subscriptions(Topic.Kind.CHANNEL) + " psub=" + subscriptions(Topic.Kind.PATTERN) + " ssub="
                 + subscriptions(Topic.Kind.SHARD_CHANNEL) + " multi="
-                + (open == null ? -1 : open.queued()) + " watch="
+                + (openTransaction == null ? -1 : openTransaction.queuedCount()) + " watch="
                 + watched.keys().size() + " " + buffers.describe() + " cmd=" + lastCommand
-                + " user=" + user.name() + " redir=" + redirect() + " resp=" + protocol.number() + " lib-name="
+                + " user=" + user.name() + " redir=" + redirectTargetId() + " resp=" + protocol.number() + " lib-name="
                 + libraryName
                 + " lib-ver=" + libraryVersion;
     }
@@ -572,13 +572,13 @@ public final class Session {
     /// Checks the name of a connection or client library. Returns the error message, or null if the name is valid. An
     /// invalid name would break the format of `CLIENT LIST`.
     ///
-    /// @param what the subject of the error message
-    public static @Nullable String validateName(String text, String what) {
+    /// @param subject the subject of the error message
+    public static @Nullable String validateName(String text, String subject) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < '!' || text.charAt(i) > '~') {
-                return what + " cannot contain spaces, newlines or special characters.";
+                return subject + " cannot contain spaces, newlines or special characters.";
             }
         }
-        return text.length() > 256 ? what + " cannot be longer than 256 characters." : null;
+        return text.length() > 256 ? subject + " cannot be longer than 256 characters." : null;
     }
 }

@@ -13,7 +13,7 @@ public final class SessionBuffers {
     private static final int OUTPUT = 3;
     private static final int PUSHES = 4;
 
-    private final AtomicLongArray figures = new AtomicLongArray(PUSHES + 1);
+    private final AtomicLongArray counters = new AtomicLongArray(PUSHES + 1);
 
     /// Sets the memory that requests use.
     ///
@@ -21,9 +21,9 @@ public final class SessionBuffers {
     /// @param commands the bytes of pending commands, including replies that wait for earlier replies
     /// @param transaction the bytes of the commands queued since `MULTI`
     public void setRequestBytes(long input, long commands, long transaction) {
-        figures.setOpaque(INPUT, input);
-        figures.setOpaque(COMMANDS, commands);
-        figures.setOpaque(TRANSACTION, transaction);
+        counters.setOpaque(INPUT, input);
+        counters.setOpaque(COMMANDS, commands);
+        counters.setOpaque(TRANSACTION, transaction);
     }
 
     /// Sets the amount of output that the client has not read yet.
@@ -31,20 +31,20 @@ public final class SessionBuffers {
     /// @param bytes the size of the unsent replies and pushes
     /// @param pushes the number of messages that wait in the subscriber's mailbox
     public void setOutput(long bytes, long pushes) {
-        figures.setOpaque(OUTPUT, bytes);
-        figures.setOpaque(PUSHES, pushes);
+        counters.setOpaque(OUTPUT, bytes);
+        counters.setOpaque(PUSHES, pushes);
     }
 
     public long totalBytes() {
-        return figures.get(INPUT) + figures.get(COMMANDS) + figures.get(TRANSACTION) + figures.get(OUTPUT);
+        return counters.get(INPUT) + counters.get(COMMANDS) + counters.get(TRANSACTION) + counters.get(OUTPUT);
     }
 
     /// Returns the memory fields of `CLIENT LIST`. A connection has no preallocated buffers, so their sizes are shown
     /// as 0. Client libraries fail if those fields are missing.
     String describe() {
-        long output = figures.get(OUTPUT);
-        return "qbuf=" + figures.get(INPUT) + " qbuf-free=0 argv-mem=" + figures.get(COMMANDS) + " multi-mem="
-                + figures.get(TRANSACTION) + " rbs=0 rbp=0 obl=0 oll=" + figures.get(PUSHES) + " omem=" + output
+        long output = counters.get(OUTPUT);
+        return "qbuf=" + counters.get(INPUT) + " qbuf-free=0 argv-mem=" + counters.get(COMMANDS) + " multi-mem="
+                + counters.get(TRANSACTION) + " rbs=0 rbp=0 obl=0 oll=" + counters.get(PUSHES) + " omem=" + output
                 + " tot-mem=" + totalBytes() + " events=" + (output > 0 ? "rw" : "r");
     }
 }

@@ -21,7 +21,7 @@ public final class SessionDirectory {
     /// @param users the users of the cluster. A change to a user is applied to all open sessions at once
     public SessionDirectory(Users users) {
         this.users = users;
-        users.whenChanged(() -> sessions.values().forEach(session -> session.refresh(this)));
+        users.addChangeListener(() -> sessions.values().forEach(session -> session.refresh(this)));
     }
 
     /// Opens a session with the next id.
@@ -67,8 +67,8 @@ public final class SessionDirectory {
 
     /// Returns the open sessions, oldest first.
     public List<Session> all() {
-        Collection<Session> now = sessions.values();
-        List<Session> ordered = new ArrayList<>(now);
+        Collection<Session> openSessions = sessions.values();
+        List<Session> ordered = new ArrayList<>(openSessions);
         ordered.sort(Comparator.comparingLong(Session::id));
         return ordered;
     }

@@ -48,7 +48,7 @@ public final class Transaction {
     private @Nullable GroupId group;
     private long bytes;
     private int database;
-    private final AtomicInteger queued = new AtomicInteger();
+    private final AtomicInteger queuedCount = new AtomicInteger();
     /// The first error of a queued command; null if there was none.
     private Reply.@Nullable Failure firstError;
     /// The name of the first keyless command that a transaction cannot contain.
@@ -56,7 +56,7 @@ public final class Transaction {
     /// The number of keyless commands that a transaction cannot contain.
     private int unsupportedCount;
     private boolean mayFlush;
-    private @Nullable GroupPlan firstPlan;
+    private @Nullable GroupPlan planAtMulti;
     /// The text that names the namespace of a key without a leader, for the error of `EXEC`; empty if there is no
     /// such key.
     private String leaderlessHint = "";
@@ -72,13 +72,13 @@ public final class Transaction {
     }
 
     /// Returns the number of commands that got the reply `QUEUED`.
-    public int queued() {
-        return queued.get();
+    public int queuedCount() {
+        return queuedCount.get();
     }
 
     /// Returns whether no command was queued or rejected since `MULTI`.
     public boolean isEmpty() {
-        return queued() == 0 && firstError == null;
+        return queuedCount() == 0 && firstError == null;
     }
 
     /// Returns the commands that the leader will execute, in order.
@@ -97,14 +97,14 @@ public final class Transaction {
     }
 
     /// Records the plan of the groups that is in force at `MULTI`.
-    public void beginUnder(GroupPlan plan) {
-        firstPlan = plan;
+    public void setPlanAtMulti(GroupPlan plan) {
+        planAtMulti = plan;
     }
 
     /// Returns whether all commands were routed with the current plan, that is, whether the plan is unchanged since
     /// `MULTI`.
     public boolean isRoutedBy(GroupPlan current) {
-        return current.equals(firstPlan);
+        return current.equals(planAtMulti);
     }
 
     /// Returns whether one of the commands [may flush a database][#mayFlush(Request)].
@@ -118,7 +118,7 @@ public final class Transaction {
         return request.is(0, "FLUSHDB")
                 || request.is(0, "FLUSHALL")
                 || (request.is(0, "EVAL")
-                        && FLUSH.matcher(new String(request.at(1), StandardCharsets.ISO_8859_1))
+                        && FLUSH.matcher(new String(request.bytesAt(1), StandardCharsets.ISO_8859_1))
                                 .find());
     }
 
@@ -129,7 +129,7 @@ public final class Transaction {
 
     /// Counts a command without storing it. If the command is not stored afterwards, `EXEC` rejects the transaction.
     void add() {
-        queued.incrementAndGet();
+        queuedCount.incrementAndGet();
     }
 
     /// Counts a keyless command that a transaction cannot contain. The error of `EXEC` names the first such command.
@@ -161,13 +161,13 @@ public final class Transaction {
     /// Records that the transaction uses a key without a leader.
     ///
     /// @param namespaceHint the text that names the key's namespace
-    void noteLeaderless(String namespaceHint) {
+    void recordLeaderlessKey(String namespaceHint) {
         leaderlessHint = " " + namespaceHint;
     }
 
     /// Stores a command about the server or the connection, such as `INFO`.
-    public void addForNode(Request request) {
-        int position = queued.getAndIncrement();
+    public void addNodeCommand(Request request) {
+        int position = queuedCount.getAndIncrement();
         bytes += request.weight();
         if (bytes > BYTES_MAX) {
             fail(TOO_LARGE);
@@ -178,7 +178,7 @@ public final class Transaction {
 
     /// Records that a command was rejected, so that `EXEC` fails.
     void refuse(Reply.Failure failure) {
-        if (!isReportedAtOnce(failure)) {
+        if (!isReportedImmediately(failure)) {
             add();
         }
         fail(failure);
@@ -192,26 +192,26 @@ public final class Transaction {
     }
 
     /// Returns whether a queued command gets this error at once, instead of `QUEUED`.
-    static boolean isReportedAtOnce(Reply.Failure failure) {
+    static boolean isReportedImmediately(Reply.Failure failure) {
         return failure.code().equals("ERR");
     }
 
     /// Returns the error with which `EXEC` must reject the transaction, or null if the commands can be executed. The
     /// code `EXECABORT` tells clients that nothing was executed. No client retries it automatically.
     public @Nullable Reply refusal() {
-        Reply.Failure known = firstError;
-        int accepted = commands.size() + nodeCommands.size();
-        if (known != null) {
-            String reason = isReportedAtOnce(known) ? "." : ": " + known.code() + " " + known.message();
-            return aborted(" because of previous errors" + reason);
-        } else if (accepted > 0 && accepted == queued()) {
+        Reply.Failure error = firstError;
+        int storedCount = commands.size() + nodeCommands.size();
+        if (error != null) {
+            String reason = isReportedImmediately(error) ? "." : ": " + error.code() + " " + error.message();
+            return abortError(" because of previous errors" + reason);
+        } else if (storedCount > 0 && storedCount == queuedCount()) {
             // Every queued command was stored, so the transaction can be executed.
             return null;
-        } else if (unsupportedCount > 0 && accepted + unsupportedCount == queued()) {
-            return aborted(
+        } else if (unsupportedCount > 0 && storedCount + unsupportedCount == queuedCount()) {
+            return abortError(
                     ", not executed: " + firstUnsupported + " cannot be in a transaction. Send it without MULTI.");
         }
-        return aborted((group == null
+        return abortError((group == null
                         ? ", not executed: a transaction needs keys of a namespace with protocol = raft."
                                 + " Without MULTI, the commands are executed one by one."
                         : ", not executed: a transaction takes only commands on keys of one namespace with"
@@ -219,7 +219,7 @@ public final class Transaction {
                 + leaderlessHint);
     }
 
-    private static Reply aborted(String reason) {
+    private static Reply abortError(String reason) {
         return new Reply.Failure("EXECABORT", "Transaction discarded" + reason);
     }
 }

@@ -35,18 +35,18 @@ public final class UserUsage {
     }
 
     /// Counts a command that has started and holds `size` bytes.
-    public void begin(long size) {
+    public void beginCommand(long size) {
         commands.incrementAndGet();
         bytes.addAndGet(size);
     }
 
-    /// Adds `more` bytes to the memory of a pending command. A negative number releases memory.
-    public void hold(long more) {
-        bytes.addAndGet(more);
+    /// Adds `deltaBytes` bytes to the memory of a pending command. A negative number releases memory.
+    public void addBytes(long deltaBytes) {
+        bytes.addAndGet(deltaBytes);
     }
 
     /// Stops counting a command, because its reply was written or its connection was closed.
-    public void end(long size) {
+    public void endCommand(long size) {
         commands.decrementAndGet();
         bytes.addAndGet(-size);
     }
@@ -61,9 +61,9 @@ public final class UserUsage {
                 : limitReached(limits.bytesMax() + " bytes of commands and replies");
     }
 
-    private Reply limitReached(String what) {
+    private Reply limitReached(String limitDescription) {
         return new Reply.Failure(
                 "OVERLOADED",
-                "user " + user + " has reached its limit of " + what + "; not executed, try again a little later");
+                "user " + user + " has reached its limit of " + limitDescription + "; not executed, try again a little later");
     }
 }

@@ -20,10 +20,10 @@ public record WatchedKeys(@Nullable GroupId group, List<Watched> keys, boolean i
         keys = List.copyOf(keys);
     }
 
-    /// Returns a copy that also contains `others`, and whose group is `otherGroup`.
-    public WatchedKeys with(GroupId otherGroup, List<Watched> others) {
+    /// Returns a copy that also contains `addedKeys`, and whose group is `newGroup`.
+    public WatchedKeys withKeys(GroupId newGroup, List<Watched> addedKeys) {
         List<Watched> all = new ArrayList<>(keys);
-        all.addAll(others);
-        return new WatchedKeys(otherGroup, all, false);
+        all.addAll(addedKeys);
+        return new WatchedKeys(newGroup, all, false);
     }
 }

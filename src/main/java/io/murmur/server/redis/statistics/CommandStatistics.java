@@ -24,8 +24,8 @@ public final class CommandStatistics {
     /// Records that a command was executed.
     ///
     /// @param hasFailed whether its reply is an error
-    public void executed(String name, long nanos, boolean hasFailed) {
-        Counters counters = of(name);
+    public void recordExecution(String name, long nanos, boolean hasFailed) {
+        Counters counters = countersFor(name);
         counters.calls.record(nanos);
         if (hasFailed) {
             counters.failed.increment();
@@ -35,13 +35,13 @@ public final class CommandStatistics {
     /// Records that a command was rejected before it ran, for example because of its number of arguments or the
     /// user's permissions.
     public void rejected(String name) {
-        of(name).rejected.increment();
+        countersFor(name).rejected.increment();
     }
 
-    private Counters of(String name) {
+    private Counters countersFor(String name) {
         // A plain `get` takes no lock, unlike `computeIfAbsent` in some cases.
-        Counters known = byName.get(name);
-        return known != null ? known : byName.computeIfAbsent(name, _ -> new Counters());
+        Counters existing = byName.get(name);
+        return existing != null ? existing : byName.computeIfAbsent(name, _ -> new Counters());
     }
 
     /// Returns the lines of `INFO commandstats`.

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class ErrorStatistics {
 
     private static final int CODES_MAX = 128;
-    private static final Pattern CODE = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+    private static final Pattern VALID_CODE = Pattern.compile("[A-Za-z0-9_-]{1,32}");
     private static final String OTHER = "OTHER";
 
     private final Map<String, LongAdder> byCode = new ConcurrentHashMap<>();
@@ -21,8 +21,8 @@ public final class ErrorStatistics {
     public void count(String code) {
         LongAdder counter = byCode.get(code);
         if (counter == null) {
-            boolean isKept = byCode.size() < CODES_MAX && CODE.matcher(code).matches();
-            counter = byCode.computeIfAbsent(isKept ? code : OTHER, _ -> new LongAdder());
+            boolean hasOwnCounter = byCode.size() < CODES_MAX && VALID_CODE.matcher(code).matches();
+            counter = byCode.computeIfAbsent(hasOwnCounter ? code : OTHER, _ -> new LongAdder());
         }
         counter.increment();
     }

@@ -17,7 +17,7 @@ public final class LookupCommands {
     public LookupCommands(CommandTable table) {
         this.names = new NameTable<>(table.all().size());
         table.all().stream()
-                .filter(LookupCommands::counts)
+                .filter(LookupCommands::isCounted)
                 // For a subcommand such as `OBJECT ENCODING`, only the first word is looked up.
                 .map(facts -> facts.name().split(" ", -1)[0])
                 .distinct()
@@ -26,16 +26,16 @@ public final class LookupCommands {
 
     /// Returns whether the lookups of a command are counted. A script is not counted, but the commands that it calls
     /// are. `MEMORY USAGE` is not counted, as in Redis.
-    private static boolean counts(CommandFacts facts) {
+    private static boolean isCounted(CommandFacts facts) {
         return READING_WRITES.contains(facts.name())
                 || (facts.flags().contains("readonly")
-                        && facts.keys().hasAny()
+                        && facts.keys().hasKeys()
                         && !facts.group().equals("scripting")
                         && !facts.name().equals("MEMORY USAGE"));
     }
 
     /// Returns whether the command of `request` is in this set.
     public boolean includes(Request request) {
-        return names.get(request.at(0)) != null;
+        return names.get(request.bytesAt(0)) != null;
     }
 }

@@ -17,7 +17,7 @@ public record LookupCounter(
 
     /// Counts a hit or a miss after `request` has read `object` from the replicas of `key`. Does nothing if the
     /// command is not one of the [LookupCommands].
-    public void read(Request request, Key key, StoredObject object) {
+    public void recordRead(Request request, Key key, StoredObject object) {
         if (commands.includes(request)) {
             (exists(key, object) ? keys.hits() : keys.misses()).increment();
         }

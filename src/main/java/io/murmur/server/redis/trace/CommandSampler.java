@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Samples finished commands, so that the dashboard can show load, latencies and hot keys. Thread-safe.
 ///
-/// Sampling runs only while [#read] is being called regularly. The sampled fraction shrinks as the rate of commands
-/// grows, so the CPU time and memory for sampling do not grow with the load.
+/// Sampling runs only while [#readActivity] is being called regularly. The sampled fraction shrinks as the rate of
+/// commands grows, so the CPU time and memory for sampling do not grow with the load.
 public final class CommandSampler {
 
     private static final long PERIOD_NANOS_MIN = 1_500_000_000L;
-    /// The time after the last call of [#read] at which sampling stops.
+    /// The time after the last call of [#readActivity] at which sampling stops.
     private static final long IDLE_TIMEOUT_NANOS = 10_000_000_000L;
 
     /// The target number of samples per period. Whenever a period has collected twice this number of further samples,
@@ -40,9 +40,9 @@ public final class CommandSampler {
     private SamplePeriod current = new SamplePeriod();
     private long currentSinceNanos;
     /// The last complete period. No samples are added to it.
-    private Finished finished = new Finished(new SamplePeriod(), 0);
+    private FinishedPeriod finished = new FinishedPeriod(new SamplePeriod(), 0);
 
-    private record Finished(SamplePeriod period, double seconds) {}
+    private record FinishedPeriod(SamplePeriod period, double seconds) {}
 
     public CommandSampler(NamespaceSource namespaces, SlowLog slowLog, long nowNanos) {
         this.namespaces = namespaces;
@@ -53,7 +53,7 @@ public final class CommandSampler {
     /// Decides whether to sample a command that has just finished.
     ///
     /// @return the number of commands that the sample represents, or 0 if the command is not sampled
-    public int draw(long nowNanos) {
+    public int drawSampleWeight(long nowNanos) {
         if (nowNanos - sampleUntilNanos >= 0) {
             return 0;
         }
@@ -63,7 +63,7 @@ public final class CommandSampler {
 
     /// Records a sampled command.
     ///
-    /// @param weight the value that [#draw] returned
+    /// @param weight the value that [#drawSampleWeight] returned
     public void add(
             CommandFacts facts,
             Request request,
@@ -71,9 +71,9 @@ public final class CommandSampler {
             boolean hasFailed,
             LatencyBreakdown latency,
             int weight) {
-        boolean writes = !facts.flags().contains("readonly") && !facts.name().equals("WATCH");
+        boolean isWrite = !facts.flags().contains("readonly") && !facts.name().equals("WATCH");
         add(new SamplePeriod.Sample(
-                firstKeyOf(facts, request, database), writes, hasFailed, Activity.Delay.of(latency), weight));
+                firstKeyOf(facts, request, database), isWrite, hasFailed, Activity.Delay.of(latency), weight));
     }
 
     private synchronized void add(SamplePeriod.Sample sample) {
@@ -84,30 +84,30 @@ public final class CommandSampler {
     }
 
     private static @Nullable Key firstKeyOf(CommandFacts facts, Request request, int database) {
-        int at = facts.keys().first();
+        int keyIndex = facts.keys().first();
         try {
             // Commands such as EVAL have no fixed key position, so their keys must be parsed.
-            at = at > 0 ? at : facts.keys().in(request).stream().findFirst().orElse(0);
+            keyIndex = keyIndex > 0 ? keyIndex : facts.keys().positionsIn(request).stream().findFirst().orElse(0);
         } catch (CommandError _) {
             // The keys cannot be parsed. The client has already received an error for this.
             return null;
         }
-        if (at == 0 || at >= request.size()) {
+        if (keyIndex == 0 || keyIndex >= request.size()) {
             return null;
         }
-        byte[] name = request.at(at);
+        byte[] name = request.bytesAt(keyIndex);
         // One byte more than the limit is kept, so that a truncated key can be recognized as too long.
-        return Key.in(database, Arrays.copyOf(name, Math.min(name.length, SamplePeriod.HOT_KEY_BYTES_MAX + 1)));
+        return Key.inDatabase(database, Arrays.copyOf(name, Math.min(name.length, SamplePeriod.HOT_KEY_BYTES_MAX + 1)));
     }
 
     /// Returns the activity of the last complete period. Also starts sampling, or keeps it running.
-    public Activity read(long nowNanos) {
-        Finished last = advance(nowNanos);
-        Namespaces known = namespaces.current();
+    public Activity readActivity(long nowNanos) {
+        FinishedPeriod lastPeriod = advance(nowNanos);
+        Namespaces currentNamespaces = namespaces.current();
         return new Activity(
-                last.seconds(),
-                last.period().loads(known, last.seconds()),
-                last.period().hotKeys(known, last.seconds()),
+                lastPeriod.seconds(),
+                lastPeriod.period().loads(currentNamespaces, lastPeriod.seconds()),
+                lastPeriod.period().hotKeys(currentNamespaces, lastPeriod.seconds()),
                 slowLog.newest(SLOW_COMMANDS_MAX).stream()
                         .map(CommandSampler::toSlowCommand)
                         .toList());
@@ -115,13 +115,13 @@ public final class CommandSampler {
 
     /// Starts a new period if sampling had stopped or the current period is long enough. Returns the last complete
     /// period.
-    private synchronized Finished advance(long nowNanos) {
+    private synchronized FinishedPeriod advance(long nowNanos) {
         boolean hasStopped = nowNanos - sampleUntilNanos >= 0;
         sampleUntilNanos = nowNanos + IDLE_TIMEOUT_NANOS;
         if (hasStopped || nowNanos - currentSinceNanos >= PERIOD_NANOS_MIN) {
             finished = hasStopped
-                    ? new Finished(new SamplePeriod(), 0)
-                    : new Finished(current, (nowNanos - currentSinceNanos) / NANOS_PER_SECOND);
+                    ? new FinishedPeriod(new SamplePeriod(), 0)
+                    : new FinishedPeriod(current, (nowNanos - currentSinceNanos) / NANOS_PER_SECOND);
             // Chooses the interval that would have given the target number of samples in the last period.
             interval = Math.clamp(finished.period().commands() / TARGET_SAMPLES, 1, INTERVAL_MAX);
             current = new SamplePeriod();
@@ -133,7 +133,7 @@ public final class CommandSampler {
     private static Activity.SlowCommand toSlowCommand(SlowLog.Entry entry) {
         return new Activity.SlowCommand(
                 entry.wallMillis(),
-                entry.words(),
+                entry.arguments(),
                 entry.clientName().isEmpty() ? entry.client() : entry.clientName() + " at " + entry.client(),
                 Activity.Delay.of(entry.latency()),
                 entry.latency().longest().orElse(null));

@@ -13,7 +13,7 @@ import java.util.List;
 final class LatencyCommands {
 
     private static final String EVENT = "command";
-    private static final int ALL = Integer.MAX_VALUE;
+    private static final int NO_LIMIT = Integer.MAX_VALUE;
     private static final long MILLIS_PER_SECOND = 1_000;
     private static final long MICROS_PER_MILLI = 1_000;
 
@@ -31,25 +31,25 @@ final class LatencyCommands {
     }
 
     private void latest(Call call) {
-        List<SlowLog.Entry> slow = slowLog.newest(ALL);
-        if (slow.isEmpty()) {
-            call.answer(Replies.EMPTY);
+        List<SlowLog.Entry> entries = slowLog.newest(NO_LIMIT);
+        if (entries.isEmpty()) {
+            call.answer(Replies.EMPTY_ARRAY);
             return;
         }
-        long longest = slow.stream().mapToLong(LatencyCommands::millisOf).max().orElse(0);
-        SlowLog.Entry newest = slow.getFirst();
+        long maxMillis = entries.stream().mapToLong(LatencyCommands::durationMillis).max().orElse(0);
+        SlowLog.Entry newest = entries.getFirst();
         call.answer(Reply.array(Reply.array(
-                Reply.bulk(EVENT), secondOf(newest), Reply.number(millisOf(newest)), Reply.number(longest))));
+                Reply.bulk(EVENT), timestampSeconds(newest), Reply.number(durationMillis(newest)), Reply.number(maxMillis))));
     }
 
     private void history(Call call) {
-        List<Reply> delays = new ArrayList<>();
+        List<Reply> samples = new ArrayList<>();
         if (call.request().is(2, EVENT)) {
-            for (SlowLog.Entry entry : slowLog.newest(ALL).reversed()) {
-                delays.add(Reply.array(secondOf(entry), Reply.number(millisOf(entry))));
+            for (SlowLog.Entry entry : slowLog.newest(NO_LIMIT).reversed()) {
+                samples.add(Reply.array(timestampSeconds(entry), Reply.number(durationMillis(entry))));
             }
         }
-        call.answer(new Reply.Array(delays));
+        call.answer(new Reply.Array(samples));
     }
 
     private void reset(Call call) {
@@ -59,18 +59,18 @@ final class LatencyCommands {
         for (int i = 2; i < request.size(); i++) {
             includesEvent |= request.is(i, EVENT);
         }
-        boolean hadAny = includesEvent && slowLog.size() > 0;
+        boolean hadEntries = includesEvent && slowLog.size() > 0;
         if (includesEvent) {
             slowLog.clear();
         }
-        call.answer(Reply.number(hadAny ? 1 : 0));
+        call.answer(Reply.number(hadEntries ? 1 : 0));
     }
 
-    private static Reply secondOf(SlowLog.Entry entry) {
+    private static Reply timestampSeconds(SlowLog.Entry entry) {
         return Reply.number(entry.wallMillis() / MILLIS_PER_SECOND);
     }
 
-    private static long millisOf(SlowLog.Entry entry) {
-        return LatencyReplies.totalOf(entry.latency()) / MICROS_PER_MILLI;
+    private static long durationMillis(SlowLog.Entry entry) {
+        return LatencyReplies.totalMicros(entry.latency()) / MICROS_PER_MILLI;
     }
 }

@@ -28,84 +28,84 @@ final class LatencyReplies {
     }
 
     /// Returns the total time in microseconds.
-    static long totalOf(LatencyBreakdown latency) {
+    static long totalMicros(LatencyBreakdown latency) {
         long total = 0;
-        for (TimeKind part : TimeKind.values()) {
-            total += microsOf(part, latency);
+        for (TimeKind kind : TimeKind.values()) {
+            total += microsOf(kind, latency);
         }
         return total;
     }
 
-    private static long microsOf(TimeKind part, LatencyBreakdown latency) {
+    private static long microsOf(TimeKind kind, LatencyBreakdown latency) {
         long sum = 0;
         for (Span span : latency.path()) {
-            sum += span.stage().part() == part ? micros(span.nanos()) : 0;
+            sum += span.stage().timeKind() == kind ? toMicros(span.nanos()) : 0;
         }
         return sum;
     }
 
-    private static long micros(long nanos) {
+    private static long toMicros(long nanos) {
         return Math.round((double) nanos / NANOS_PER_MICRO);
     }
 
     /// Returns a map with the total time, the sum for each kind of time, the longest span, all spans and the remote
     /// calls.
-    Reply of(LatencyBreakdown latency) {
+    Reply toReply(LatencyBreakdown latency) {
         List<Reply> elements = new ArrayList<>();
         describe(latency, elements);
         return new Reply.Map(elements);
     }
 
     /// Returns the same map for one operation. If the operation has a key, the key is the first entry.
-    Reply of(Call.OperationDelays delays) {
+    Reply toReply(Call.OperationDelays delays) {
         List<Reply> elements = new ArrayList<>();
-        if (delays.operation() instanceof ClientOperation.OfKey ofKey) {
-            add("key", Reply.bulk(ofKey.key().name()), elements);
+        if (delays.operation() instanceof ClientOperation.OfKey keyOperation) {
+            addField("key", Reply.bulk(keyOperation.key().name()), elements);
         }
         describe(delays.latency(), elements);
         return new Reply.Map(elements);
     }
 
     private void describe(LatencyBreakdown latency, List<Reply> elements) {
-        add("total", Reply.number(totalOf(latency)), elements);
-        for (TimeKind part : TimeKind.values()) {
-            add(part.text(), Reply.number(microsOf(part, latency)), elements);
+        addField("total", Reply.number(totalMicros(latency)), elements);
+        for (TimeKind kind : TimeKind.values()) {
+            addField(kind.text(), Reply.number(microsOf(kind, latency)), elements);
         }
-        latency.longest().ifPresent(longest -> add("longest", of(longest), elements));
+        latency.longest().ifPresent(longest -> addField("longest", toReply(longest), elements));
         List<Reply> path = new ArrayList<>();
-        latency.path().forEach(span -> path.add(of(span)));
-        add("path", new Reply.Array(path), elements);
+        latency.path().forEach(span -> path.add(toReply(span)));
+        addField("path", new Reply.Array(path), elements);
         List<Reply> hops = new ArrayList<>();
-        latency.hops().forEach(hop -> hops.add(of(hop)));
-        add("hops", new Reply.Array(hops), elements);
+        latency.hops().forEach(hop -> hops.add(toReply(hop)));
+        addField("hops", new Reply.Array(hops), elements);
     }
 
-    private static void add(String name, Reply value, List<Reply> elements) {
+    private static void addField(String name, Reply value, List<Reply> elements) {
         elements.add(Reply.bulk(name));
         elements.add(value);
     }
 
-    private Reply of(Span span) {
+    private Reply toReply(Span span) {
         return Reply.array(
                 Reply.bulk(span.stage().text()),
                 Reply.bulk(nameOf(span.node())),
-                Reply.bulk(span.stage().part().text()),
-                Reply.number(micros(span.nanos())));
+                Reply.bulk(span.stage().timeKind().text()),
+                Reply.number(toMicros(span.nanos())));
     }
 
-    private Reply of(RemoteCallReport hop) {
+    private Reply toReply(RemoteCallReport hop) {
         List<Reply> elements = new ArrayList<>();
-        add("node", Reply.bulk(nameOf(hop.node())), elements);
-        add("asked", Reply.number(hop.asked()), elements);
-        add("answer", Reply.bulk(answerOf(hop)), elements);
-        add(TimeKind.NETWORK.text(), Reply.number(micros(hop.networkNanos())), elements);
-        add(TimeKind.PROCESSING.text(), Reply.number(micros(hop.processingNanos())), elements);
-        add(TimeKind.WAITING.text(), Reply.number(micros(hop.waitingNanos())), elements);
+        addField("node", Reply.bulk(nameOf(hop.node())), elements);
+        addField("asked", Reply.number(hop.asked()), elements);
+        addField("answer", Reply.bulk(replyStatus(hop)), elements);
+        addField(TimeKind.NETWORK.text(), Reply.number(toMicros(hop.networkNanos())), elements);
+        addField(TimeKind.PROCESSING.text(), Reply.number(toMicros(hop.processingNanos())), elements);
+        addField(TimeKind.WAITING.text(), Reply.number(toMicros(hop.waitingNanos())), elements);
         return new Reply.Map(elements);
     }
 
     /// Describes the reply of a remote node. It is critical if it is on the path that determined the total latency.
-    private static String answerOf(RemoteCallReport hop) {
+    private static String replyStatus(RemoteCallReport hop) {
         if (!hop.isAnswered()) {
             return "not waited for";
         }
@@ -113,22 +113,22 @@ final class LatencyReplies {
     }
 
     private String nameOf(NodeId node) {
-        for (ClusterNode known : cluster.current().snapshot().nodes()) {
-            if (known.id().equals(node)) {
-                return known.name();
+        for (ClusterNode member : cluster.current().snapshot().nodes()) {
+            if (member.id().equals(node)) {
+                return member.name();
             }
         }
         return node.toString();
     }
 
     /// Returns one human-readable line with the sum for each kind of time, followed by the spans.
-    String lineOf(LatencyBreakdown latency) {
+    String toLogLine(LatencyBreakdown latency) {
         StringBuilder line = new StringBuilder();
-        for (TimeKind part : TimeKind.values()) {
+        for (TimeKind kind : TimeKind.values()) {
             line.append(line.isEmpty() ? "" : ", ")
-                    .append(part.text())
+                    .append(kind.text())
                     .append(' ')
-                    .append(microsOf(part, latency))
+                    .append(microsOf(kind, latency))
                     .append(" us");
         }
         line.append("; path:");
@@ -138,7 +138,7 @@ final class LatencyReplies {
                     .append('@')
                     .append(nameOf(span.node()))
                     .append(' ')
-                    .append(micros(span.nanos()));
+                    .append(toMicros(span.nanos()));
         }
         return line.toString();
     }

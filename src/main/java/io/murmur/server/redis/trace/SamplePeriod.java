@@ -28,9 +28,9 @@ final class SamplePeriod {
     ///
     /// @param key the first key of the command; null if it has no key
     /// @param weight the number of commands that this sample represents
-    record Sample(@Nullable Key key, boolean writes, boolean hasFailed, Activity.Delay delay, int weight) {}
+    record Sample(@Nullable Key key, boolean isWrite, boolean hasFailed, Activity.Delay delay, int weight) {}
 
-    private record Row(@Nullable String namespace, boolean writes) {}
+    private record LoadKey(@Nullable String namespace, boolean isWrite) {}
 
     private final List<Sample> samples = new ArrayList<>();
 
@@ -44,19 +44,19 @@ final class SamplePeriod {
 
     /// Returns the estimated number of commands in this period, including those that were not sampled.
     long commands() {
-        return weightOf(samples, _ -> true);
+        return totalWeight(samples, _ -> true);
     }
 
-    private static long weightOf(List<Sample> group, Predicate<Sample> filter) {
+    private static long totalWeight(List<Sample> group, Predicate<Sample> filter) {
         return group.stream().filter(filter).mapToLong(Sample::weight).sum();
     }
 
     /// Returns the rate and latency of the reads and of the writes in each namespace.
     List<Activity.Load> loads(Namespaces namespaces, double seconds) {
-        Map<Row, List<Sample>> rows = new LinkedHashMap<>();
+        Map<LoadKey, List<Sample>> rows = new LinkedHashMap<>();
         for (Sample sample : samples) {
             Key key = sample.key();
-            Row row = new Row(key == null ? null : namespaces.of(key).name(), sample.writes());
+            LoadKey row = new LoadKey(key == null ? null : namespaces.of(key).name(), sample.isWrite());
             rows.computeIfAbsent(row, _ -> new ArrayList<>()).add(sample);
         }
         return rows.entrySet().stream()
@@ -64,24 +64,24 @@ final class SamplePeriod {
                 .toList();
     }
 
-    private static Activity.Load loadOf(Row row, List<Sample> group, double seconds) {
-        double count = (double) weightOf(group, _ -> true);
+    private static Activity.Load loadOf(LoadKey row, List<Sample> group, double seconds) {
+        double count = (double) totalWeight(group, _ -> true);
         group.sort(Comparator.comparingDouble(sample -> sample.delay().total()));
         Activity.Delay mean = Activity.Delay.ZERO;
         double p99 = 0;
-        long faster = 0;
+        long weightSoFar = 0;
         for (Sample sample : group) {
             mean = mean.plus(sample.delay(), sample.weight() / count);
             // The samples are sorted by latency, so p99 ends as the last one that starts within the fastest 99
             // percent.
-            p99 = faster < P99 * count ? sample.delay().total() : p99;
-            faster += sample.weight();
+            p99 = weightSoFar < P99 * count ? sample.delay().total() : p99;
+            weightSoFar += sample.weight();
         }
         return new Activity.Load(
                 row.namespace(),
-                row.writes(),
+                row.isWrite(),
                 count / seconds,
-                weightOf(group, Sample::hasFailed) / seconds,
+                totalWeight(group, Sample::hasFailed) / seconds,
                 mean,
                 p99);
     }
@@ -94,15 +94,15 @@ final class SamplePeriod {
                 byKey.computeIfAbsent(sample.key(), _ -> new ArrayList<>()).add(sample);
             }
         }
-        boolean isComplete = commands() == size();
+        boolean sampledEveryCommand = commands() == size();
         return byKey.entrySet().stream()
-                .filter(entry -> isComplete || entry.getValue().size() >= HOT_SAMPLES_MIN)
+                .filter(entry -> sampledEveryCommand || entry.getValue().size() >= HOT_SAMPLES_MIN)
                 .map(entry -> new Activity.HotKey(
                         entry.getKey(),
                         namespaces.of(entry.getKey()).name(),
-                        weightOf(entry.getValue(), sample -> !sample.writes()) / seconds,
-                        weightOf(entry.getValue(), Sample::writes) / seconds))
-                .sorted(Comparator.comparingDouble(hot -> -hot.readsPerSecond() - hot.writesPerSecond()))
+                        totalWeight(entry.getValue(), sample -> !sample.isWrite()) / seconds,
+                        totalWeight(entry.getValue(), Sample::isWrite) / seconds))
+                .sorted(Comparator.comparingDouble(hotKey -> -hotKey.readsPerSecond() - hotKey.writesPerSecond()))
                 .limit(HOT_KEYS_MAX)
                 .toList();
     }

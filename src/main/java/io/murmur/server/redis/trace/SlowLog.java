@@ -22,19 +22,19 @@ public final class SlowLog {
     ///
     /// @param id a sequence number that restarts when the node starts
     /// @param wallMillis the wall-clock time of the reply
-    /// @param words the command name and its arguments. Long arguments are truncated, and so is a long list of
+    /// @param arguments the command name and its arguments. Long arguments are truncated, and so is a long list of
     ///     arguments.
     /// @param client the address of the client
     /// @param clientName the name that the client has set; may be empty
     record Entry(
-            long id, long wallMillis, List<String> words, String client, String clientName, LatencyBreakdown latency) {}
+            long id, long wallMillis, List<String> arguments, String client, String clientName, LatencyBreakdown latency) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(SlowLog.class);
 
     private static final int ENTRIES_MAX = 128;
     /// The maximum number of arguments in an entry, including the command name, as in Redis.
-    private static final int WORDS_MAX = 32;
-    private static final int WORD_BYTES_MAX = 128;
+    private static final int ARGUMENTS_MAX = 32;
+    private static final int ARGUMENT_BYTES_MAX = 128;
     private static final long LOG_INTERVAL_MILLIS = 1_000;
 
     private final long thresholdNanos;
@@ -61,7 +61,7 @@ public final class SlowLog {
     public synchronized void add(Request request, Session session, LatencyBreakdown latency) {
         long now = clock.millis();
         lastId++;
-        Entry entry = new Entry(lastId, now, wordsOf(request), session.remote(), session.name(), latency);
+        Entry entry = new Entry(lastId, now, truncatedArguments(request), session.remoteAddress(), session.name(), latency);
         entries.addFirst(entry);
         if (entries.size() > ENTRIES_MAX) {
             entries.removeLast();
@@ -76,29 +76,29 @@ public final class SlowLog {
         LOG.warn(
                 "Slow: {} took {} us: {}{}",
                 request.text(0),
-                LatencyReplies.totalOf(latency),
-                replies.lineOf(latency),
+                LatencyReplies.totalMicros(latency),
+                replies.toLogLine(latency),
                 unloggedCount == 0 ? "" : " (and " + unloggedCount + " more since the last such line: SLOWLOG GET)");
         lastLoggedMillis = now;
         unloggedCount = 0;
     }
 
-    private static List<String> wordsOf(Request request) {
+    private static List<String> truncatedArguments(Request request) {
         // If the list is cut, its last place is needed for the note on the omitted arguments.
-        int kept = request.size() <= WORDS_MAX ? request.size() : WORDS_MAX - 1;
-        List<String> words = new ArrayList<>(kept + 1);
-        for (int i = 0; i < kept; i++) {
-            words.add(wordOf(request, i));
+        int keptCount = request.size() <= ARGUMENTS_MAX ? request.size() : ARGUMENTS_MAX - 1;
+        List<String> arguments = new ArrayList<>(keptCount + 1);
+        for (int i = 0; i < keptCount; i++) {
+            arguments.add(truncatedArgument(request, i));
         }
-        if (kept < request.size()) {
-            words.add("... (" + (request.size() - kept) + " more arguments)");
+        if (keptCount < request.size()) {
+            arguments.add("... (" + (request.size() - keptCount) + " more arguments)");
         }
-        return words;
+        return arguments;
     }
 
-    private static String wordOf(Request request, int index) {
-        int more = request.at(index).length - WORD_BYTES_MAX;
-        return more <= 0 ? request.text(index) : request.text(index, WORD_BYTES_MAX) + "... (" + more + " more bytes)";
+    private static String truncatedArgument(Request request, int index) {
+        int excessBytes = request.bytesAt(index).length - ARGUMENT_BYTES_MAX;
+        return excessBytes <= 0 ? request.text(index) : request.text(index, ARGUMENT_BYTES_MAX) + "... (" + excessBytes + " more bytes)";
     }
 
     /// Returns at most `count` entries, newest first.

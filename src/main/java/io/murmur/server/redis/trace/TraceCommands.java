@@ -15,7 +15,7 @@ import java.util.List;
 /// latency breakdown. `SLOWLOG` and `LATENCY` read the [SlowLog].
 public final class TraceCommands {
 
-    private static final String NAME = "KV.DELAYS";
+    private static final String DELAYS_COMMAND = "KV.DELAYS";
     private static final String BAD_COUNT = "count should be greater than or equal to -1";
     private static final int DEFAULT_COUNT = 10;
     private static final int OPERATIONS_SHOWN_MAX = 1_000;
@@ -33,7 +33,7 @@ public final class TraceCommands {
     /// Registers the handlers of these commands in `registry`.
     public void registerIn(CommandRegistry registry) {
         new LatencyCommands(slowLog).registerIn(registry);
-        registry.serve(NAME, call -> delays(call, registry))
+        registry.serve(DELAYS_COMMAND, call -> delays(call, registry))
                 .serve("SLOWLOG GET", this::slowLogGet)
                 .serve("SLOWLOG LEN", call -> call.answer(Reply.number(slowLog.size())))
                 .serve("SLOWLOG RESET", call -> {
@@ -43,26 +43,26 @@ public final class TraceCommands {
     }
 
     private void delays(Call call, CommandRegistry registry) {
-        Request inner = call.request().from(1);
-        if (inner.is(0, NAME)) {
+        Request wrapped = call.request().subRequest(1);
+        if (wrapped.is(0, DELAYS_COMMAND)) {
             call.answer(Reply.error("KV.DELAYS does not measure itself"));
             return;
         }
-        CommandRegistry.Entry entry = registry.entryOf(inner, call.session());
+        CommandRegistry.Entry entry = registry.entryOf(wrapped, call.session());
         if (entry.waitsForEarlier()) {
-            call.answer(Reply.error("KV.DELAYS cannot measure " + inner.text(0)
+            call.answer(Reply.error("KV.DELAYS cannot measure " + wrapped.text(0)
                     + ", which runs alone and in several steps; it can measure commands such as GET and SET"));
             return;
         }
-        call.wantDelays();
-        entry.handler().handle(new InnerCall(call, inner, inner, this::toReply));
+        call.enableLatencyRecording();
+        entry.handler().handle(new InnerCall(call, wrapped, wrapped, this::toReply));
     }
 
     private Reply toReply(Reply reply, Call call) {
         List<Reply> operations = new ArrayList<>();
-        for (Call.OperationDelays each : call.delays()) {
+        for (Call.OperationDelays operationDelays : call.delays()) {
             if (operations.size() < OPERATIONS_SHOWN_MAX) {
-                operations.add(latencyReplies.of(each));
+                operations.add(latencyReplies.toReply(operationDelays));
             }
         }
         return Reply.map(Reply.bulk("reply"), reply, Reply.bulk("operations"), new Reply.Array(operations));
@@ -92,10 +92,10 @@ public final class TraceCommands {
         return Reply.array(
                 Reply.number(entry.id()),
                 Reply.number(entry.wallMillis() / MILLIS_PER_SECOND),
-                Reply.number(LatencyReplies.totalOf(entry.latency())),
-                Reply.texts(entry.words()),
+                Reply.number(LatencyReplies.totalMicros(entry.latency())),
+                Reply.texts(entry.arguments()),
                 Reply.bulk(entry.client()),
                 Reply.bulk(entry.clientName()),
-                latencyReplies.of(entry.latency()));
+                latencyReplies.toReply(entry.latency()));
     }
 }

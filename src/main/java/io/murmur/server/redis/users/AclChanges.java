@@ -33,14 +33,14 @@ final class AclChanges {
     /// Runs a change on the thread of [Users], records it in the audit log, and replies with its result.
     private void execute(Call call, String description, Change change) {
         String user = call.session().user().name();
-        String client = call.session().remote();
+        String client = call.session().remoteAddress();
         call.await(
                 users.runOnWorker(() -> {
                     try {
                         Reply reply = change.apply();
-                        users.audit().changed(user, client, description);
+                        users.audit().recordChange(user, client, description);
                         return reply;
-                    } catch (UserStore.NotNow cause) {
+                    } catch (UserStore.TemporarilyUnavailable cause) {
                         return new Reply.Failure("TRYAGAIN", String.valueOf(cause.getMessage()));
                     } catch (IOException cause) {
                         return Reply.error(String.valueOf(cause.getMessage()));
@@ -50,41 +50,41 @@ final class AclChanges {
     }
 
     void set(Call call) {
-        List<String> words = wordsFrom(call.request(), 2);
-        String name = words.removeFirst();
+        List<String> arguments = argumentsFrom(call.request(), 2);
+        String name = arguments.removeFirst();
         User.checkName(name);
-        execute(call, "ACL SETUSER " + name + withoutPasswords(words), () -> {
-            users.edit(name, words);
+        execute(call, "ACL SETUSER " + name + withoutPasswords(arguments), () -> {
+            users.edit(name, arguments);
             return Replies.OK;
         });
     }
 
-    /// Returns the arguments from `from` on as strings. Rejects invalid UTF-8, because two different binary passwords
-    /// could decode to the same string.
-    private static List<String> wordsFrom(Request request, int from) {
-        List<String> words = new ArrayList<>();
-        for (int i = from; i < request.size(); i++) {
-            if (!Arrays.equals(request.text(i).getBytes(StandardCharsets.UTF_8), request.at(i))) {
+    /// Returns the arguments from `firstIndex` on as strings. Rejects invalid UTF-8, because two different binary
+    /// passwords could decode to the same string.
+    private static List<String> argumentsFrom(Request request, int firstIndex) {
+        List<String> arguments = new ArrayList<>();
+        for (int i = firstIndex; i < request.size(); i++) {
+            if (!Arrays.equals(request.text(i).getBytes(StandardCharsets.UTF_8), request.bytesAt(i))) {
                 throw new CommandError("User names, rules and passwords must be valid UTF-8");
             }
-            words.add(request.text(i));
+            arguments.add(request.text(i));
         }
-        return words;
+        return arguments;
     }
 
     /// Joins the rules for the audit log, and masks passwords and password hashes.
-    private static String withoutPasswords(List<String> words) {
-        StringJoiner shown = new StringJoiner(" ", " ", "");
-        for (String word : words) {
+    private static String withoutPasswords(List<String> arguments) {
+        StringJoiner masked = new StringJoiner(" ", " ", "");
+        for (String rule : arguments) {
             // In ACL rules, > and < add and remove a password, and # and ! add and remove a password hash.
-            boolean isSecret = !word.isEmpty() && "><#!".indexOf(word.charAt(0)) >= 0;
-            shown.add(isSecret ? word.charAt(0) + "..." : word);
+            boolean isSecret = !rule.isEmpty() && "><#!".indexOf(rule.charAt(0)) >= 0;
+            masked.add(isSecret ? rule.charAt(0) + "..." : rule);
         }
-        return shown.toString();
+        return masked.toString();
     }
 
     void delete(Call call) {
-        List<String> names = wordsFrom(call.request(), 2);
+        List<String> names = argumentsFrom(call.request(), 2);
         if (names.contains(User.DEFAULT)) {
             throw new CommandError("The 'default' user cannot be removed");
         }

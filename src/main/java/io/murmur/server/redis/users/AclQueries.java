@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class AclQueries {
 
     private static final int WRAPPERS_MAX = 3;
-    private static final int PASSWORD_BITS = 256;
+    private static final int DEFAULT_PASSWORD_BITS = 256;
     private static final int PASSWORD_BITS_MAX = 4096;
     private static final int DEFAULT_LOG_ENTRIES = 10;
 
@@ -62,7 +62,7 @@ final class AclQueries {
         if (user == null) {
             call.answer(Reply.error("User '" + call.request().text(2) + "' not found"));
         } else {
-            Refusal refusal = refusalOf(user, call.request().from(3));
+            Refusal refusal = refusalOf(user, call.request().subRequest(3));
             call.answer(refusal == null ? Replies.OK : Reply.bulk(refusal.message()));
         }
     }
@@ -72,35 +72,35 @@ final class AclQueries {
     private @Nullable Refusal refusalOf(User user, Request outermost) {
         Request request = outermost;
         boolean isFenced = false;
-        for (int wrappers = 0; wrappers <= WRAPPERS_MAX; wrappers++) {
+        for (int depth = 0; depth <= WRAPPERS_MAX; depth++) {
             CommandFacts subcommand = table.findSubcommand(request);
-            CommandFacts facts = subcommand == null ? table.find(request.at(0)) : subcommand;
+            CommandFacts facts = subcommand == null ? table.find(request.bytesAt(0)) : subcommand;
             if (facts == null) {
                 throw new CommandError("Command '" + request.text(0) + "' not found");
             }
             // The index at which the wrapped command starts, or 0 if this command wraps none.
-            int wrappedAt = switch (facts.name()) {
+            int wrappedIndex = switch (facts.name()) {
                 case "KV.DELAYS" -> 1;
                 case "KV.FENCE" -> 2;
                 case "KV.ONCE" -> request.size() > 2 && request.is(2, "SEQ") ? 4 : 2;
                 default -> 0;
             };
-            if (!facts.accepts(request.size()) || wrappedAt >= request.size()) {
+            if (!facts.acceptsArgumentCount(request.size()) || wrappedIndex >= request.size()) {
                 throw new CommandError("wrong number of arguments for '" + facts.displayName() + "' command");
             }
             Refusal refusal = user.refusal(facts, request);
-            if (refusal != null || wrappedAt == 0) {
+            if (refusal != null || wrappedIndex == 0) {
                 return refusal == null && isFenced ? user.fenceRefusal(facts, request) : refusal;
             }
             isFenced = facts.name().equals("KV.FENCE");
-            request = request.from(wrappedAt);
+            request = request.subRequest(wrappedIndex);
         }
         throw new CommandError("KV.DELAYS, KV.ONCE and KV.FENCE can each wrap a command only once");
     }
 
     void generatePassword(Call call) {
         Request request = call.request();
-        long bits = request.size() == 2 ? PASSWORD_BITS : request.number(2);
+        long bits = request.size() == 2 ? DEFAULT_PASSWORD_BITS : request.number(2);
         if (request.size() > 3 || bits < 1 || bits > PASSWORD_BITS_MAX) {
             throw new CommandError("ACL GENPASS argument must be the number of bits for the output password,"
                     + " a positive number up to " + PASSWORD_BITS_MAX);
@@ -119,7 +119,7 @@ final class AclQueries {
             return;
         }
         List<Reply> flags = new ArrayList<>();
-        flags.add(Reply.bulk(user.isOn() ? "on" : "off"));
+        flags.add(Reply.bulk(user.isEnabled() ? "on" : "off"));
         if (user.needsNoPassword()) {
             flags.add(Reply.bulk("nopass"));
         }
@@ -129,7 +129,7 @@ final class AclQueries {
                 Reply.bulk("commands"), Reply.bulk(user.commandRules()),
                 Reply.bulk("keys"), Reply.bulk(user.keyRules()),
                 Reply.bulk("channels"), Reply.bulk(user.channelRules()),
-                Reply.bulk("selectors"), Replies.EMPTY));
+                Reply.bulk("selectors"), Replies.EMPTY_ARRAY));
     }
 
     void list(Call call) {
@@ -138,7 +138,7 @@ final class AclQueries {
                 .toList()));
     }
 
-    void names(Call call) {
+    void userNames(Call call) {
         call.answer(Reply.texts(users.all().stream().map(User::name).toList()));
     }
 

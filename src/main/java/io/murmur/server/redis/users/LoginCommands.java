@@ -26,16 +26,16 @@ final class LoginCommands {
             "HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass>"
                     + " option can be used to authenticate the client and select the RESP protocol version at the same"
                     + " time");
-    private static final Reply NO_PROTOCOL = new Reply.Failure("NOPROTO", "unsupported protocol version");
+    private static final Reply UNSUPPORTED_PROTOCOL = new Reply.Failure("NOPROTO", "unsupported protocol version");
 
     private final ServerFacts server;
     private final Users users;
-    private final AccessLog log;
+    private final AccessLog accessLog;
 
-    LoginCommands(ServerFacts server, Users users, AccessLog log) {
+    LoginCommands(ServerFacts server, Users users, AccessLog accessLog) {
         this.server = server;
         this.users = users;
-        this.log = log;
+        this.accessLog = accessLog;
     }
 
     void reset(Call call) {
@@ -53,21 +53,21 @@ final class LoginCommands {
             call.answer(NO_PASSWORD);
         } else {
             String name = request.size() == 2 ? User.DEFAULT : request.text(1);
-            logIn(call, name, request.at(request.size() - 1), () -> call.answer(Replies.OK));
+            logIn(call, name, request.bytesAt(request.size() - 1), () -> call.answer(Replies.OK));
         }
     }
 
-    private void logIn(Call call, String name, byte[] password, Runnable then) {
+    private void logIn(Call call, String name, byte[] password, Runnable onSuccess) {
         call.await(users.login(name, password), user -> {
             if (user == null) {
-                log.refused(
+                accessLog.recordDenial(
                         Audit.Reason.PASSWORD,
                         call.session(),
                         name,
                         call.request().text(0));
                 call.answer(WRONG_PASSWORD);
             } else if (call.session().logIn(user, server.sessions())) {
-                then.run();
+                onSuccess.run();
             } else {
                 call.answer(Reply.error("max number of clients reached for user " + name));
             }
@@ -77,9 +77,9 @@ final class LoginCommands {
     /// The parsed arguments of `HELLO`.
     ///
     /// @param name the client name for the connection
-    /// @param userAt the index of the user name in the request, which the password follows; 0 if the request has no
+    /// @param userIndex the index of the user name in the request, which the password follows; 0 if the request has no
     ///     `AUTH` option
-    private record HelloOptions(RespVersion protocol, String name, int userAt) {}
+    private record HelloOptions(RespVersion protocol, String name, int userIndex) {}
 
     /// Implements `HELLO [version [AUTH user password] [SETNAME name]]`. If any argument is invalid, the connection
     /// stays unchanged.
@@ -88,25 +88,25 @@ final class LoginCommands {
         Session session = call.session();
         RespVersion protocol = session.protocol();
         if (request.size() > 1) {
-            RespVersion wanted = protocolOf(request.number(1, "Protocol version is not an integer or out of range"));
-            if (wanted == null) {
-                call.answer(NO_PROTOCOL);
+            RespVersion requestedProtocol = protocolOf(request.number(1, "Protocol version is not an integer or out of range"));
+            if (requestedProtocol == null) {
+                call.answer(UNSUPPORTED_PROTOCOL);
                 return;
             }
-            protocol = wanted;
+            protocol = requestedProtocol;
         }
         String name = session.name();
-        int userAt = 0;
-        int at = 2;
-        while (at < request.size()) {
-            if (request.is(at, "AUTH") && at + 2 < request.size()) {
-                userAt = at + 1;
-                at += 3;
-            } else if (request.is(at, "SETNAME") && at + 1 < request.size()) {
-                name = request.text(at + 1);
-                at += 2;
+        int userIndex = 0;
+        int index = 2;
+        while (index < request.size()) {
+            if (request.is(index, "AUTH") && index + 2 < request.size()) {
+                userIndex = index + 1;
+                index += 3;
+            } else if (request.is(index, "SETNAME") && index + 1 < request.size()) {
+                name = request.text(index + 1);
+                index += 2;
             } else {
-                call.answer(Reply.error("Syntax error in HELLO option '" + request.text(at) + "'"));
+                call.answer(Reply.error("Syntax error in HELLO option '" + request.text(index) + "'"));
                 return;
             }
         }
@@ -115,9 +115,9 @@ final class LoginCommands {
             call.answer(Reply.error(error));
             return;
         }
-        HelloOptions options = new HelloOptions(protocol, name, userAt);
-        if (userAt > 0) {
-            logIn(call, request.text(userAt), request.at(userAt + 1), () -> completeHello(call, options));
+        HelloOptions options = new HelloOptions(protocol, name, userIndex);
+        if (userIndex > 0) {
+            logIn(call, request.text(userIndex), request.bytesAt(userIndex + 1), () -> completeHello(call, options));
         } else if (!session.hasLoggedIn()) {
             call.answer(NOT_LOGGED_IN);
         } else {
@@ -133,16 +133,16 @@ final class LoginCommands {
     }
 
     private void completeHello(Call call, HelloOptions options) {
-        call.session().rename(options.name());
+        call.session().setName(options.name());
         call.session().setProtocol(options.protocol());
         call.answer(Reply.map(
                 Reply.bulk("server"), Reply.bulk("murmur"),
                 Reply.bulk("version"), Reply.bulk(ServerFacts.REDIS_VERSION),
                 Reply.bulk("proto"), Reply.number(options.protocol().number()),
                 Reply.bulk("id"), Reply.number(call.session().id()),
-                Reply.bulk("mode"), Reply.bulk(server.cluster().mode().word()),
+                Reply.bulk("mode"), Reply.bulk(server.cluster().mode().displayName()),
                 Reply.bulk("role"), Reply.bulk("master"),
-                Reply.bulk("modules"), Replies.EMPTY,
+                Reply.bulk("modules"), Replies.EMPTY_ARRAY,
                 Reply.bulk("murmur_version"), Reply.bulk(server.version())));
     }
 }

@@ -51,7 +51,7 @@ final class S3StoreTest {
     }
 
     private S3Store store(Duration timeout, int attempts) {
-        S3Location location = S3Location.of(
+        S3Location location = S3Location.parse(
                 "s3://bucket/a b", "http://127.0.0.1:" + server.getAddress().getPort(), false);
         return new S3Store(
                 location, "us-east-1", CREDENTIALS, null, new S3Store.Retries(attempts, timeout, Duration.ZERO));
@@ -100,14 +100,14 @@ final class S3StoreTest {
     void putsBucketIntoHostOrPath() {
         assertEquals(
                 "https://b.s3.test/p/f",
-                S3Location.of("s3://b/p/", "https://s3.test:443/", false)
-                        .file("f")
+                S3Location.parse("s3://b/p/", "https://s3.test:443/", false)
+                        .fileUri("f")
                         .toString());
         assertEquals(
                 "https://s3.test/b/f",
-                S3Location.of("s3://b", "https://s3.test", true).file("f").toString());
-        assertThrows(IllegalArgumentException.class, () -> S3Location.of("s3://b/../c", "https://s3.test", true));
-        assertThrows(IllegalArgumentException.class, () -> S3Location.of("s3://b", "s3.test", true));
+                S3Location.parse("s3://b", "https://s3.test", true).fileUri("f").toString());
+        assertThrows(IllegalArgumentException.class, () -> S3Location.parse("s3://b/../c", "https://s3.test", true));
+        assertThrows(IllegalArgumentException.class, () -> S3Location.parse("s3://b", "s3.test", true));
     }
 
     @Test

@@ -41,7 +41,7 @@ final class CommandTest {
             for (int at = 0; at < key.length; at++) {
                 key[at] = (byte) (random.nextInt(3) == 0 ? "{}".charAt(random.nextInt(2)) : random.nextInt(256));
             }
-            assertEquals(Key.in(0, key).slot(), Slots.of(key), () -> Arrays.toString(key));
+            assertEquals(Key.inDatabase(0, key).slot(), Slots.of(key), () -> Arrays.toString(key));
         }
     }
 
@@ -60,7 +60,7 @@ final class CommandTest {
     @Test
     void keysMatchTheServer() throws IOException {
         for (CommandFacts row : rows()) {
-            if (row.keys().hasAny() && !row.group().equals("pubsub")) {
+            if (row.keys().hasKeys() && !row.group().equals("pubsub")) {
                 assertTrue(
                         IntStream.range(0, 500).filter(_ -> comparesKeys(row)).count() > 0, row.name());
             }
@@ -76,11 +76,11 @@ final class CommandTest {
         List<String> found = Command.of(words.toArray()).keys().stream()
                 .map(key -> new String(key, StandardCharsets.UTF_8))
                 .toList();
-        if (!row.accepts(words.size())) {
+        if (!row.acceptsArgumentCount(words.size())) {
             return false;
         }
         try {
-            List<Integer> positions = row.keys().in(io.murmur.resp.Request.of(words.toArray(String[]::new)));
+            List<Integer> positions = row.keys().positionsIn(io.murmur.resp.Request.of(words.toArray(String[]::new)));
             assertEquals(positions.stream().map(words::get).toList(), found, words::toString);
             return true;
         } catch (CommandError _) {

@@ -83,7 +83,7 @@ final class DispatcherTest {
         nodes.pass(ScriptedTransport.TIMEOUT_MILLIS);
 
         nodes.submit(nodes.callOf(request)
-                .continuing(Objects.requireNonNull(outcome().retry())));
+                .asRetryOf(Objects.requireNonNull(outcome().retry())));
         nodes.pass(100);
         assertEquals(List.of(first), nodes.sent);
 

@@ -114,7 +114,7 @@ final class ModelClient {
     private void call(Request request, @Nullable Identity earlier, Consumer<Outcome> then) {
         int timeoutMillis = expectsSuccess ? 10_000 : time.oneOf(List.of(10, 300, 2_000, 6_000));
         boolean mustSucceed = expectsSuccess
-                && !Command.upper(request.keys().getFirst()).startsWith("ACTIVE:")
+                && !Command.toUpperCase(request.keys().getFirst()).startsWith("ACTIVE:")
                 && (cluster.hasSequences || !request.isTransaction());
         String what = "the call of " + name + " at " + time.millis() + " ms";
         List<Outcome> outcomes = new ArrayList<>();
@@ -129,7 +129,7 @@ final class ModelClient {
         time.after(
                 timeoutMillis + TICK_MILLIS + 1,
                 () -> ledger.require(!outcomes.isEmpty(), () -> what + " has not ended by its deadline"));
-        transport.dispatcher.submit(earlier == null ? call : call.continuing(earlier), time.nanos());
+        transport.dispatcher.submit(earlier == null ? call : call.asRetryOf(earlier), time.nanos());
     }
 
     /// Returns whether the call was served. An error of the command itself does not count as a failure of the

@@ -154,7 +154,7 @@ final class ModelTransport implements Transport {
         leaderlessInFlight.remove(attempt);
         boolean invents =
                 sabotage == Sabotage.INVENT_REPLY && replies.getFirst().type() == Reply.Type.INTEGER;
-        dispatcher.answered(attempt, invents ? List.of(Reply.integer(0)) : replies, time.nanos());
+        dispatcher.onReplies(attempt, invents ? List.of(Reply.integer(0)) : replies, time.nanos());
         deliver(connection);
     }
 
@@ -194,7 +194,7 @@ final class ModelTransport implements Transport {
     private void lose(Attempt attempt, boolean wasSent, String reason) {
         time.after(0, () -> {
             leaderlessInFlight.remove(attempt);
-            dispatcher.lost(attempt, wasSent, reason, time.nanos());
+            dispatcher.onAttemptLost(attempt, wasSent, reason, time.nanos());
         });
     }
 

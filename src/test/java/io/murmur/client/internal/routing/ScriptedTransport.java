@@ -70,11 +70,11 @@ final class ScriptedTransport implements Transport {
     }
 
     void answer(Attempt attempt, Reply... replies) {
-        dispatcher.answered(attempt, List.of(replies), time.nanos());
+        dispatcher.onReplies(attempt, List.of(replies), time.nanos());
     }
 
     void lose(Attempt attempt, boolean wasSent) {
-        dispatcher.lost(attempt, wasSent, "reset", time.nanos());
+        dispatcher.onAttemptLost(attempt, wasSent, "reset", time.nanos());
     }
 
     @Override

@@ -19,7 +19,7 @@ class BootstrapRecordTest {
     private static final NodeId B = new NodeId(0xB1);
     private static final ClusterTerms TERMS = new ClusterTerms(List.of("a", "b", "c"), List.of("c"), 2, 2, "w=2");
     private static final Proposal PROPOSAL = new Proposal(new ClusterId(0, 0x77), "a", A);
-    private static final FormedCluster FORMED = FormedCluster.first(
+    private static final FormedCluster FORMED = FormedCluster.firstEpoch(
             new ClusterId(0, 0x77), TERMS, List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("b", B)));
 
     private static BootstrapRecord record(BootstrapPhase phase) {
@@ -71,8 +71,8 @@ class BootstrapRecordTest {
         List<FormedCluster.Member> sameId = List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("b", A));
         List<FormedCluster.Member> sameName =
                 List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("a", B));
-        assertThrows(InvariantViolation.class, () -> FormedCluster.first(new ClusterId(0, 1), alone, sameId));
-        assertThrows(InvariantViolation.class, () -> FormedCluster.first(new ClusterId(0, 1), alone, sameName));
+        assertThrows(InvariantViolation.class, () -> FormedCluster.firstEpoch(new ClusterId(0, 1), alone, sameId));
+        assertThrows(InvariantViolation.class, () -> FormedCluster.firstEpoch(new ClusterId(0, 1), alone, sameName));
     }
 
     @Test

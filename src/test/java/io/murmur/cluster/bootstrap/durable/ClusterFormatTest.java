@@ -34,7 +34,7 @@ final class ClusterFormatTest {
         assertGolden(
                 FORMED_AS + "02" + "016100000000000000a1" + "016200000000000000b1"
                         + "1f010102020200000000000000a100000000000000b10100010101006ff2473e" + "01",
-                FormedCluster.first(
+                FormedCluster.firstEpoch(
                         CLUSTER, TERMS, List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("b", B))));
     }
 

@@ -43,8 +43,8 @@ class ClusterTermsTest {
     @Test
     void mapsNamesToPositions() {
         ClusterTerms terms = new ClusterTerms(ABC, List.of(), 1, 1, "");
-        assertEquals(new NodeId(2), terms.placeOf("c"));
-        assertEquals("c", terms.nameAt(new NodeId(2)));
+        assertEquals(new NodeId(2), terms.placeholderIdOf("c"));
+        assertEquals("c", terms.nameOfPlaceholder(new NodeId(2)));
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class DataDirectoryStartsTest {
 
     private static DataDirectoryStarts starts(DataDirectoryStarts before, long boot, long chain) {
-        return before.with(new DataDirectoryStarts.Start(boot, chain));
+        return before.append(new DataDirectoryStarts.Start(boot, chain));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.murmur.cluster.bootstrap.heartbeat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.murmur.cluster.bootstrap.heartbeat.DuplicateNodeDetector.Step;
+import io.murmur.cluster.bootstrap.heartbeat.DuplicateNodeDetector.Action;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 class DuplicateNodeDetectorTest {
 
     private static final NodeId NODE = new NodeId(0xA);
-    private static final DataDirectoryStarts PAST = DataDirectoryStarts.NONE.with(new DataDirectoryStarts.Start(1, 0));
+    private static final DataDirectoryStarts PAST = DataDirectoryStarts.NONE.append(new DataDirectoryStarts.Start(1, 0));
 
     private record Life(DuplicateNodeDetector detector, DataDirectoryStarts starts) {
         static Life at(String address, long boot, long startedMillis, DataDirectoryStarts before) {
             return new Life(
                     new DuplicateNodeDetector(new ObservedAddress(
-                            NODE, boot, address, startedMillis, DataDirectoryStarts.NONE, Contact.NOBODY)),
-                    before.with(new DataDirectoryStarts.Start(boot, 5)));
+                            NODE, boot, address, startedMillis, DataDirectoryStarts.NONE, Contact.NO_BOOT)),
+                    before.append(new DataDirectoryStarts.Start(boot, 5)));
         }
     }
 
@@ -30,15 +30,15 @@ class DuplicateNodeDetectorTest {
     /// @return the processes that stop
     private static List<String> stopped(Life home, Life newcomer) {
         List<String> stopped = new ArrayList<>();
-        Step step = new DuplicateNodeDetector(home.detector().self())
-                .seen(newcomer.detector().self(), "home");
-        while (step instanceof Step.Forward || step instanceof Step.Reply) {
-            String to = step instanceof Step.Forward(var address, _) ? address : ((Step.Reply) step).address();
+        Action step = new DuplicateNodeDetector(home.detector().self())
+                .onOtherNodeAnnounced(newcomer.detector().self(), "home");
+        while (step instanceof Action.Forward || step instanceof Action.Reply) {
+            String to = step instanceof Action.Forward(var address, _) ? address : ((Action.Reply) step).address();
             ObservedAddress observed =
-                    step instanceof Step.Forward(_, var sighting) ? sighting : ((Step.Reply) step).announcement();
+                    step instanceof Action.Forward(_, var sighting) ? sighting : ((Action.Reply) step).announcement();
             Life receiver = to.equals("home") ? home : newcomer;
-            step = receiver.detector().own(observed, receiver.starts());
-            if (step instanceof Step.Stop) {
+            step = receiver.detector().onOwnIdAnnounced(observed, receiver.starts());
+            if (step instanceof Action.Stop) {
                 stopped.add(to);
             }
         }
@@ -70,8 +70,8 @@ class DuplicateNodeDetectorTest {
     void ignoresARestartAtTheSameAddress() {
         DuplicateNodeDetector other = Life.at("peer", 9, 0, PAST).detector();
         assertInstanceOf(
-                Step.Nothing.class,
-                other.seen(Life.at("home", 3, 200, PAST).detector().self(), "home"));
+                Action.Nothing.class,
+                other.onOtherNodeAnnounced(Life.at("home", 3, 200, PAST).detector().self(), "home"));
     }
 
     /// Other nodes know this node's address under another name, so a message sent there reaches the node
@@ -79,8 +79,8 @@ class DuplicateNodeDetectorTest {
     @Test
     void findsItselfAtTheAddressThatOthersUse() {
         Life home = Life.at("127.0.0.1:1", 2, 100, PAST);
-        assertInstanceOf(Step.Found.class, home.detector().own(home.detector().self(), home.starts()));
+        assertInstanceOf(Action.Found.class, home.detector().onOwnIdAnnounced(home.detector().self(), home.starts()));
         assertInstanceOf(
-                Step.Misplaced.class, home.detector().own(home.detector().self().at("elsewhere"), home.starts()));
+                Action.Misplaced.class, home.detector().onOwnIdAnnounced(home.detector().self().withAddress("elsewhere"), home.starts()));
     }
 }

@@ -18,7 +18,7 @@ class HeartbeatCheckTest {
     private static final NodeId A = new NodeId(0xA1);
     private static final NodeId B = new NodeId(0xB1);
     private static final ClusterId CLUSTER = new ClusterId(0, 0x77);
-    private static final FormedCluster FORMED = FormedCluster.first(
+    private static final FormedCluster FORMED = FormedCluster.firstEpoch(
             CLUSTER,
             new ClusterTerms(List.of("a", "b"), List.of(), 1, 1, ""),
             List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("b", B)));
@@ -30,12 +30,12 @@ class HeartbeatCheckTest {
                 peer,
                 settingsVersion,
                 new ClientEndpoints("bee", 7379, 7380),
-                new OwnProgress(DataDirectoryStarts.NONE.with(new DataDirectoryStarts.Start(20, 100)), 120, true),
+                new OwnProgress(DataDirectoryStarts.NONE.append(new DataDirectoryStarts.Start(20, 100)), 120, true),
                 new Contact(false, false, 0, PeerProgress.NOTHING));
     }
 
-    private static HeartbeatVerdict judge(Introduction peer, HeartbeatCheck.@Nullable Known known) {
-        return CHECK.judge(heartbeat(CLUSTER, peer, 1), known, PeerProgress.NOTHING);
+    private static HeartbeatVerdict judge(Introduction peer, HeartbeatCheck.@Nullable KnownProcess known) {
+        return CHECK.check(heartbeat(CLUSTER, peer, 1), known, PeerProgress.NOTHING);
     }
 
     private static Introduction bee(long incarnation, long boot) {
@@ -53,24 +53,24 @@ class HeartbeatCheckTest {
         assertEquals(new HeartbeatVerdict.Accepted(false, false), judge(bee(2, 20), null));
         assertEquals(
                 new HeartbeatVerdict.Accepted(false, false),
-                judge(bee(2, 20), new HeartbeatCheck.Known(bee(2, 20), true)));
+                judge(bee(2, 20), new HeartbeatCheck.KnownProcess(bee(2, 20), true)));
     }
 
     @Test
     void detectsRestartAndNewIncarnation() {
         assertEquals(
                 new HeartbeatVerdict.Accepted(true, false),
-                judge(bee(2, 21), new HeartbeatCheck.Known(bee(2, 20), false)));
+                judge(bee(2, 21), new HeartbeatCheck.KnownProcess(bee(2, 20), false)));
         assertEquals(
                 new HeartbeatVerdict.Accepted(true, true),
-                judge(bee(3, 21), new HeartbeatCheck.Known(bee(2, 20), false)));
+                judge(bee(3, 21), new HeartbeatCheck.KnownProcess(bee(2, 20), false)));
     }
 
     @Test
     void refusesAForeignCluster() {
         assertRefused(
                 HeartbeatVerdict.Reason.FOREIGN_CLUSTER,
-                CHECK.judge(heartbeat(new ClusterId(0, 0x78), bee(2, 20), 1), null, PeerProgress.NOTHING));
+                CHECK.check(heartbeat(new ClusterId(0, 0x78), bee(2, 20), 1), null, PeerProgress.NOTHING));
     }
 
     @Test
@@ -91,20 +91,20 @@ class HeartbeatCheckTest {
     void refusesASecondProcessOnACopyOfADataDirectory() {
         assertRefused(HeartbeatVerdict.Reason.COPIED_VOLUME, judge(new Introduction("a", A, 1, 11), null));
         assertRefused(
-                HeartbeatVerdict.Reason.COPIED_VOLUME, judge(bee(2, 21), new HeartbeatCheck.Known(bee(2, 20), true)));
+                HeartbeatVerdict.Reason.COPIED_VOLUME, judge(bee(2, 21), new HeartbeatCheck.KnownProcess(bee(2, 20), true)));
     }
 
     @Test
     void refusesADataDirectoryRestoredFromAnOldCopy() {
         assertRefused(
                 HeartbeatVerdict.Reason.PUT_BACK_VOLUME,
-                CHECK.judge(heartbeat(CLUSTER, bee(2, 20), 1), null, new PeerProgress(2, 19, 101)));
+                CHECK.check(heartbeat(CLUSTER, bee(2, 20), 1), null, new PeerProgress(2, 19, 101)));
         for (PeerProgress acceptable : List.of(
                 new PeerProgress(2, 19, 100), // it started with all remembered writes
                 new PeerProgress(2, 20, 500), // the same process made these writes later
                 new PeerProgress(1, 19, 500))) { // a new incarnation accepts the loss
             assertInstanceOf(
-                    HeartbeatVerdict.Accepted.class, CHECK.judge(heartbeat(CLUSTER, bee(2, 20), 1), null, acceptable));
+                    HeartbeatVerdict.Accepted.class, CHECK.check(heartbeat(CLUSTER, bee(2, 20), 1), null, acceptable));
         }
     }
 
@@ -112,6 +112,6 @@ class HeartbeatCheckTest {
     void acceptsAMemberInAnotherEpoch() {
         assertInstanceOf(
                 HeartbeatVerdict.Accepted.class,
-                CHECK.judge(heartbeat(CLUSTER, bee(2, 20), 2), null, PeerProgress.NOTHING));
+                CHECK.check(heartbeat(CLUSTER, bee(2, 20), 2), null, PeerProgress.NOTHING));
     }
 }

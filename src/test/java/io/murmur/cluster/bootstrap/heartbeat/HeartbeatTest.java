@@ -24,7 +24,7 @@ class HeartbeatTest {
             new Introduction("b", new NodeId(0xB1), 2, 20),
             1,
             new ClientEndpoints("bee.example", 7379, 7380),
-            new OwnProgress(DataDirectoryStarts.NONE.with(new DataDirectoryStarts.Start(20, 7)), 129, true),
+            new OwnProgress(DataDirectoryStarts.NONE.append(new DataDirectoryStarts.Start(20, 7)), 129, true),
             new Contact(true, true, 10, new PeerProgress(3, 30, 300)));
     private static final int FLAGS_FROM_END = 27;
 
@@ -49,7 +49,7 @@ class HeartbeatTest {
     @Test
     void readsEachFlagAsWritten() {
         for (boolean flag : new boolean[] {true, false}) {
-            Contact contact = new Contact(flag, !flag, Contact.NOBODY, PeerProgress.NOTHING);
+            Contact contact = new Contact(flag, !flag, Contact.NO_BOOT, PeerProgress.NOTHING);
             Heartbeat heartbeat = new Heartbeat(
                     HEARTBEAT.cluster(),
                     HEARTBEAT.self(),

@@ -34,7 +34,7 @@ class RecoveryLedgerTest {
     }
 
     private static void follow(RecoveryLedger ledger, NodeId from, long incarnation, Recovery told) {
-        if (ledger.receive(from, incarnation, told, false) instanceof Finding.News(var recovery)) {
+        if (ledger.receive(from, incarnation, told, false) instanceof Finding.Newer(var recovery)) {
             ledger.adopt(recovery);
         }
     }
@@ -43,7 +43,7 @@ class RecoveryLedgerTest {
     void aRemainingMemberAdoptsTheRecovery() {
         RecoveryLedger b = ledger(B, NONE);
         assertTrue(b.admits(C, 1));
-        assertEquals(new Finding.News(FIRST), b.receive(A, 1, FIRST, false));
+        assertEquals(new Finding.Newer(FIRST), b.receive(A, 1, FIRST, false));
         assertTrue(b.admits(C, 1), "not before it is kept");
         b.adopt(FIRST);
         assertFalse(b.admits(C, 1));
@@ -70,7 +70,7 @@ class RecoveryLedgerTest {
         for (NodeId node : List.of(B, C)) {
             RecoveryLedger restored = new RecoveryLedger(node, 9, NONE, Safeguards.ALL);
             assertInstanceOf(Finding.Lost.class, restored.receive(A, 1, FIRST, false));
-            assertEquals(new Finding.News(FIRST), restored.receive(A, 1, FIRST, true));
+            assertEquals(new Finding.Newer(FIRST), restored.receive(A, 1, FIRST, true));
             assertFalse(a.admits(node, 9));
             follow(a, node, 9, FIRST);
             assertTrue(a.admits(node, 9));
@@ -86,16 +86,16 @@ class RecoveryLedgerTest {
     @Test
     void aBlankDiskReplacesALostOneOnlyOnce() {
         RecoveryLedger a = ledger(A, FIRST);
-        assertTrue(a.known().isVacant(C));
+        assertTrue(a.current().isVacant(C));
         follow(a, C, 5, FIRST);
         assertTrue(a.admits(C, 5));
-        assertFalse(a.known().isVacant(C));
-        RecoveryLedger afterRestart = ledger(A, a.known());
+        assertFalse(a.current().isVacant(C));
+        RecoveryLedger afterRestart = ledger(A, a.current());
         assertTrue(afterRestart.admits(C, 5));
         assertFalse(afterRestart.admits(C, 1));
         RecoveryLedger b = ledger(B, FIRST);
-        follow(b, A, 1, a.known());
-        assertFalse(b.known().isVacant(C), "the others hear of it");
+        follow(b, A, 1, a.current());
+        assertFalse(b.current().isVacant(C), "the others hear of it");
     }
 
     /// The node has lost data again, and its message shows that it knows the recovery.
@@ -110,7 +110,7 @@ class RecoveryLedgerTest {
     @Test
     void oneOfTwoConcurrentRecoveriesWins() {
         Recovery greater = recovery(1, 8, Map.of(A, 1L));
-        assertEquals(new Finding.News(greater), ledger(A, FIRST).receive(B, 1, greater, false));
+        assertEquals(new Finding.Newer(greater), ledger(A, FIRST).receive(B, 1, greater, false));
         assertInstanceOf(Finding.Nothing.class, ledger(A, greater).receive(B, 1, FIRST, false));
         assertInstanceOf(Finding.Lost.class, ledger(B, FIRST).receive(A, 1, greater, false));
     }
@@ -125,10 +125,10 @@ class RecoveryLedgerTest {
     /// it ended.
     @Test
     void recoveryDoesNotFillNodeThatLostDataAgain() {
-        assertTrue(FIRST.fills(A, 1));
-        assertTrue(FIRST.fills(C, 5));
-        assertTrue(FIRST.with(C, 5).fills(C, 5));
-        assertFalse(FIRST.with(C, 5).fills(C, 6));
-        assertFalse(FIRST.fills(A, 2));
+        assertTrue(FIRST.allowsRebuildOf(A, 1));
+        assertTrue(FIRST.allowsRebuildOf(C, 5));
+        assertTrue(FIRST.withReplacement(C, 5).allowsRebuildOf(C, 5));
+        assertFalse(FIRST.withReplacement(C, 5).allowsRebuildOf(C, 6));
+        assertFalse(FIRST.allowsRebuildOf(A, 2));
     }
 }

@@ -70,7 +70,7 @@ class GossipMessageTest {
         refuses(out -> version(out, 0, 1), Version::readFrom);
         refuses(out -> version(out, 1L << 31, 1), Version::readFrom);
         refuses(out -> version(out, 1, -1), Version::readFrom);
-        refuses(out -> out.varint(-1), NodeCondition::amount);
+        refuses(out -> out.varint(-1), NodeCondition::readNonNegative);
         refuses(GossipMessageTest::delaysOutOfOrder, Report::readFrom);
     }
 

@@ -36,7 +36,7 @@ final class GroupCallerTest implements CallerStep {
     @Test
     void excludesTimeBeforeSendingFromLinkTime() {
         ping(1);
-        departure.leave(400_000);
+        departure.markSent(400_000);
         nanos = 450_000;
 
         caller.receive(OLD, answered(30, 10, 5), this);
@@ -48,7 +48,7 @@ final class GroupCallerTest implements CallerStep {
     @Test
     void limitsTheWaitingTimeOfTheLeaderToTheRoundTrip() {
         ping(1);
-        departure.leave(0);
+        departure.markSent(0);
         nanos = 50_000;
 
         caller.receive(OLD, answered(430, 410, 5), this);

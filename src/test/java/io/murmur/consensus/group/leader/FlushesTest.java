@@ -80,7 +80,7 @@ final class FlushesTest {
     /// An earlier release passes the step to its engine, which must refuse it.
     @Test
     void stepIsNoCommandOfTheEngine() {
-        assertFalse(new Engine(0).knows(Value.of(FlushStep.COMMAND).bytes()));
+        assertFalse(new Engine(0).hasCommand(Value.of(FlushStep.COMMAND).bytes()));
     }
 
     @Test

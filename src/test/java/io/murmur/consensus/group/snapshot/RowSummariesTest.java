@@ -27,7 +27,7 @@ final class RowSummariesTest {
                         new AskHeld(1, List.of(Key.of(key))),
                         new ReplicaStatus(1, Condition.WHOLE, null),
                         stored,
-                        RowSummaries.plain(stored))
+                        RowSummaries.plainContents(stored))
                 .rows()
                 .getFirst();
     }

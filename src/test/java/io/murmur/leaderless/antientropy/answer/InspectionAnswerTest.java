@@ -55,14 +55,14 @@ class InspectionAnswerTest {
         }
 
         @Override
-        public HeldSegment segment(int partition, int segment) {
-            List<HeldKey> held = new ArrayList<>();
+        public StoredSegment segment(int partition, int segment) {
+            List<IndexedKey> held = new ArrayList<>();
             index.forEach((key, digest) -> {
                 if (MerkleTree.segmentOf(key.hash()) == segment) {
-                    held.add(new HeldKey(key, digest, Expiry.NEVER));
+                    held.add(new IndexedKey(key, digest, Expiry.NEVER));
                 }
             });
-            return new HeldSegment(held, segment + 1, true);
+            return new StoredSegment(held, segment + 1, true);
         }
 
         @Override

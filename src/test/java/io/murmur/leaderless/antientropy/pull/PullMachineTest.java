@@ -127,13 +127,13 @@ class PullMachineTest {
         millis = 7;
         written(0);
         millis = 10;
-        assertEquals(10_000_000, machine.behindNanos(B, now()));
+        assertEquals(10_000_000, machine.replicationLagNanos(B, now()));
         confirmed(B, 1);
-        assertEquals(3_000_000, machine.behindNanos(B, now()));
+        assertEquals(3_000_000, machine.replicationLagNanos(B, now()));
         millis = 12;
         confirmed(B, 2);
-        assertEquals(0, machine.behindNanos(B, now()));
-        assertEquals(0, machine.behindNanos(C, now()));
+        assertEquals(0, machine.replicationLagNanos(B, now()));
+        assertEquals(0, machine.replicationLagNanos(C, now()));
         assertEquals(
                 List.of(new ExchangeNotice.Pulled(B, 10_000_000), new ExchangeNotice.Pulled(B, 5_000_000)), notices);
     }

@@ -31,12 +31,12 @@ class ForwardLogTest {
 
     @Test
     void numberOlderThanWindowCountsAsDuplicate() {
-        assertTrue(add(7, ForwardLog.WINDOW));
+        assertTrue(add(7, ForwardLog.WINDOW_SIZE));
         assertFalse(add(7, 0));
         assertTrue(add(7, 1));
-        assertTrue(add(7, 10L * ForwardLog.WINDOW));
-        assertTrue(add(7, 10L * ForwardLog.WINDOW - 1), "its place held a number of long ago");
-        assertFalse(add(7, ForwardLog.WINDOW));
+        assertTrue(add(7, 10L * ForwardLog.WINDOW_SIZE));
+        assertTrue(add(7, 10L * ForwardLog.WINDOW_SIZE - 1), "its place held a number of long ago");
+        assertFalse(add(7, ForwardLog.WINDOW_SIZE));
     }
 
     @Test
@@ -47,9 +47,9 @@ class ForwardLogTest {
             TreeSet<Long> all = new TreeSet<>();
             long highest = 0;
             for (int i = 0; i < 5_000; i++) {
-                highest += random.nextInt(20) == 0 ? random.nextInt(2 * ForwardLog.WINDOW) : random.nextInt(3);
-                long number = Math.max(0, highest - random.nextInt(ForwardLog.WINDOW));
-                boolean tooOld = !all.isEmpty() && number <= all.last() - ForwardLog.WINDOW;
+                highest += random.nextInt(20) == 0 ? random.nextInt(2 * ForwardLog.WINDOW_SIZE) : random.nextInt(3);
+                long number = Math.max(0, highest - random.nextInt(ForwardLog.WINDOW_SIZE));
+                boolean tooOld = !all.isEmpty() && number <= all.last() - ForwardLog.WINDOW_SIZE;
                 boolean first = !tooOld && all.add(number);
                 assertEquals(first, tried.add(new Serial(1, number)), "seed " + seed + " number " + number);
             }
@@ -61,10 +61,10 @@ class ForwardLogTest {
         for (int stream = 0; stream < ForwardLog.STREAMS_MAX; stream++) {
             add(stream, 1);
         }
-        assertFalse(log.hasForgotten());
+        assertFalse(log.hasEvictedStream());
         assertFalse(add(0, 1));
         assertTrue(add(1_000, 1));
-        assertTrue(log.hasForgotten());
+        assertTrue(log.hasEvictedStream());
         assertFalse(add(0, 1));
         assertTrue(add(1, 1), "forgotten");
     }

@@ -22,7 +22,7 @@ class LevelTest {
         "2, 2, 1, 1",
     })
     void readResultIntersectsEveryMajority(int replicas, int readQuorum, int writeQuorum, int holders) {
-        assertEquals(holders, new Level(readQuorum, writeQuorum).holders(replicas));
+        assertEquals(holders, new Level(readQuorum, writeQuorum).requiredHolders(replicas));
     }
 
     @ParameterizedTest
@@ -36,6 +36,6 @@ class LevelTest {
         "1, 1, 1, 1",
     })
     void lookupReachesReplicaThatKnowsWrite(int replicas, int readQuorum, int writeQuorum, int witnesses) {
-        assertEquals(witnesses, new Level(readQuorum, writeQuorum).witnesses(replicas));
+        assertEquals(witnesses, new Level(readQuorum, writeQuorum).requiredWitnesses(replicas));
     }
 }

@@ -52,7 +52,7 @@ class StaleReplicasTest {
     }
 
     private List<NodeId> order() {
-        return laggards.staleLast(REPLICAS, now);
+        return laggards.withStaleLast(REPLICAS, now);
     }
 
     @Test

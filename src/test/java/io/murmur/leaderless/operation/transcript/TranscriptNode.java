@@ -227,6 +227,6 @@ final class TranscriptNode {
         List<NodeId> replicas = stage.replicas();
         List<NodeId> contacts = stage.isInTurn() || !replicas.contains(id) ? replicas : List.of(id);
         return TestCluster.of(id, TestCluster.map(epoch, replicas), stage::isAlive)
-                .inOrder(List.of(contacts));
+                .withContactOrder(List.of(contacts));
     }
 }

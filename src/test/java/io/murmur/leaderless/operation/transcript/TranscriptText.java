@@ -85,7 +85,7 @@ final class TranscriptText {
     }
 
     private static String sibling(Sibling sibling) {
-        RunningTotal amount = sibling.amount();
+        RunningTotal amount = sibling.keyTotal();
         Expiry expiry = sibling.expiry();
         Element element = sibling.element();
         String what = amount != null

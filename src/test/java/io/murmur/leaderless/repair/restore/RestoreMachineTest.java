@@ -56,7 +56,7 @@ class RestoreMachineTest {
         RestoreSettings usual = RestoreSettings.of(new Namespaces(majority, List.of()));
         return new RestoreSettings(
                 usual.namespaces(),
-                usual.answerMillis(),
+                usual.requestTimeoutMillis(),
                 usual.retryDelayMillis(),
                 usual.settleMillis(),
                 atOnce,
@@ -137,7 +137,7 @@ class RestoreMachineTest {
         assertFalse(stored().isAll(), "what was under way when the row was found may still be acknowledged");
         laneStores();
         assertEquals(List.of(new RestoreNotice.Restored(0, KEY)), notices());
-        assertEquals(0, machine.waiting());
+        assertEquals(0, machine.pendingCount());
     }
 
     @Test
@@ -146,13 +146,13 @@ class RestoreMachineTest {
         pass(0);
         hold(B, object(B));
         hold(C, object(C));
-        pass(SETTINGS.answerMillis());
+        pass(SETTINGS.requestTimeoutMillis());
         assertEquals(List.of(), sent(ReplicaRequest.Restore.class));
         assertEquals(List.of(new RestoreNotice.Deferred(0, KEY, 2, 3)), notices());
         pass(SETTINGS.retryDelayMillis());
         List.of(B, C, D).forEach(replica -> hold(replica, object(replica)));
         assertEquals(List.of(), sent(ReplicaRequest.Restore.class), "the last may answer yet");
-        pass(SETTINGS.answerMillis());
+        pass(SETTINGS.requestTimeoutMillis());
         assertEquals(3, stored().object().siblings().size());
         assertFalse(stored().isAll());
     }
@@ -164,7 +164,7 @@ class RestoreMachineTest {
         damaged(KEY);
         pass(0);
         hold(B, object(B));
-        pass(SETTINGS.answerMillis());
+        pass(SETTINGS.requestTimeoutMillis());
         assertEquals(1, stored().object().siblings().size());
     }
 
@@ -184,12 +184,12 @@ class RestoreMachineTest {
         pass(0);
         List.of(B, C, D, E).forEach(replica -> hold(replica, object(B)));
         laneSays(new ReplicaReply.Refused(stored().routing().correlation(), Refusal.ROTTEN));
-        assertEquals(1, machine.waiting());
+        assertEquals(1, machine.pendingCount());
         pass(SETTINGS.settleMillis());
         List.of(B, C, D, E).forEach(replica -> hold(replica, object(B)));
         assertTrue(stored().isAll(), "nothing that was under way is left");
         laneStores();
-        assertEquals(0, machine.waiting());
+        assertEquals(0, machine.pendingCount());
     }
 
     @Test
@@ -197,7 +197,7 @@ class RestoreMachineTest {
         damaged(KEY);
         pass(0);
         long old = sent(ReplicaRequest.Read.class).getLast().routing().correlation();
-        pass(SETTINGS.answerMillis());
+        pass(SETTINGS.requestTimeoutMillis());
         pass(SETTINGS.retryDelayMillis());
         for (NodeId replica : List.of(B, C, D, E)) {
             step(new RestoreInput.Replied(replica, new ReplicaReply.Held(old, object(replica))));
@@ -211,7 +211,7 @@ class RestoreMachineTest {
             damaged(Key.of("k" + i));
             damaged(Key.of("k" + i));
         }
-        assertEquals(3, machine.waiting());
+        assertEquals(3, machine.pendingCount());
         pass(0);
         assertEquals(2 * 4, sent(ReplicaRequest.Read.class).size());
     }
@@ -225,7 +225,7 @@ class RestoreMachineTest {
             damaged(Key.of("k" + i));
         }
         for (int round = 0; round < 8; round++) {
-            pass(SETTINGS.answerMillis());
+            pass(SETTINGS.requestTimeoutMillis());
         }
         long asked = sent(ReplicaRequest.Read.class).stream()
                 .map(ReplicaRequest.Read::key)
@@ -248,6 +248,6 @@ class RestoreMachineTest {
         damaged(KEY);
         pass(0);
         assertEquals(List.of(), outputs);
-        assertEquals(0, machine.waiting());
+        assertEquals(0, machine.pendingCount());
     }
 }

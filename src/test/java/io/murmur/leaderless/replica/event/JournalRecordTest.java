@@ -36,7 +36,7 @@ class JournalRecordTest {
                     0x77,
                     List.of(new OperationId(0x11, 0x22)),
                     new CountChange(0, -1),
-                    DigestChange.to(0x55)),
+                    DigestChange.withUnknownBefore(0x55)),
             new ReplicaEvent.ObjectChanged(
                     3, 0x66, List.of(), 0, List.of(), new CountChange(0, 0), new DigestChange(true, 0, 0x55)),
             new ReplicaEvent.GapVoided(3, B, 1, 128),
@@ -113,7 +113,7 @@ class JournalRecordTest {
                                             .toList(),
                                     new CountChange(random.nextInt(Key.DATABASES), random.nextInt(3) - 1),
                                     random.nextBoolean()
-                                            ? DigestChange.to(random.nextLong())
+                                            ? DigestChange.withUnknownBefore(random.nextLong())
                                             : new DigestChange(true, random.nextLong(), random.nextLong()));
                     });
         }
@@ -236,7 +236,7 @@ class JournalRecordTest {
             IndexRow row = IndexRow.of(object, seed % 2 == 0 ? null : new Provenance(way, random.nextInt(1000)));
             byte[] bytes = row.encode();
             assertEquals(row, IndexRow.decode(bytes), "seed " + seed);
-            assertEquals(object.isAlive(), row.isLivingAt(0), "seed " + seed);
+            assertEquals(object.isAlive(), row.isLiveAt(0), "seed " + seed);
             Foreign.assertRefusedOrCanonical(
                     bytes, random, in -> IndexRow.decode(in.raw(in.remaining())), IndexRow::encode);
         }

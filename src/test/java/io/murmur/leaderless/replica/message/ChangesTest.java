@@ -43,10 +43,10 @@ class ChangesTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             RandomHistory history = new RandomHistory(seed, STEPS);
             for (Written write : history.writes()) {
-                var change = Changes.of(whole(write), write.before().context());
+                var change = Changes.toDelta(whole(write), write.before().context());
                 StoredObject current = history.anyReached().object();
                 StoredObject merged =
-                        merge.merge(current, Changes.wholeFor(current, change).object());
+                        merge.merge(current, Changes.expand(current, change).object());
                 boolean isSame = merged.equals(merge.merge(current, write.after()));
                 boolean isEnough = Changes.isApplicable(change, current);
                 assertTrue(isSame || !isEnough, () -> write + " at " + current);
@@ -63,8 +63,8 @@ class ChangesTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             for (Written write : new RandomHistory(seed, STEPS).writes()) {
                 ReplicaRequest.Merge whole = whole(write);
-                var change = Changes.of(whole, write.before().context());
-                assertEquals(whole, Changes.wholeFor(write.before(), change), "seed " + seed);
+                var change = Changes.toDelta(whole, write.before().context());
+                assertEquals(whole, Changes.expand(write.before(), change), "seed " + seed);
             }
         }
     }

@@ -172,7 +172,7 @@ final class LossModel {
     private static State lose(State state, StoredObject left) {
         PartitionClock clock =
                 left.isKnown() ? state.replicas().getFirst().clock().copy() : new PartitionClock();
-        clock.forgetOthersOf(actor(0, true));
+        clock.removeOtherIncarnationsOf(actor(0, true));
         State changed = with(state, 0, new Replica(left, clock, false));
         return new State(
                 changed.replicas(),
@@ -194,7 +194,7 @@ final class LossModel {
                 .allMatch(other -> other.clock().covers(sibling.dot())
                         && !other.object().context().covers(sibling.dot())));
         StoredObject object =
-                kept.isEmpty() ? StoredObject.ABSENT : restored.object().only(kept);
+                kept.isEmpty() ? StoredObject.ABSENT : restored.object().withSiblings(kept);
         PartitionClock clock = restored.clock().copy();
         for (Replica other : others) {
             object = merge.merge(object, other.object());
@@ -214,7 +214,7 @@ final class LossModel {
         boolean isNowhere = !replica.object().holds(asked) || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);
         if (hasEnded
                 && isNowhere
-                && PurgeRule.hasNone(replica.clock(), asked.actor(), asked.counter(), asked.counter())) {
+                && PurgeRule.hasNoEventsInRange(replica.clock(), asked.actor(), asked.counter(), asked.counter())) {
             next.add(with(state, new Sent.HasNone(at)));
         }
         long votes =

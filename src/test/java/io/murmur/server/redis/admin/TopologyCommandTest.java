@@ -42,7 +42,7 @@ final class TopologyCommandTest {
                                 Namespace.spread("bank", 2, CommitProtocol.TWO_PHASE),
                                 List.of(List.of(A, A, B), List.of(C, B, C), List.of(A)))));
 
-        byte[] encoded = ReplyEncoder.encode(TopologyCommand.replyOf(topology), RespVersion.RESP3);
+        byte[] encoded = ReplyEncoder.encode(TopologyCommand.buildReply(topology), RespVersion.RESP3);
 
         assertEquals(
                 """

@@ -38,14 +38,14 @@ class SessionTokenTest {
     void keepsFormatOfTokens() {
         assertEquals(GOLDEN, new String(SessionToken.encode(CLUSTER, session()), StandardCharsets.US_ASCII));
         assertEquals(
-                session().seen(),
-                decode(GOLDEN.getBytes(StandardCharsets.US_ASCII)).seen());
+                session().seenEvents(),
+                decode(GOLDEN.getBytes(StandardCharsets.US_ASCII)).seenEvents());
     }
 
     @Test
     void encodesEmptySession() {
         byte[] token = SessionToken.encode(CLUSTER, new CausalSession(PARTITIONS));
-        assertEquals(Map.of(), decode(token).seen());
+        assertEquals(Map.of(), decode(token).seenEvents());
     }
 
     @Test

@@ -44,14 +44,14 @@ class OldMapsTest {
     void nodeWithoutSlotsCoversItsFormerSlots() {
         List<List<NodeId>> together = Collections.nCopies(4, AT_B);
         OldMaps maps = opened(shown(together, true));
-        assertEquals(List.of(), maps.forListing(connect()).mine());
+        assertEquals(List.of(), maps.forListing(connect()).localPartitions());
         maps.update(shown(together, false));
         maps.update(shown(together, true));
         MapReader reader = connect();
-        assertEquals(ALL, maps.forListing(reader).mine());
-        assertEquals(ALL, maps.forCounting(reader).mine());
-        maps.read(reader, shown(together, true));
-        assertEquals(List.of(), maps.forListing(reader).mine());
+        assertEquals(ALL, maps.forListing(reader).localPartitions());
+        assertEquals(ALL, maps.forCounting(reader).localPartitions());
+        maps.recordMapRead(reader, shown(together, true));
+        assertEquals(List.of(), maps.forListing(reader).localPartitions());
     }
 
     @Test
@@ -59,7 +59,7 @@ class OldMapsTest {
         OldMaps maps = opened(shown(SHARED, false));
         MapReader early = connect();
         maps.update(shown(SHARED, true));
-        assertEquals(List.of(0, 1), maps.forListing(early).mine());
+        assertEquals(List.of(0, 1), maps.forListing(early).localPartitions());
     }
 
     @Test
@@ -68,12 +68,12 @@ class OldMapsTest {
         MapReader old = connect();
         maps.update(shown(SHARED, false));
         maps.update(shown(SHARED, true));
-        maps.read(connect(), shown(SHARED, true));
-        assertEquals(ALL, maps.forCounting(old).mine());
+        maps.recordMapRead(connect(), shown(SHARED, true));
+        assertEquals(ALL, maps.forCounting(old).localPartitions());
         nanos += TimeUnit.MINUTES.toNanos(1);
-        maps.read(connect(), shown(SHARED, true));
-        assertEquals(List.of(0, 1), maps.forCounting(old).mine());
-        assertEquals(ALL, maps.forListing(old).mine());
+        maps.recordMapRead(connect(), shown(SHARED, true));
+        assertEquals(List.of(0, 1), maps.forCounting(old).localPartitions());
+        assertEquals(ALL, maps.forListing(old).localPartitions());
     }
 
     /// A partition may move to a node that the client has scanned already.
@@ -83,10 +83,10 @@ class OldMapsTest {
         MapReader scanning = connect();
         maps.update(shown(List.of(AT_A, AT_B, AT_B, AT_B), true));
         assertEquals(SlotShare.ALL, maps.forListing(scanning).share());
-        assertEquals(List.of(0, 1), maps.forListing(scanning).mine());
-        assertEquals(List.of(0), maps.forListing(connect()).mine());
+        assertEquals(List.of(0, 1), maps.forListing(scanning).localPartitions());
+        assertEquals(List.of(0), maps.forListing(connect()).localPartitions());
         nanos += TimeUnit.HOURS.toNanos(1);
-        assertEquals(List.of(0), maps.forListing(scanning).mine());
+        assertEquals(List.of(0), maps.forListing(scanning).localPartitions());
     }
 
     @Test
@@ -95,6 +95,6 @@ class OldMapsTest {
         MapReader old = connect();
         maps.update(shown(SHARED, true));
         nanos += TimeUnit.DAYS.toNanos(1);
-        assertEquals(ALL, maps.forListing(old).mine());
+        assertEquals(ALL, maps.forListing(old).localPartitions());
     }
 }

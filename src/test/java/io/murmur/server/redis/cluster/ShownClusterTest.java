@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ShownClusterTest {
 
     private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
-    private static final PartitionMap PARTITION_MAP = Planner.first(NODES, new Partitions(64), 3);
+    private static final PartitionMap PARTITION_MAP = Planner.firstMap(NODES, new Partitions(64), 3);
     private static final List<List<NodeId>> FORMER = PARTITION_MAP.replicaSets().stream()
             .map(PartitionMap.ReplicaSet::nodes)
             .toList();
@@ -51,6 +51,6 @@ class ShownClusterTest {
     void showsOneSlotRangePerNode() {
         ShownCluster shown = shown(0, ContactOrder.of(PARTITION_MAP), List.of());
         assertEquals(3, shown.ranges().size());
-        assertTrue(IntStream.range(0, 64).allMatch(partition -> shown.isListed(partition) == shown.isMine(partition)));
+        assertTrue(IntStream.range(0, 64).allMatch(partition -> shown.isListed(partition) == shown.isLocal(partition)));
     }
 }

@@ -22,7 +22,7 @@ class KeyOrderTest {
         }
     }
 
-    private record Step(int number, Key key, boolean isWrite) implements KeyOrder.Member {}
+    private record Step(int number, Key key, boolean isWrite) implements KeyOrder.Operation {}
 
     private static final class Schedule {
 
@@ -51,7 +51,7 @@ class KeyOrderTest {
                     admitted.add(operation);
                     order.admit(operation);
                 } else if (!underWay.isEmpty()) {
-                    order.finished(underWay.remove(random.nextInt(underWay.size())));
+                    order.onFinished(underWay.remove(random.nextInt(underWay.size())));
                     order.startReady();
                 }
             }

@@ -175,11 +175,11 @@ class LargeArgumentsTest {
         long room = RedisServerSettings.loopback().requestBytesMax() * 2;
         // These are the sizes that the JVM reports for heaps of 128, 192, 768 and 1,536 MiB with the serial
         // collector.
-        assertEquals(new ValueLimit(2 << 20, false), ValueLimit.inHeapOf(129_761_280, room));
-        assertEquals(new ValueLimit(4 << 20, false), ValueLimit.inHeapOf(194_641_920, room));
-        assertEquals(new ValueLimit(16 << 20, false), ValueLimit.inHeapOf(778_502_144, room));
-        assertEquals(new ValueLimit(16 << 20, false), ValueLimit.inHeapOf(1_557_004_288, room));
-        assertEquals(new ValueLimit(1 << 20, false), ValueLimit.inHeapOf(1 << 20, room));
-        assertEquals(new ValueLimit(3 << 20, false), ValueLimit.inHeapOf(778_502_144, (4 << 20) - 4096));
+        assertEquals(new ValueLimit(2 << 20, false), ValueLimit.defaultForHeap(129_761_280, room));
+        assertEquals(new ValueLimit(4 << 20, false), ValueLimit.defaultForHeap(194_641_920, room));
+        assertEquals(new ValueLimit(16 << 20, false), ValueLimit.defaultForHeap(778_502_144, room));
+        assertEquals(new ValueLimit(16 << 20, false), ValueLimit.defaultForHeap(1_557_004_288, room));
+        assertEquals(new ValueLimit(1 << 20, false), ValueLimit.defaultForHeap(1 << 20, room));
+        assertEquals(new ValueLimit(3 << 20, false), ValueLimit.defaultForHeap(778_502_144, (4 << 20) - 4096));
     }
 }

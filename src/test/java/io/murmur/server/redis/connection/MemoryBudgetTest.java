@@ -17,8 +17,8 @@ final class MemoryBudgetTest {
     private final List<String> ended = new ArrayList<>();
 
     private MemoryBudget.Share share(String name, long bytes) {
-        MemoryBudget.Share share = budget.open(() -> ended.add(name));
-        share.hold(bytes);
+        MemoryBudget.Share share = budget.newShare(() -> ended.add(name));
+        share.setHeldBytes(bytes);
         return share;
     }
 
@@ -28,14 +28,14 @@ final class MemoryBudgetTest {
         share("greedy", 60 * KIB);
         share("other", 25 * KIB);
         assertEquals(List.of(), ended);
-        modest.hold(20 * KIB);
+        modest.setHeldBytes(20 * KIB);
         assertEquals(List.of("greedy"), ended);
     }
 
     @Test
     void closesLargestConnectionToFreeMemoryForReply() {
         share("greedy", 95 * KIB);
-        assertTrue(share("modest", 0).admits(10 * KIB));
+        assertTrue(share("modest", 0).tryAdmit(10 * KIB));
         assertEquals(List.of("greedy"), ended);
     }
 
@@ -43,15 +43,15 @@ final class MemoryBudgetTest {
     void rejectsLargeRepliesWhenConnectionsHoldEqualMemory() {
         share("one", 48 * KIB);
         MemoryBudget.Share other = share("other", 48 * KIB);
-        assertFalse(other.admits(10 * KIB));
-        assertTrue(other.admits(KIB));
+        assertFalse(other.tryAdmit(10 * KIB));
+        assertTrue(other.tryAdmit(KIB));
         assertEquals(List.of(), ended);
     }
 
     @Test
     void reusesReleasedMemory() {
         share("one", 95 * KIB).release();
-        assertTrue(share("other", 0).admits(90 * KIB));
+        assertTrue(share("other", 0).tryAdmit(90 * KIB));
         assertEquals(List.of(), ended);
     }
 
@@ -59,11 +59,11 @@ final class MemoryBudgetTest {
     void isBusyUntilOperationsEnd() {
         MemoryBudget.Share share = share("one", 0);
         int begun = 0;
-        for (; !budget.isBusy() && begun < 10_000; begun++) {
-            share.begin();
+        for (; !budget.isAtOperationLimit() && begun < 10_000; begun++) {
+            share.beginOperation();
         }
         assertEquals(1_024, begun);
         share.end();
-        assertFalse(budget.isBusy());
+        assertFalse(budget.isAtOperationLimit());
     }
 }

@@ -44,7 +44,7 @@ final class GroupListingTest {
             Reply reply = sent.getLast().equals("DEL")
                     ? Reply.number(1)
                     : new Reply.Failure("NOTSUPPORTED", "the leader does not know it");
-            tasks.add(() -> commands.answered(call.id(), reply, new Served(leader, 0)));
+            tasks.add(() -> commands.onReply(call.id(), reply, new Served(leader, 0)));
         });
         List<Outcome> outcomes = new ArrayList<>();
 

@@ -31,7 +31,7 @@ class ScanCursorTest {
             int slot = random.nextInt(ScanCursor.END_SLOT);
             long hash = random.nextLong();
             SlotShare share = SHARES.get(i % SHARES.size());
-            ScanCursor cursor = ScanCursor.at(share, slot, hash);
+            ScanCursor cursor = ScanCursor.roundedDown(share, slot, hash);
             String kept = Long.toString((long) Double.parseDouble(cursor.toString()));
             assertEquals(cursor.toString(), kept);
             assertEquals(cursor, ScanCursor.parse(kept));
@@ -50,8 +50,8 @@ class ScanCursorTest {
             long other = random.nextLong();
             SlotShare share = SHARES.get(i % SHARES.size());
             int order = Long.compareUnsigned(
-                    ScanCursor.at(share, 5, one).hash(),
-                    ScanCursor.at(share, 5, other).hash());
+                    ScanCursor.roundedDown(share, 5, one).hash(),
+                    ScanCursor.roundedDown(share, 5, other).hash());
             assertTrue(order == 0 || order == Long.compareUnsigned(one, other));
         }
     }
@@ -65,9 +65,9 @@ class ScanCursorTest {
             int slot = 64 * random.nextInt(256);
             long hash = random.nextLong() >>> 14 << 14;
             String earlier = Long.toUnsignedString((long) slot << 50 | hash >>> 14);
-            assertEquals(ScanCursor.at(SlotShare.ALL, slot, hash), slot + hash == 0 ? null : ScanCursor.parse(earlier));
+            assertEquals(ScanCursor.roundedDown(SlotShare.ALL, slot, hash), slot + hash == 0 ? null : ScanCursor.parse(earlier));
             long later = 1L << 52 | (long) slot << 38 | hash >>> 26;
-            assertEquals(ScanCursor.at(SlotShare.ALL, slot, hash), ScanCursor.parse(Long.toString(later)));
+            assertEquals(ScanCursor.roundedDown(SlotShare.ALL, slot, hash), ScanCursor.parse(Long.toString(later)));
         }
     }
 
@@ -79,7 +79,7 @@ class ScanCursorTest {
         for (int i = 0; i < TRIES; i++) {
             SlotShare share = SHARES.get(1 + i % (SHARES.size() - 1));
             int slot = 64 * random.nextInt(256);
-            ScanCursor cursor = ScanCursor.at(share, slot, random.nextLong());
+            ScanCursor cursor = ScanCursor.roundedDown(share, slot, random.nextLong());
             long bits = Long.parseLong(cursor.toString());
             assertTrue(bits < 1L << 52 && bits >>> 50 < 64, "a slot of the first partition");
             assertTrue(slot > 0 || Long.compareUnsigned(bits << 14, cursor.hash()) <= 0, "not behind the real place");
@@ -89,7 +89,7 @@ class ScanCursorTest {
     @Test
     void beginsAndEndsWithZero() {
         assertEquals("0", ScanCursor.END.toString());
-        assertEquals("0", ScanCursor.at(SlotShare.ALL, ScanCursor.END_SLOT, 0).toString());
+        assertEquals("0", ScanCursor.roundedDown(SlotShare.ALL, ScanCursor.END_SLOT, 0).toString());
         assertEquals(ScanCursor.START_OF_ALL, ScanCursor.parse(ScanCursor.START_OF_ALL.toString()));
         assertEquals(ScanCursor.START, ScanCursor.parse("0"));
         assertEquals(ScanCursor.START_OF_ALL, ScanCursor.parse("1"), "for clients that may not get 0 yet");

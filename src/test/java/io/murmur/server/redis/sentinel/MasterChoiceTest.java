@@ -35,7 +35,7 @@ final class MasterChoiceTest {
         look(0, member(1, false, true), member(2, true, false), new Topology.Member(A.node(), 0, "", true), C);
 
         assertEquals(C, choice.master());
-        assertNull(choice.takeSwitch(LATER), "no client has to leave a node");
+        assertNull(choice.pollSwitch(LATER), "no client has to leave a node");
     }
 
     @Test
@@ -44,9 +44,9 @@ final class MasterChoiceTest {
         look(100, member(1, true, false), B, C);
 
         assertEquals(B, choice.master());
-        assertNull(choice.takeSwitch(99 + MasterChoice.ANNOUNCE_MILLIS));
-        assertEquals(new MasterChoice.Switch(A, B), choice.takeSwitch(100 + MasterChoice.ANNOUNCE_MILLIS));
-        assertNull(choice.takeSwitch(LATER));
+        assertNull(choice.pollSwitch(99 + MasterChoice.ANNOUNCE_DELAY_MILLIS));
+        assertEquals(new MasterChoice.Switch(A, B), choice.pollSwitch(100 + MasterChoice.ANNOUNCE_DELAY_MILLIS));
+        assertNull(choice.pollSwitch(LATER));
     }
 
     @Test
@@ -60,7 +60,7 @@ final class MasterChoiceTest {
 
         look(9_500 + MasterChoice.SETTLE_MILLIS, A, B, C);
         assertEquals(A, choice.master());
-        assertEquals(new MasterChoice.Switch(B, A), choice.takeSwitch(LATER));
+        assertEquals(new MasterChoice.Switch(B, A), choice.pollSwitch(LATER));
     }
 
     /// A restarted node reports itself as the master before the other nodes do. Jedis switches to that node, and
@@ -71,35 +71,35 @@ final class MasterChoiceTest {
         look(1_000, A, B, C);
         look(2_000, B, C);
 
-        assertEquals(new MasterChoice.Switch(A, B), choice.takeSwitch(LATER));
+        assertEquals(new MasterChoice.Switch(A, B), choice.pollSwitch(LATER));
     }
 
     @Test
     void announcesNothingWhileBecomingIsolated() {
         look(0, A, B, C);
         look(1_000, B, C);
-        assertNull(choice.takeSwitch(1_250));
+        assertNull(choice.pollSwitch(1_250));
         look(1_500);
         assertNull(choice.master());
-        assertNull(choice.takeSwitch(LATER));
+        assertNull(choice.pollSwitch(LATER));
 
         look(LATER, A, B, C);
-        assertNull(choice.takeSwitch(LATER));
-        assertEquals(new MasterChoice.Switch(B, A), choice.takeSwitch(LATER + MasterChoice.ANNOUNCE_MILLIS));
+        assertNull(choice.pollSwitch(LATER));
+        assertEquals(new MasterChoice.Switch(B, A), choice.pollSwitch(LATER + MasterChoice.ANNOUNCE_DELAY_MILLIS));
     }
 
     @Test
     void disconnectsClientsRepeatedlyWhileIsolated() {
         choice.update(List.of(), true, 0);
         choice.update(List.of(A), false, 500);
-        assertFalse(choice.takeDisconnect(LATER));
+        assertFalse(choice.pollDisconnect(LATER));
 
         long first = LATER + MasterChoice.DISCONNECT_AFTER_MILLIS;
         choice.update(List.of(), true, LATER);
         choice.update(List.of(), true, first - 1);
-        assertFalse(choice.takeDisconnect(first - 1));
-        assertTrue(choice.takeDisconnect(first));
-        assertFalse(choice.takeDisconnect(first + MasterChoice.DISCONNECT_EVERY_MILLIS - 1));
-        assertTrue(choice.takeDisconnect(first + MasterChoice.DISCONNECT_EVERY_MILLIS));
+        assertFalse(choice.pollDisconnect(first - 1));
+        assertTrue(choice.pollDisconnect(first));
+        assertFalse(choice.pollDisconnect(first + MasterChoice.DISCONNECT_EVERY_MILLIS - 1));
+        assertTrue(choice.pollDisconnect(first + MasterChoice.DISCONNECT_EVERY_MILLIS));
     }
 }

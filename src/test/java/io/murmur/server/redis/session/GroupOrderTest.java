@@ -32,7 +32,7 @@ final class GroupOrderTest {
         submit(false, "write 1", "write 2", "read 1", "read 2", "write 3");
         List<Integer> counts = new ArrayList<>(List.of(started.size()));
         for (int i = 0; i < 4; i++) {
-            order.ended();
+            order.onReply();
             counts.add(started.size());
         }
         assertEquals(List.of(1, 2, 4, 4, 5), counts);

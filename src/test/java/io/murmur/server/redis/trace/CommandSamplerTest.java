@@ -47,7 +47,7 @@ final class CommandSamplerTest {
 
     /// Finishes a command, and returns whether it was sampled.
     private boolean finish(long nowNanos, long networkSeconds, String... words) {
-        int weight = sampler.draw(nowNanos);
+        int weight = sampler.drawSampleWeight(nowNanos);
         if (weight > 0) {
             List<Span> path = List.of(
                     new Span(Stage.LINK, NODE, networkSeconds * SECOND), new Span(Stage.REPLICA_QUEUE, NODE, SECOND));
@@ -65,22 +65,22 @@ final class CommandSamplerTest {
     @Test
     void samplesOnlyWhileSamplesAreBeingRead() {
         assertFalse(finish(SECOND, 1, "GET", "a"));
-        assertEquals(Activity.NONE, sampler.read(2 * SECOND));
+        assertEquals(Activity.NONE, sampler.readActivity(2 * SECOND));
         assertTrue(finish(3 * SECOND, 1, "GET", "a"));
         assertFalse(finish(12 * SECOND, 1, "GET", "a"));
 
-        assertEquals(Activity.NONE, sampler.read(60 * SECOND), "the old sample is not shown as a recent one");
+        assertEquals(Activity.NONE, sampler.readActivity(60 * SECOND), "the old sample is not shown as a recent one");
     }
 
     @Test
     void countsFewCommandsExactly() {
-        sampler.read(0);
+        sampler.readActivity(0);
         finish(SECOND, 1, "SET", "carts:1", "tea");
         finish(SECOND, 3, "EVAL", "return 1", "1", "carts:1");
         finish(SECOND, 5, "GET", "other");
         finish(SECOND, 7, "EXEC");
 
-        Activity activity = sampler.read(2 * SECOND);
+        Activity activity = sampler.readActivity(2 * SECOND);
 
         assertEquals(
                 List.of(
@@ -93,16 +93,16 @@ final class CommandSamplerTest {
                         new Activity.HotKey(Key.of("carts:1"), "carts", 0, 1),
                         new Activity.HotKey(Key.of("other"), "default", 0.5, 0)),
                 activity.hotKeys());
-        assertEquals(activity, sampler.read(3 * SECOND), "a second viewer does not shorten the period");
+        assertEquals(activity, sampler.readActivity(3 * SECOND), "a second viewer does not shorten the period");
     }
 
     @Test
     void distinguishesLongKeysWithSamePrefix() {
-        sampler.read(0);
+        sampler.readActivity(0);
         finish(SECOND, 1, "WATCH", "carts:" + "x".repeat(1_000) + 1);
         finish(SECOND, 1, "GET", "carts:" + "x".repeat(1_000) + 2);
 
-        Activity activity = sampler.read(2 * SECOND);
+        Activity activity = sampler.readActivity(2 * SECOND);
 
         assertEquals(
                 List.of(new Activity.Load("carts", false, 1, 0, new Activity.Delay(1, 0, 1), 2)), activity.loads());
@@ -112,13 +112,13 @@ final class CommandSamplerTest {
     /// The bounds are more than six standard deviations wide.
     @Test
     void estimatesAHighLoadFromFewSamples() {
-        sampler.read(0);
+        sampler.readActivity(0);
         for (int period = 1; period <= 2; period++) {
             int sampled = 0;
             for (int i = 0; i < 400_000; i++) {
                 sampled += finish(2L * period * SECOND, 1, "GET", i % 2 == 0 ? "hot" : "key" + i) ? 1 : 0;
             }
-            Activity activity = sampler.read(2L * period * SECOND);
+            Activity activity = sampler.readActivity(2L * period * SECOND);
 
             assertTrue(sampled < (period == 1 ? 20_000 : 1_500), sampled + " samples");
             assertEquals(200_000, activity.loads().getFirst().perSecond(), 50_000);

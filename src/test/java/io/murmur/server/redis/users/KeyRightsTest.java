@@ -67,7 +67,7 @@ final class KeyRightsTest {
     private static void compare(CommandFacts facts, RawClient redis, RawClient murmur, List<String> differences)
             throws IOException {
         boolean isKnown = ask(redis, "COMMAND INFO " + facts.displayName()).contains(facts.displayName());
-        if (!isKnown && !facts.keys().hasAny()) {
+        if (!isKnown && !facts.keys().hasKeys()) {
             return;
         }
         for (String line : linesOf(facts)) {

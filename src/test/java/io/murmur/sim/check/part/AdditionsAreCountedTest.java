@@ -47,7 +47,7 @@ class AdditionsAreCountedTest {
     }
 
     private static Outcome written(long number) {
-        return new Outcome.Written(CausalPast.NOTHING, true, number);
+        return new Outcome.Written(CausalPast.EMPTY, true, number);
     }
 
     private void change(long number, Mutation mutation, Outcome outcome, long took) {

@@ -45,7 +45,7 @@ class ElementsMatchWritesTest {
     }
 
     private static Outcome written(long number) {
-        return new Outcome.Written(CausalPast.NOTHING, true, number);
+        return new Outcome.Written(CausalPast.EMPTY, true, number);
     }
 
     /// Adds a change that begins at ten times its number and takes `millis`.

@@ -199,7 +199,7 @@ public final class IncrementsAddUp implements Checker {
         }
 
         private static boolean counts(StoredObject object, Dot increment) {
-            Totals.Entry superseded = object.superseded().of(increment.actor());
+            Totals.Entry superseded = object.superseded().entryOf(increment.actor());
             if (superseded != null && superseded.dot().counter() >= increment.counter()) {
                 return false;
             }

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 public record AddToElement(
         KeyType type, Value name, long amount, @Nullable Dot before) implements ElementChange {
 
-    static final int ADDED = 8;
-    private static final int ADDED_BEFORE = 16;
+    static final int FLAG_INCREMENT = 8;
+    private static final int FLAG_SECOND_ROUND = 16;
 
     public AddToElement(KeyType type, Value name, long amount) {
         this(type, name, amount, null);
@@ -63,11 +63,11 @@ public record AddToElement(
 
     @Override
     public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
-        Sibling shown = CollectionView.find(current, element(), terms.wallMillis());
+        Sibling visible = CollectionView.find(current, element(), terms.wallMillis());
         // Only a hash field can fail to be a number or overflow. A score is a floating-point number.
-        Refusal numberRefusal = shown == null || type == KeyType.SORTED_SET
+        Refusal numberRefusal = visible == null || type == KeyType.SORTED_SET
                 ? null
-                : CounterAdd.refusalOf(CounterView.numberOf(shown.value()), amount);
+                : CounterAdd.refusalOf(CounterView.parseNumber(visible.value()), amount);
         return numberRefusal == null ? CollectionStep.refusalIfFull(names(), current, terms) : numberRefusal;
     }
 
@@ -75,23 +75,23 @@ public record AddToElement(
     /// the element in place.
     @Override
     public boolean replaces(Sibling sibling, Terms terms) {
-        return sibling.amountInElement() != null && sibling.isWrittenBy(terms.self());
+        return sibling.elementTotal() != null && sibling.isWrittenBy(terms.self());
     }
 
     /// Returns the sibling with the new running total. A second round adds the amount again only if the increment of
     /// the first round is not counted any more.
     @Override
-    public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
-        RunningTotal own = ElementSum.countOf(current, element(), terms.self(), terms.wallMillis());
-        boolean isAdded = ElementSum.isCounted(current, element(), own, before) && terms.has(Safeguard.ADD_ONCE);
-        Amount after = Amount.after(own, isAdded ? 0 : amount, events.first(), terms.wallMillis());
+    public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
+        RunningTotal currentTotal = ElementSum.currentTotalOf(current, element(), terms.self(), terms.wallMillis());
+        boolean isAlreadyCounted = ElementSum.isCounted(current, element(), currentTotal, before) && terms.isEnabled(Safeguard.ADD_ONCE);
+        Amount newTotal = Amount.afterIncrement(currentTotal, isAlreadyCounted ? 0 : amount, events.first(), terms.wallMillis());
         return List.of(new Sibling(
                 events.first(),
                 events.hybridTime(),
                 terms.operation(),
                 null,
                 CollectionStep.expiryOfElements(type, current, terms),
-                new CountedElement(element(), after)));
+                new CountedElement(element(), newTotal)));
     }
 
     @Override
@@ -105,20 +105,20 @@ public record AddToElement(
     }
 
     @Override
-    public boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
-        return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
+    public boolean hasWrongType(StoredObject stateWithoutChange, ConflictRule rule, long wallMillis) {
+        return CollectionEffect.hasOtherType(type, stateWithoutChange, rule, wallMillis);
     }
 
     /// Returns the element's new number, encoded as by [ElementSum#encodedNumber].
     @Override
-    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
         return ElementSum.encodedNumber(
                 type, CollectionView.find(effect.withoutLaterIncrements(), element(), effect.wallMillis()));
     }
 
     @Override
     public void writeTo(BytesWriter out) {
-        out.u8(Element.codeOf(type) | ADDED | (before == null ? 0 : ADDED_BEFORE));
+        out.u8(Element.codeOf(type) | FLAG_INCREMENT | (before == null ? 0 : FLAG_SECOND_ROUND));
         out.bytes(name.bytes()).i64(amount);
         if (before != null) {
             before.writeTo(out);
@@ -126,11 +126,11 @@ public record AddToElement(
     }
 
     static AddToElement read(int kind, BytesReader in) {
-        KeyType type = Element.typeOf(kind & ~(ADDED | ADDED_BEFORE));
+        KeyType type = Element.typeOf(kind & ~(FLAG_INCREMENT | FLAG_SECOND_ROUND));
         if (type == KeyType.SET) {
             throw new MalformedBytes("a member of a set cannot be incremented");
         }
         Value name = Value.ofOwned(in.bytes());
-        return new AddToElement(type, name, in.i64(), (kind & ADDED_BEFORE) == 0 ? null : Dot.readFrom(in));
+        return new AddToElement(type, name, in.i64(), (kind & FLAG_SECOND_ROUND) == 0 ? null : Dot.readFrom(in));
     }
 }

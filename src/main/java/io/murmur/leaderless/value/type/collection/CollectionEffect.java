@@ -17,12 +17,12 @@ record CollectionEffect(ElementChange change, Effect effect) {
 
     /// Returns whether other events of the changed elements remain beside the new events.
     boolean hasLeftoverEvents() {
-        return !heldElsewhere(_ -> true).isEmpty()
-                || !heldBefore(effect.object(), _ -> true).isEmpty();
+        return !namesOnOtherReplicas(_ -> true).isEmpty()
+                || !namesWithOlderEvents(effect.object(), _ -> true).isEmpty();
     }
 
     boolean hasExpired() {
-        return effect.hasExpired(sibling -> sibling.isValue() && sibling.amount() == null);
+        return effect.hasExpired(sibling -> sibling.isValue() && sibling.keyTotal() == null);
     }
 
     /// Returns the changed elements that existed before the change.
@@ -30,20 +30,20 @@ record CollectionEffect(ElementChange change, Effect effect) {
     /// @param found the changed elements that the coordinator's replica already held
     /// @param filter selects the events that precede the change, among those that the coordinator's replica had not
     ///     received
-    Set<Value> before(Collection<Value> found, Predicate<Sibling> filter) {
-        Set<Value> before = heldElsewhere(filter);
-        before.addAll(found);
+    Set<Value> previouslyExisting(Collection<Value> found, Predicate<Sibling> filter) {
+        Set<Value> previouslyExisting = namesOnOtherReplicas(filter);
+        previouslyExisting.addAll(found);
         // An element may have expired on the coordinator's replica although another replica has extended its expiry.
-        before.addAll(
-                heldBefore(effect.known(), element -> effect.known().expiryTimeOf(element) > effect.wallMillis()));
-        return before;
+        previouslyExisting.addAll(
+                namesWithOlderEvents(effect.mergedState(), element -> effect.mergedState().expiryTimeOf(element) > effect.wallMillis()));
+        return previouslyExisting;
     }
 
-    /// Returns the changed elements in `from` whose older events the coordinator's replica still holds. That replica
+    /// Returns the changed elements in `source` whose older events the coordinator's replica still holds. That replica
     /// considered these events expired.
-    private Set<Value> heldBefore(StoredObject from, Predicate<Sibling> filter) {
-        return held(
-                from,
+    private Set<Value> namesWithOlderEvents(StoredObject source, Predicate<Sibling> filter) {
+        return matchingNames(
+                source,
                 sibling -> effect.object().holds(sibling.dot())
                         && !effect.containsChange(sibling)
                         && filter.test(sibling));
@@ -51,30 +51,30 @@ record CollectionEffect(ElementChange change, Effect effect) {
 
     /// Returns the changed elements that exist on other replicas because of events that the coordinator's replica had
     /// not received.
-    private Set<Value> heldElsewhere(Predicate<Sibling> filter) {
-        return held(
-                effect.beyond(),
+    private Set<Value> namesOnOtherReplicas(Predicate<Sibling> filter) {
+        return matchingNames(
+                effect.extraState(),
                 sibling -> !effect.object().context().covers(sibling.dot())
                         && !effect.isLater(sibling)
                         && filter.test(sibling));
     }
 
-    private Set<Value> held(StoredObject from, Predicate<Sibling> filter) {
-        Set<Value> held = new TreeSet<>();
-        if (from.isKnown()) {
+    private Set<Value> matchingNames(StoredObject source, Predicate<Sibling> filter) {
+        Set<Value> matchingNames = new TreeSet<>();
+        if (source.isKnown()) {
             Set<Value> names = new TreeSet<>(change.names());
-            for (Sibling sibling : from.siblings()) {
+            for (Sibling sibling : source.siblings()) {
                 Value name = CollectionStep.nameIn(names, change.type(), sibling);
                 if (name != null && filter.test(sibling)) {
-                    held.add(name);
+                    matchingNames.add(name);
                 }
             }
         }
-        return held;
+        return matchingNames;
     }
 
-    static boolean isOtherThan(KeyType type, StoredObject others, ConflictRule rule, long wallMillis) {
-        KeyType found = others.typeAt(rule, wallMillis);
+    static boolean hasOtherType(KeyType type, StoredObject object, ConflictRule rule, long wallMillis) {
+        KeyType found = object.typeAt(rule, wallMillis);
         return found != null && found != type;
     }
 }

@@ -26,37 +26,37 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
 
     Changed applyTo(NewEvents events) {
         SortedSet<Value> names = new TreeSet<>(change.names());
-        boolean reverts = terms.attempt() == Attempt.REVERT;
-        boolean removesExpired = !terms.attempt().isFirst() || !terms.has(Safeguard.REDO_STALE_ELEMENT_CHANGE);
-        ElementChange effectiveChange = reverts ? new RemoveElements(change.type(), change.names()) : change;
+        boolean isRevert = terms.attempt() == Attempt.REVERT;
+        boolean removesExpired = !terms.attempt().isFirst() || !terms.isEnabled(Safeguard.REDO_STALE_ELEMENT_CHANGE);
+        ElementChange effectiveChange = isRevert ? new RemoveElements(change.type(), change.names()) : change;
         // A revert supersedes the elements that the first round wrote. Any other change supersedes deletes, the
         // events of the same elements and, in the second round, expired values.
-        Predicate<Sibling> superseded = reverts
+        Predicate<Sibling> superseded = isRevert
                 ? sibling -> sibling.element() != null && sibling.operation().equals(terms.operation())
                 : sibling -> sibling.isDelete()
                         || (hasExpired(sibling)
                                 ? removesExpired
                                 : nameIn(names, change.type(), sibling) != null && change.replaces(sibling, terms));
-        Predicate<Sibling> lost = lostToLastWriter();
-        NewEvents later =
+        Predicate<Sibling> isHiddenByLastWriter = lostToLastWriter();
+        NewEvents adjustedEvents =
                 events.laterThan(current, sibling -> sibling.isValue() && !isElementOf(change.type(), sibling));
         StoredObject after = terms.merge()
-                .change(
+                .applyElementChange(
                         current,
-                        sibling -> sibling.isRemoval() || superseded.test(sibling) || lost.test(sibling),
-                        effectiveChange.written(current, later, terms));
-        return new Changed(current, after, List.copyOf(found(names)));
+                        sibling -> sibling.isRemoval() || superseded.test(sibling) || isHiddenByLastWriter.test(sibling),
+                        effectiveChange.createSiblings(current, adjustedEvents, terms));
+        return new Changed(current, after, List.copyOf(existingElements(names)));
     }
 
-    private SortedSet<Value> found(SortedSet<Value> names) {
-        SortedSet<Value> found = new TreeSet<>();
+    private SortedSet<Value> existingElements(SortedSet<Value> names) {
+        SortedSet<Value> existingElements = new TreeSet<>();
         for (Sibling sibling : current.siblings()) {
             Value name = nameIn(names, change.type(), sibling);
             if (name != null && current.expiryTimeOf(sibling) > terms.wallMillis()) {
-                found.add(name);
+                existingElements.add(name);
             }
         }
-        return found;
+        return existingElements;
     }
 
     /// Returns the name of the sibling's element if it is one of `names`, and otherwise null.
@@ -69,7 +69,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
     /// Returns whether a sibling has expired and may be removed. Increments of the whole key are kept, because their
     /// writer may not know of the removal and would continue the count.
     private boolean hasExpired(Sibling sibling) {
-        return sibling.isValue() && sibling.amount() == null && current.expiryTimeOf(sibling) <= terms.wallMillis();
+        return sibling.isValue() && sibling.keyTotal() == null && current.expiryTimeOf(sibling) <= terms.wallMillis();
     }
 
     /// Selects the plain values and deletes that are hidden under last-writer-wins. Every write removes them, because
@@ -78,13 +78,13 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         if (terms.conflict() != ConflictRule.LAST_WRITER) {
             return _ -> false;
         }
-        Sibling last = current.siblings().stream()
+        Sibling lastWriter = current.siblings().stream()
                 .filter(CollectionStep::isPlain)
-                .max(Sibling::compareAsWriters)
+                .max(Sibling::compareByWriteOrder)
                 .orElse(null);
-        return last == null
+        return lastWriter == null
                 ? _ -> false
-                : sibling -> isPlain(sibling) && !sibling.dot().equals(last.dot());
+                : sibling -> isPlain(sibling) && !sibling.dot().equals(lastWriter.dot());
     }
 
     private static boolean isPlain(Sibling sibling) {
@@ -103,7 +103,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         List<Sibling> elements = current.siblings().stream()
                 .filter(sibling -> sibling.isExpiry() || isElementOf(type, sibling))
                 .toList();
-        return terms.expiryOf(elements.size() == current.siblings().size() ? current : current.only(elements));
+        return terms.expiryOf(elements.size() == current.siblings().size() ? current : current.withSiblings(elements));
     }
 
     /// Returns a refusal if adding these elements would exceed the size limit of the collection, and otherwise null.
@@ -114,17 +114,17 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         if (current.siblings().size() + names.size() <= elementsMax) {
             return null;
         }
-        TreeSet<Value> living = new TreeSet<>();
+        TreeSet<Value> liveNames = new TreeSet<>();
         for (Sibling sibling : current.siblings()) {
             Element element = sibling.element();
             Value name = element == null ? null : element.name();
             if (name != null && current.expiryTimeOf(sibling) > terms.wallMillis()) {
-                living.add(name);
+                liveNames.add(name);
             }
         }
-        int before = living.size();
-        living.addAll(names);
+        int previousSize = liveNames.size();
+        liveNames.addAll(names);
         // A change that adds no new name is allowed even if the collection already exceeds the limit.
-        return living.size() == before || living.size() <= elementsMax ? null : Refusal.TOO_MANY_ELEMENTS;
+        return liveNames.size() == previousSize || liveNames.size() <= elementsMax ? null : Refusal.TOO_MANY_ELEMENTS;
     }
 }

@@ -20,40 +20,40 @@ public final class CollectionView {
     /// @param wallMillis the time that decides whether an element has expired
     public static SortedMap<Value, Sibling> of(StoredObject object, KeyType type, long wallMillis) {
         TreeMap<Value, Sibling> elements = new TreeMap<>();
-        TreeMap<Value, ElementSum> added = new TreeMap<>();
+        TreeMap<Value, ElementSum> sums = new TreeMap<>();
         for (Sibling sibling : object.siblings()) {
             Element element = sibling.element();
             Value name = element == null ? null : element.name();
             if (element == null || name == null || !element.isIn(type) || object.expiryTimeOf(sibling) <= wallMillis) {
                 continue;
             }
-            if (sibling.amountInElement() == null) {
-                elements.merge(name, sibling, Sibling::later);
+            if (sibling.elementTotal() == null) {
+                elements.merge(name, sibling, Sibling::lastWriter);
             } else {
-                added.computeIfAbsent(name, _ -> new ElementSum(element)).add(object, sibling);
+                sums.computeIfAbsent(name, _ -> new ElementSum(element)).add(object, sibling);
             }
         }
         // Add each sum to the element's value. `base` is null if the element has only increments.
-        added.forEach((name, increments) -> elements.compute(name, (_, put) -> increments.addedTo(put)));
+        sums.forEach((name, increments) -> elements.compute(name, (_, base) -> increments.applyTo(base)));
         return elements;
     }
 
     /// Returns one element, or null if it is not in the collection.
     ///
     /// @param wallMillis the time that decides whether an element has expired
-    public static @Nullable Sibling find(StoredObject object, Element wanted, long wallMillis) {
+    public static @Nullable Sibling find(StoredObject object, Element target, long wallMillis) {
         Sibling found = null;
-        ElementSum added = new ElementSum(wanted);
+        ElementSum sums = new ElementSum(target);
         for (Sibling sibling : object.siblings()) {
-            if (!wanted.equals(sibling.element()) || object.expiryTimeOf(sibling) <= wallMillis) {
+            if (!target.equals(sibling.element()) || object.expiryTimeOf(sibling) <= wallMillis) {
                 continue;
             }
-            if (sibling.amountInElement() == null) {
-                found = found == null ? sibling : Sibling.later(found, sibling);
+            if (sibling.elementTotal() == null) {
+                found = found == null ? sibling : Sibling.lastWriter(found, sibling);
             } else {
-                added.add(object, sibling);
+                sums.add(object, sibling);
             }
         }
-        return added.isEmpty() ? found : added.addedTo(found);
+        return sums.isEmpty() ? found : sums.applyTo(found);
     }
 }

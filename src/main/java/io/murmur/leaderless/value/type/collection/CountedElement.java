@@ -19,8 +19,8 @@ public record CountedElement(Element element, Amount amount) implements RunningT
 
     public static final int KIND = 8;
 
-    private static final int TYPE = 3;
-    private static final int EXPIRES = 8;
+    private static final int TYPE_MASK = 3;
+    private static final int FLAG_EXPIRES = 8;
 
     @Override
     public long total() {
@@ -55,11 +55,11 @@ public record CountedElement(Element element, Amount amount) implements RunningT
     /// Reads an encoded increment, and returns `event` with that content.
     public static Sibling read(Sibling event, BytesReader in) {
         int flags = in.u8();
-        KeyType type = Element.typeOf(flags & TYPE);
-        if ((flags & ~(TYPE | EXPIRES)) != 0 || type == KeyType.SET) {
+        KeyType type = Element.typeOf(flags & TYPE_MASK);
+        if ((flags & ~(TYPE_MASK | FLAG_EXPIRES)) != 0 || type == KeyType.SET) {
             throw new MalformedBytes("an increment of an element has flags " + flags + ", not known to this version");
         }
-        Expiry expiry = (flags & EXPIRES) == 0 ? null : Expiry.at(in.i64());
+        Expiry expiry = (flags & FLAG_EXPIRES) == 0 ? null : Expiry.at(in.i64());
         Element element = new Element(type, Value.ofOwned(in.bytes()));
         return event.with(null, expiry, new CountedElement(element, Amount.readFrom(event.dot(), in)));
     }

@@ -45,7 +45,7 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
     }
 
     /// Returns the siblings that the change adds.
-    List<Sibling> written(StoredObject current, NewEvents events, Terms terms);
+    List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms);
 
     @Override
     default int events(Attempt attempt) {
@@ -58,8 +58,8 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
             // The first round has already been executed, so the second round must not be refused.
             return null;
         }
-        KeyType found = current.typeAt(terms.conflict(), terms.wallMillis());
-        return found == null || found == type() ? refusalOfElements(current, terms) : Refusal.WRONG_TYPE;
+        KeyType actualType = current.typeAt(terms.conflict(), terms.wallMillis());
+        return actualType == null || actualType == type() ? refusalOfElements(current, terms) : Refusal.WRONG_TYPE;
     }
 
     @Override
@@ -76,11 +76,11 @@ public sealed interface ElementChange extends TypeChange permits PutElements, Ad
 
     /// Reads the change that follows the byte `kind`. That byte also encodes the type of the collection.
     static ElementChange read(int kind, BytesReader in) {
-        if ((kind & AddToElement.ADDED) != 0) {
+        if ((kind & AddToElement.FLAG_INCREMENT) != 0) {
             return AddToElement.read(kind, in);
         }
-        ElementChange change = (kind & RemoveElements.REMOVED) != 0
-                ? RemoveElements.read(Element.typeOf(kind & ~RemoveElements.REMOVED), in)
+        ElementChange change = (kind & RemoveElements.FLAG_REMOVAL) != 0
+                ? RemoveElements.read(Element.typeOf(kind & ~RemoveElements.FLAG_REMOVAL), in)
                 : PutElements.read(kind, in);
         if (change.names().isEmpty()
                 || new TreeSet<>(change.names()).size() < change.names().size()) {

@@ -37,11 +37,11 @@ public final class ElementSum {
 
     /// Adds the running total of one writer.
     void add(StoredObject object, Sibling sibling) {
-        RunningTotal amount = sibling.amountInElement();
+        RunningTotal amount = sibling.elementTotal();
         if (amount != null) {
             sum += amount.total()
-                    - object.superseded().ofElements().of(element, sibling.dot().actor(), amount.since());
-            last = last == null ? sibling : Sibling.later(last, sibling);
+                    - object.superseded().ofElements().supersededTotal(element, sibling.dot().actor(), amount.since());
+            last = last == null ? sibling : Sibling.lastWriter(last, sibling);
         }
     }
 
@@ -49,16 +49,16 @@ public final class ElementSum {
     ///
     /// @param base the element's value without increments, or null if there is none
     @Nullable
-    Sibling addedTo(@Nullable Sibling base) {
-        Sibling shown = base == null ? last : base;
-        if (shown == null) {
+    Sibling applyTo(@Nullable Sibling base) {
+        Sibling visible = base == null ? last : base;
+        if (visible == null) {
             return null;
         }
         if (element.type() == KeyType.SORTED_SET) {
-            return shown.withVisibleValue(scoreOf(base == null ? sum : scoreOf(base.value()) + sum));
+            return visible.withVisibleValue(scoreOf(base == null ? sum : scoreOf(base.value()) + sum));
         }
-        Long number = base == null ? Long.valueOf(0) : CounterView.numberOf(base.value());
-        return number == null ? shown : shown.withVisibleValue(Value.of(Long.toString(number + sum)));
+        Long number = base == null ? Long.valueOf(0) : CounterView.parseNumber(base.value());
+        return number == null ? visible : visible.withVisibleValue(Value.of(Long.toString(number + sum)));
     }
 
     private static Value scoreOf(double score) {
@@ -74,23 +74,23 @@ public final class ElementSum {
 
     /// Returns the visible number of an element as a long. For a hash, this is the integer, or 0 if the value is not
     /// a number. For a sorted set, it is the bit pattern of the score.
-    public static long encodedNumber(KeyType type, @Nullable Sibling shown) {
-        Value value = shown == null ? null : shown.value();
+    public static long encodedNumber(KeyType type, @Nullable Sibling visible) {
+        Value value = visible == null ? null : visible.value();
         if (type == KeyType.SORTED_SET) {
             return Double.doubleToLongBits(scoreOf(value));
         }
-        Long number = CounterView.numberOf(value);
+        Long number = CounterView.parseNumber(value);
         return number == null ? 0 : number;
     }
 
     /// Returns the writer's latest count that has not expired, which the next increment continues. Returns null if
     /// the next increment starts a new count.
-    public static @Nullable RunningTotal countOf(StoredObject object, Element element, ActorId self, long wallMillis) {
+    public static @Nullable RunningTotal currentTotalOf(StoredObject object, Element element, ActorId self, long wallMillis) {
         RunningTotal last = null;
         for (Sibling sibling : object.siblings()) {
-            RunningTotal amount = sibling.amountInElement();
-            boolean isOwn = amount != null && sibling.isWrittenBy(self) && element.equals(sibling.element());
-            last = isOwn && object.expiryTimeOf(sibling) > wallMillis ? amount : last;
+            RunningTotal amount = sibling.elementTotal();
+            boolean isSameWriter = amount != null && sibling.isWrittenBy(self) && element.equals(sibling.element());
+            last = isSameWriter && object.expiryTimeOf(sibling) > wallMillis ? amount : last;
         }
         return last;
     }
@@ -98,10 +98,10 @@ public final class ElementSum {
     /// Returns whether the increment of `event` is included in the writer's current count and has not been
     /// superseded.
     public static boolean isCounted(
-            StoredObject object, Element element, @Nullable RunningTotal own, @Nullable Dot event) {
-        return own != null
+            StoredObject object, Element element, @Nullable RunningTotal currentTotal, @Nullable Dot event) {
+        return currentTotal != null
                 && event != null
-                && own.since() <= event.counter()
+                && currentTotal.since() <= event.counter()
                 && !object.superseded().ofElements().covers(element, event);
     }
 }

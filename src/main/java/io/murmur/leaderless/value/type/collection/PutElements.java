@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record PutElements(KeyType type, List<Entry> entries, long expiresAt) implements ElementChange {
 
     /// A flag in the kind byte of an encoded change. It means that an expiry time follows the elements.
-    static final int EXPIRING = 32;
+    static final int FLAG_EXPIRING = 32;
 
     /// An element and its value.
     ///
@@ -61,7 +61,7 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     }
 
     @Override
-    public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
+    public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         Expiry expiry = expiresAt == Lifetime.KEPT
                 ? CollectionStep.expiryOfElements(type, current, terms)
                 : Expiry.at(expiresAt);
@@ -79,28 +79,28 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     /// members have no values.
     @Override
     public boolean isIncomplete(Effect effect) {
-        CollectionEffect elements = new CollectionEffect(this, effect);
-        return (type != KeyType.SET && elements.hasLeftoverEvents()) || elements.hasExpired();
+        CollectionEffect collectionEffect = new CollectionEffect(this, effect);
+        return (type != KeyType.SET && collectionEffect.hasLeftoverEvents()) || collectionEffect.hasExpired();
     }
 
     @Override
-    public boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
-        return CollectionEffect.isOtherThan(type, others, rule, wallMillis);
+    public boolean hasWrongType(StoredObject stateWithoutChange, ConflictRule rule, long wallMillis) {
+        return CollectionEffect.hasOtherType(type, stateWithoutChange, rule, wallMillis);
     }
 
     /// Returns the number of elements that did not exist before. If concurrent changes add the same element and see
     /// each other, only the change with the earliest timestamp counts the element as new.
     @Override
-    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
         return (long) entries.size()
                 - new CollectionEffect(this, effect)
-                        .before(found, effect::isEarlier)
+                        .previouslyExisting(existingElements, effect::isEarlier)
                         .size();
     }
 
     @Override
     public void writeTo(BytesWriter out) {
-        out.u8(Element.codeOf(type) | (expiresAt == Lifetime.KEPT ? 0 : EXPIRING))
+        out.u8(Element.codeOf(type) | (expiresAt == Lifetime.KEPT ? 0 : FLAG_EXPIRING))
                 .varint(entries.size());
         for (Entry entry : entries) {
             out.bytes(entry.name().bytes());
@@ -115,14 +115,14 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     }
 
     static PutElements read(int kind, BytesReader in) {
-        KeyType type = Element.typeOf(kind & ~EXPIRING);
+        KeyType type = Element.typeOf(kind & ~FLAG_EXPIRING);
         int count = in.count(in.remaining());
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             Value name = Value.ofOwned(in.bytes());
             entries.add(new Entry(name, type == KeyType.SET ? null : Value.ofOwned(in.bytes())));
         }
-        if ((kind & EXPIRING) == 0) {
+        if ((kind & FLAG_EXPIRING) == 0) {
             return new PutElements(type, entries);
         }
         long expiresAt = in.i64();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param names one or more names, without duplicates
 public record RemoveElements(KeyType type, List<Value> names) implements ElementChange {
 
-    static final int REMOVED = 4;
+    static final int FLAG_REMOVAL = 4;
 
     public RemoveElements {
         names = List.copyOf(names);
@@ -45,7 +45,7 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
     }
 
     @Override
-    public List<Sibling> written(StoredObject current, NewEvents events, Terms terms) {
+    public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         // One event without a name stands for the removal of all the elements.
         Element removal = new Element(type, null);
         return List.of(new Sibling(events.first(), events.hybridTime(), terms.operation(), null, null, removal));
@@ -58,20 +58,20 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
 
     /// Returns the number of removed elements.
     @Override
-    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
-        return new CollectionEffect(this, effect).before(found, _ -> true).size();
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
+        return new CollectionEffect(this, effect).previouslyExisting(existingElements, _ -> true).size();
     }
 
     /// Returns the number of elements that the coordinator's replica has found in both rounds. In the second round it
     /// also finds the elements that only other replicas held, unless another removal came first.
     @Override
-    public long replyNumberAfterSecondRound(long first, Effect effect, ConflictRule rule, Collection<Value> found) {
-        return found.size();
+    public long replyNumberAfterSecondRound(long firstRoundNumber, Effect effect, ConflictRule rule, Collection<Value> existingElements) {
+        return existingElements.size();
     }
 
     @Override
     public void writeTo(BytesWriter out) {
-        out.u8(Element.codeOf(type) | REMOVED).varint(names.size());
+        out.u8(Element.codeOf(type) | FLAG_REMOVAL).varint(names.size());
         for (Value name : names) {
             out.bytes(name.bytes());
         }

@@ -28,7 +28,7 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
     }
 
     @Override
-    public PartWords words() {
+    public PartWords descriptions() {
         return new PartWords(
                 "added in all",
                 "writer",
@@ -50,8 +50,8 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
     }
 
     @Override
-    public @Nullable Value addedTo(@Nullable Value plain, StoredObject object, long wallMillis) {
-        Long number = plain == null ? Long.valueOf(0) : CounterView.numberOf(plain);
+    public @Nullable Value combineWith(@Nullable Value plainValue, StoredObject object, long wallMillis) {
+        Long number = plainValue == null ? Long.valueOf(0) : CounterView.parseNumber(plainValue);
         return number == null ? null : Value.of(Long.toString(number + CounterView.sum(object, wallMillis)));
     }
 
@@ -89,12 +89,12 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
         return event.with(null, expiry, readFrom(event.dot(), in));
     }
 
-    /// Returns the running total after `event` has added `more`.
+    /// Returns the running total after `event` has added `increment`.
     ///
-    /// @param before the count to continue, or null to start a new count
-    public static Amount after(@Nullable RunningTotal before, long more, Dot event, long wallMillis) {
-        return before == null
-                ? new Amount(more, event.counter(), wallMillis)
-                : new Amount(before.total() + more, before.since(), before.sinceMillis());
+    /// @param previous the count to continue, or null to start a new count
+    public static Amount afterIncrement(@Nullable RunningTotal previous, long increment, Dot event, long wallMillis) {
+        return previous == null
+                ? new Amount(increment, event.counter(), wallMillis)
+                : new Amount(previous.total() + increment, previous.since(), previous.sinceMillis());
     }
 }

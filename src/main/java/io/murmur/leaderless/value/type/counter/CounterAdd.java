@@ -55,8 +55,8 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         if (type != null && type != KeyType.STRING) {
             return Refusal.WRONG_TYPE;
         }
-        Long shown = CounterView.shown(current, terms.conflict(), terms.wallMillis());
-        return refusalOf(shown, isAdded(current, terms) ? 0 : amount);
+        Long visibleNumber = CounterView.visibleNumber(current, terms.conflict(), terms.wallMillis());
+        return refusalOf(visibleNumber, isAlreadyCounted(current, terms) ? 0 : amount);
     }
 
     /// Returns why `amount` must not be added to `number`, or null if it may be added.
@@ -74,47 +74,47 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
 
     @Override
     public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
-        Sibling own = countOf(current, terms);
-        boolean isAdded = isAdded(current, terms);
-        Amount after = Amount.after(
-                own == null ? null : own.amount(), isAdded ? 0 : amount, events.first(), terms.wallMillis());
-        Sibling added = new Sibling(
-                events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), after);
-        StoredObject base = isAdded ? current : without(before, current);
-        return new Changed(current, terms.merge().add(base, added, terms.wallMillis()));
+        Sibling currentCount = currentCountOf(current, terms);
+        boolean isAlreadyCounted = isAlreadyCounted(current, terms);
+        Amount newTotal = Amount.afterIncrement(
+                currentCount == null ? null : currentCount.keyTotal(), isAlreadyCounted ? 0 : amount, events.first(), terms.wallMillis());
+        Sibling newSibling = new Sibling(
+                events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), newTotal);
+        StoredObject base = isAlreadyCounted ? current : withoutCountOf(before, current);
+        return new Changed(current, terms.merge().applyIncrement(base, newSibling, terms.wallMillis()));
     }
 
     /// Returns whether the first round has added the amount, and that increment is still counted.
-    private boolean isAdded(StoredObject current, Terms terms) {
-        Sibling own = before == null ? null : countOf(current, terms);
-        RunningTotal total = own == null ? null : own.amount();
-        if (before == null || total == null || !terms.has(Safeguard.ADD_ONCE)) {
+    private boolean isAlreadyCounted(StoredObject current, Terms terms) {
+        Sibling currentCount = before == null ? null : currentCountOf(current, terms);
+        RunningTotal total = currentCount == null ? null : currentCount.keyTotal();
+        if (before == null || total == null || !terms.isEnabled(Safeguard.ADD_ONCE)) {
             return false;
         }
-        Totals.Entry superseded = current.superseded().of(before.actor());
+        Totals.Entry superseded = current.superseded().entryOf(before.actor());
         return total.since() <= before.counter()
                 && (superseded == null || superseded.dot().counter() < before.counter());
     }
 
     /// Returns this writer's latest count. Returns null if there is none or it has expired, so that the next
     /// increment starts a new count.
-    private static @Nullable Sibling countOf(StoredObject current, Terms terms) {
+    private static @Nullable Sibling currentCountOf(StoredObject current, Terms terms) {
         Sibling last = null;
         for (Sibling sibling : current.siblings()) {
-            last = sibling.amount() != null && sibling.isWrittenBy(terms.self()) ? sibling : last;
+            last = sibling.keyTotal() != null && sibling.isWrittenBy(terms.self()) ? sibling : last;
         }
         return last == null || current.expiryTimeOf(last) <= terms.wallMillis() ? null : last;
     }
 
     /// Removes the expired count that includes the increment of the first round. Otherwise the increment would count
     /// twice if the expiry of that count were extended later.
-    private static StoredObject without(@Nullable Dot event, StoredObject current) {
+    private static StoredObject withoutCountOf(@Nullable Dot event, StoredObject current) {
         if (event == null) {
             return current;
         }
         List<Sibling> remaining = new ArrayList<>(current.siblings());
         remaining.removeIf(sibling -> sibling.includes(event));
-        return current.only(remaining);
+        return current.withSiblings(remaining);
     }
 
     @Override
@@ -124,9 +124,9 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
 
     /// Returns the number that readers see, or 0 if the value is not a number.
     @Override
-    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
-        Long shown = CounterView.shown(effect.withoutLaterIncrements(), rule, effect.wallMillis());
-        return shown == null ? 0 : shown;
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
+        Long visibleNumber = CounterView.visibleNumber(effect.withoutLaterIncrements(), rule, effect.wallMillis());
+        return visibleNumber == null ? 0 : visibleNumber;
     }
 
     /// Writes the change without a kind, because messages mark increments with separate flags.

@@ -25,29 +25,29 @@ public final class CounterView {
     public static long sum(StoredObject object, long wallMillis) {
         long sum = 0;
         for (Sibling sibling : object.siblings()) {
-            RunningTotal amount = sibling.amount();
+            RunningTotal amount = sibling.keyTotal();
             if (amount != null && object.expiryTimeOf(sibling) > wallMillis) {
-                sum += amount.total() - supersededOf(object, sibling, amount);
+                sum += amount.total() - supersededPartOf(object, sibling, amount);
             }
         }
         return sum;
     }
 
-    private static long supersededOf(StoredObject object, Sibling sibling, RunningTotal amount) {
-        Totals.Entry superseded = object.superseded().of(sibling.dot().actor());
+    private static long supersededPartOf(StoredObject object, Sibling sibling, RunningTotal amount) {
+        Totals.Entry superseded = object.superseded().entryOf(sibling.dot().actor());
         // An entry from before this count began belongs to an earlier count, so it is not subtracted.
         return superseded == null || superseded.dot().counter() < amount.since() ? 0 : superseded.total();
     }
 
     /// Returns the number that a reader sees. It is 0 if the key does not exist, and null if its value is not a
     /// number.
-    public static @Nullable Long shown(StoredObject object, ConflictRule rule, long wallMillis) {
+    public static @Nullable Long visibleNumber(StoredObject object, ConflictRule rule, long wallMillis) {
         List<Sibling> visible = object.visible(rule, wallMillis);
-        return visible.isEmpty() ? Long.valueOf(0) : numberOf(visible.getFirst().value());
+        return visible.isEmpty() ? Long.valueOf(0) : parseNumber(visible.getFirst().value());
     }
 
     /// Parses the value as a number. Returns null unless the value has exactly the form that `Long.toString` writes.
-    public static @Nullable Long numberOf(@Nullable Value value) {
+    public static @Nullable Long parseNumber(@Nullable Value value) {
         if (value == null || value.length() == 0 || value.length() > DIGITS_MAX) {
             return null;
         }

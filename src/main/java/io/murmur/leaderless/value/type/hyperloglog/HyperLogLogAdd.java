@@ -51,39 +51,39 @@ public record HyperLogLogAdd(HyperLogLog sketch) implements TypeChange {
 
     @Override
     public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
-        boolean reverts = terms.attempt() == Attempt.REVERT;
-        boolean combines =
-                terms.attempt() == Attempt.SUPERSEDE || !terms.has(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM);
-        Predicate<Sibling> superseded = reverts
+        boolean isRevert = terms.attempt() == Attempt.REVERT;
+        boolean shouldCombine =
+                terms.attempt() == Attempt.SUPERSEDE || !terms.isEnabled(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM);
+        Predicate<Sibling> superseded = isRevert
                 ? sibling -> sibling.operation().equals(terms.operation())
-                : sibling -> combines && sibling.part() instanceof HyperLogLogAddition;
-        HyperLogLog all = combines
+                : sibling -> shouldCombine && sibling.part() instanceof HyperLogLogAddition;
+        HyperLogLog newSketch = shouldCombine
                 ? HyperLogLog.union(List.of(sketch, HyperLogLogAddition.in(current, terms.wallMillis())))
                 : sketch;
-        Part part = reverts ? Element.REVERTED : new HyperLogLogAddition(all);
+        Part part = isRevert ? Element.REVERTED : new HyperLogLogAddition(newSketch);
         // The event must be later than all elements of collections. Otherwise a hidden collection would determine the
         // type of the key.
-        NewEvents later = events.laterThan(current, sibling -> sibling.element() != null && sibling.isValue());
+        NewEvents adjustedEvents = events.laterThan(current, sibling -> sibling.element() != null && sibling.isValue());
         Sibling written = new Sibling(
-                later.first(),
-                later.hybridTime(),
+                adjustedEvents.first(),
+                adjustedEvents.hybridTime(),
                 terms.operation(),
                 null,
-                reverts ? null : terms.expiryOf(withoutOthers(current)),
+                isRevert ? null : terms.expiryOf(withoutOtherTypes(current)),
                 part);
         return new Changed(
                 current,
                 terms.merge()
-                        .change(current, sibling -> sibling.isRemoval() || superseded.test(sibling), List.of(written)));
+                        .applyElementChange(current, sibling -> sibling.isRemoval() || superseded.test(sibling), List.of(written)));
     }
 
     /// Returns the object without collections and counters, whose expiry does not apply to a HyperLogLog. Expiry
     /// events stay, because they apply to the whole key.
-    private static StoredObject withoutOthers(StoredObject current) {
+    private static StoredObject withoutOtherTypes(StoredObject current) {
         List<Sibling> remaining = current.siblings().stream()
-                .filter(sibling -> sibling.element() == null && sibling.amount() == null)
+                .filter(sibling -> sibling.element() == null && sibling.keyTotal() == null)
                 .toList();
-        return remaining.size() == current.siblings().size() ? current : current.only(remaining);
+        return remaining.size() == current.siblings().size() ? current : current.withSiblings(remaining);
     }
 
     /// Returns whether a second round must combine the additions. That is the case for one in [#COMBINE_INTERVAL]
@@ -98,16 +98,16 @@ public record HyperLogLogAdd(HyperLogLog sketch) implements TypeChange {
     }
 
     @Override
-    public boolean hasWrongType(StoredObject others, ConflictRule rule, long wallMillis) {
-        return HyperLogLogView.hasOtherType(others, rule, wallMillis);
+    public boolean hasWrongType(StoredObject stateWithoutChange, ConflictRule rule, long wallMillis) {
+        return HyperLogLogView.hasOtherType(stateWithoutChange, rule, wallMillis);
     }
 
     /// Returns 1 if the change created the key or altered the sketch, and otherwise 0.
     @Override
-    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> found) {
-        StoredObject before = effect.before();
-        HyperLogLog shown = HyperLogLogView.of(before, rule, effect.wallMillis());
-        return !before.isAliveAt(effect.wallMillis()) || (shown != null && !shown.includes(sketch)) ? 1 : 0;
+    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
+        StoredObject before = effect.stateBeforeChange();
+        HyperLogLog visibleSketch = HyperLogLogView.of(before, rule, effect.wallMillis());
+        return !before.isAliveAt(effect.wallMillis()) || (visibleSketch != null && !visibleSketch.includes(sketch)) ? 1 : 0;
     }
 
     @Override

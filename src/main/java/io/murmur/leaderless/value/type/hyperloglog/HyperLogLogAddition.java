@@ -23,10 +23,10 @@ public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
 
     public static final int KIND = 7;
 
-    private static final int EXPIRES = 1;
+    private static final int FLAG_EXPIRES = 1;
 
     /// Returns the sketch of a sibling, or null if the sibling is not an addition to a HyperLogLog.
-    public static @Nullable HyperLogLog of(Sibling sibling) {
+    public static @Nullable HyperLogLog sketchOf(Sibling sibling) {
         return sibling.part() instanceof HyperLogLogAddition(var sketch) ? sketch : null;
     }
 
@@ -34,14 +34,14 @@ public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
     ///
     /// @param wallMillis the time that decides whether an addition has expired
     public static HyperLogLog in(StoredObject object, long wallMillis) {
-        List<HyperLogLog> all = new ArrayList<>();
+        List<HyperLogLog> sketches = new ArrayList<>();
         for (Sibling sibling : object.siblings()) {
-            HyperLogLog sketch = of(sibling);
+            HyperLogLog sketch = sketchOf(sibling);
             if (sketch != null && object.expiryTimeOf(sibling) > wallMillis) {
-                all.add(sketch);
+                sketches.add(sketch);
             }
         }
-        return all.isEmpty() ? HyperLogLog.EMPTY : HyperLogLog.union(all);
+        return sketches.isEmpty() ? HyperLogLog.EMPTY : HyperLogLog.union(sketches);
     }
 
     @Override
@@ -50,7 +50,7 @@ public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
     }
 
     @Override
-    public PartWords words() {
+    public PartWords descriptions() {
         return new PartWords(
                 "seen, about " + sketch.estimate(),
                 "addition",
@@ -66,20 +66,20 @@ public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
     }
 
     @Override
-    public @Nullable Value addedTo(@Nullable Value plain, StoredObject object, long wallMillis) {
+    public @Nullable Value combineWith(@Nullable Value plainValue, StoredObject object, long wallMillis) {
         HyperLogLog added = in(object, wallMillis);
-        if (plain == null) {
+        if (plainValue == null) {
             return Value.ofOwned(RedisForm.write(added));
         }
         // A plain value may be a HyperLogLog in Redis's format, for example after a `SET`.
-        HyperLogLog before = RedisForm.read(plain.bytes());
-        return before == null ? null : Value.ofOwned(RedisForm.write(HyperLogLog.union(List.of(before, added))));
+        HyperLogLog plainSketch = RedisForm.read(plainValue.bytes());
+        return plainSketch == null ? null : Value.ofOwned(RedisForm.write(HyperLogLog.union(List.of(plainSketch, added))));
     }
 
     @Override
     public void writeTo(Sibling sibling, BytesWriter out) {
         Expiry expiry = sibling.expiry();
-        out.u8(KIND).u8(expiry == null ? 0 : EXPIRES);
+        out.u8(KIND).u8(expiry == null ? 0 : FLAG_EXPIRES);
         if (expiry != null) {
             out.i64(expiry.atMillis());
         }
@@ -89,7 +89,7 @@ public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
     /// Reads an encoded addition, and returns `event` with that content.
     public static Sibling read(Sibling event, BytesReader in) {
         int flags = in.u8();
-        if ((flags & ~EXPIRES) != 0) {
+        if ((flags & ~FLAG_EXPIRES) != 0) {
             throw new MalformedBytes("registers have flags " + flags + " that are not known to this version");
         }
         Expiry expiry = flags == 0 ? null : Expiry.at(in.i64());

@@ -21,7 +21,7 @@ public final class HyperLogLogView {
     /// @param rule decides which of several plain values readers see
     /// @param wallMillis the time that decides whether a value has expired
     public static @Nullable HyperLogLog of(StoredObject object, ConflictRule rule, long wallMillis) {
-        if (!hasOthers(object)) {
+        if (!hasOtherValues(object)) {
             return HyperLogLogAddition.in(object, wallMillis);
         }
         KeyType type = object.typeAt(rule, wallMillis);
@@ -40,10 +40,10 @@ public final class HyperLogLogView {
     /// @param rule decides which of several plain values readers see
     /// @param wallMillis the time that decides whether a value has expired
     public static boolean hasOtherType(StoredObject object, ConflictRule rule, long wallMillis) {
-        return hasOthers(object) && of(object, rule, wallMillis) == null;
+        return hasOtherValues(object) && of(object, rule, wallMillis) == null;
     }
 
-    private static boolean hasOthers(StoredObject object) {
+    private static boolean hasOtherValues(StoredObject object) {
         return object.siblings().stream()
                 .anyMatch(sibling -> sibling.isValue() && !(sibling.part() instanceof HyperLogLogAddition));
     }

@@ -34,7 +34,7 @@ public final class CollectionCommands {
                 .serve("SINTERCARD", algebra::intersectionSize);
         var hash = new HashCommands(hashes);
         registry.serve("HSET", hash::set)
-                .serve("HMSET", hash::setAnsweringOk)
+                .serve("HMSET", hash::setAndReplyOk)
                 .serve("HINCRBY", hash::increment)
                 .serve("HDEL", hash::remove)
                 .serve("HGET", hash::get)
@@ -42,7 +42,7 @@ public final class CollectionCommands {
                 .serve("HGETALL", hash::getAll)
                 .serve("HEXISTS", hash::exists)
                 .serve("HLEN", hash::size)
-                .serve("HKEYS", hash::names)
+                .serve("HKEYS", hash::fieldNames)
                 .serve("HVALS", hash::values)
                 .serve("HSTRLEN", hash::valueLength)
                 .serve("HSCAN", hash::scan)

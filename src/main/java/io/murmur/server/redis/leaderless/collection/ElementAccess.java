@@ -43,7 +43,7 @@ public record ElementAccess(DataDependencies dependencies, KeyType type) {
         // A read quorum of 0 selects the namespace's default.
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             VisibleElements visibleElements = visibleElements(key, outcome);
-            call.answer(visibleElements == null ? failureOf(outcome) : toReply.reply(visibleElements));
+            call.answer(visibleElements == null ? errorReply(outcome) : toReply.reply(visibleElements));
         });
     }
 
@@ -58,15 +58,15 @@ public record ElementAccess(DataDependencies dependencies, KeyType type) {
         if (!(outcome instanceof Outcome.Read(var object))) {
             return null;
         }
-        KeyType found = dependencies.typeOf(key, object);
-        boolean hasExpectedType = found == null || found == type;
+        KeyType actualType = dependencies.typeOf(key, object);
+        boolean hasExpectedType = actualType == null || actualType == type;
         return hasExpectedType
                 ? new VisibleElements(object, type, dependencies.expiryOptions().now())
                 : null;
     }
 
     /// Returns the error reply for an outcome for which [#visibleElements] returned null.
-    static Reply failureOf(Outcome outcome) {
+    static Reply errorReply(Outcome outcome) {
         return outcome instanceof Outcome.Read ? FailureReplies.of(Failure.WRONG_TYPE) : FailureReplies.of(outcome);
     }
 
@@ -75,13 +75,13 @@ public record ElementAccess(DataDependencies dependencies, KeyType type) {
     /// @param entries the elements by name; must not be empty
     /// @param toReply converts the number of new elements to a reply
     public void put(Call call, SortedMap<Value, PutElements.Entry> entries, LongFunction<Reply> toReply) {
-        change(call, new PutElements(type, new ArrayList<>(entries.values())), toReply);
+        submitMutation(call, new PutElements(type, new ArrayList<>(entries.values())), toReply);
     }
 
     /// Removes the elements that are named from argument 2 on, and replies with the number of them that existed.
     public void remove(Call call) {
-        var distinct = new TreeSet<>(namesFrom(call.request(), 2));
-        change(call, new RemoveElements(type, new ArrayList<>(distinct)), Reply::number);
+        var distinctNames = new TreeSet<>(namesFrom(call.request(), 2));
+        submitMutation(call, new RemoveElements(type, new ArrayList<>(distinctNames)), Reply::number);
     }
 
     /// Adds `amount` to the number in an element of the collection at argument 1.
@@ -89,10 +89,10 @@ public record ElementAccess(DataDependencies dependencies, KeyType type) {
     /// @param toReply converts the new value to a reply. See
     ///     [io.murmur.leaderless.value.type.collection.ElementSum#encodedNumber] for how the value is encoded.
     public void add(Call call, Value name, long amount, LongFunction<Reply> toReply) {
-        change(call, new AddToElement(type, name, amount), toReply);
+        submitMutation(call, new AddToElement(type, name, amount), toReply);
     }
 
-    private void change(Call call, Mutation mutation, LongFunction<Reply> toReply) {
+    private void submitMutation(Call call, Mutation mutation, LongFunction<Reply> toReply) {
         call.submit(
                 dependencies.newWrite(key(call, 1), mutation),
                 outcome -> call.answer(

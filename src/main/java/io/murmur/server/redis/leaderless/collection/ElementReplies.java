@@ -29,7 +29,7 @@ public final class ElementReplies {
     }
 
     /// Returns each name as a bulk string.
-    static List<Reply> bulks(Collection<Value> names) {
+    static List<Reply> bulkStrings(Collection<Value> names) {
         List<Reply> replies = new ArrayList<>(names.size());
         names.forEach(name -> replies.add(Reply.bulk(name.bytes())));
         return replies;

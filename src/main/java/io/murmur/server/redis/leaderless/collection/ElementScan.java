@@ -21,34 +21,34 @@ public final class ElementScan {
     private static final int COUNT_DEFAULT = 10;
     private static final int COUNT_MAX = 10_000;
 
-    private final long from;
+    private final long fromPosition;
     private int count = COUNT_DEFAULT;
     private @Nullable GlobPattern pattern;
     private boolean omitsValues;
 
-    private ElementScan(long from) {
-        this.from = from;
+    private ElementScan(long fromPosition) {
+        this.fromPosition = fromPosition;
     }
 
     /// Parses the cursor and the options of the request.
     public static ElementScan parse(Request request) {
         ElementScan scan = new ElementScan(ElementCursor.parse(request.text(2)));
         // The options follow the command name, the key and the cursor.
-        int at = 3;
-        while (at < request.size()) {
-            at += scan.readOption(request, at);
+        int index = 3;
+        while (index < request.size()) {
+            index += scan.readOption(request, index);
         }
         return scan;
     }
 
-    /// Parses the option at argument `at`, and returns the number of arguments that it takes up.
-    private int readOption(Request request, int at) {
-        boolean hasArgument = at + 1 < request.size();
-        if (hasArgument && request.is(at, "MATCH")) {
-            pattern = new GlobPattern(request.at(at + 1));
-        } else if (hasArgument && request.is(at, "COUNT")) {
-            count = Math.min(COUNT_MAX, Arguments.pageSize(request, at + 1));
-        } else if (request.is(at, "NOVALUES") && request.is(0, "HSCAN")) {
+    /// Parses the option at argument `index`, and returns the number of arguments that it takes up.
+    private int readOption(Request request, int index) {
+        boolean hasArgument = index + 1 < request.size();
+        if (hasArgument && request.is(index, "MATCH")) {
+            pattern = new GlobPattern(request.bytesAt(index + 1));
+        } else if (hasArgument && request.is(index, "COUNT")) {
+            count = Math.min(COUNT_MAX, Arguments.pageSize(request, index + 1));
+        } else if (request.is(index, "NOVALUES") && request.is(0, "HSCAN")) {
             omitsValues = true;
             return 1;
         } else {
@@ -61,7 +61,7 @@ public final class ElementScan {
     ///
     /// @param valueToReply converts the value of an element to a reply; null to return only names
     public Reply reply(SortedMap<Value, Sibling> elements, @Nullable Function<Sibling, Reply> valueToReply) {
-        ElementPage page = ElementPage.of(elements.keySet(), from, count);
+        ElementPage page = ElementPage.of(elements.keySet(), fromPosition, count);
         List<Reply> replies = new ArrayList<>();
         MatchLimit limit = new MatchLimit();
         for (Value name : page.names()) {
@@ -74,6 +74,6 @@ public final class ElementScan {
                 replies.add(valueToReply.apply(Objects.requireNonNull(elements.get(name))));
             }
         }
-        return Reply.array(Reply.bulk(ElementCursor.format(page.next())), new Reply.Array(replies));
+        return Reply.array(Reply.bulk(ElementCursor.format(page.nextPosition())), new Reply.Array(replies));
     }
 }

@@ -28,14 +28,14 @@ final class HashCommands {
         set(call, Reply::number);
     }
 
-    void setAnsweringOk(Call call) {
+    void setAndReplyOk(Call call) {
         set(call, _ -> Replies.OK);
     }
 
     private void set(Call call, LongFunction<Reply> toReply) {
         Request request = call.request();
         if (request.size() % 2 != 0) {
-            throw Arguments.wrongNumber(request);
+            throw Arguments.wrongArgumentCount(request);
         }
         // If a field is given twice, the last value wins, as in Redis.
         TreeMap<Value, PutElements.Entry> entries = new TreeMap<>();
@@ -61,7 +61,7 @@ final class HashCommands {
     }
 
     void getMany(Call call) {
-        hashes.read(call, elements -> elements.each(call.request(), ElementReplies::valueOf));
+        hashes.read(call, elements -> elements.replyPerName(call.request(), ElementReplies::valueOf));
     }
 
     void getAll(Call call) {
@@ -84,10 +84,10 @@ final class HashCommands {
         hashes.read(call, elements -> Reply.number(elements.all().size()));
     }
 
-    void names(Call call) {
+    void fieldNames(Call call) {
         hashes.read(
                 call,
-                elements -> new Reply.Array(ElementReplies.bulks(elements.all().keySet())));
+                elements -> new Reply.Array(ElementReplies.bulkStrings(elements.all().keySet())));
     }
 
     void values(Call call) {
@@ -101,8 +101,8 @@ final class HashCommands {
     void valueLength(Call call) {
         Value field = Arguments.value(call.request(), 2);
         hashes.read(call, elements -> {
-            Sibling found = elements.find(field);
-            Value value = found == null ? null : found.value();
+            Sibling storedField = elements.find(field);
+            Value value = storedField == null ? null : storedField.value();
             return Reply.number(value == null ? 0 : value.length());
         });
     }

@@ -53,12 +53,12 @@ public record RandomPick(boolean isSingle, int count, boolean withValues) {
     /// @param valueToReply converts the value of an element to a reply
     public Reply reply(
             SortedMap<Value, Sibling> elements, Function<Sibling, Reply> valueToReply, RespVersion protocol) {
-        List<Map.Entry<Value, Sibling>> all = new ArrayList<>(elements.entrySet());
+        List<Map.Entry<Value, Sibling>> candidates = new ArrayList<>(elements.entrySet());
         if (isSingle) {
-            return all.isEmpty() ? Replies.NULL : Reply.bulk(any(all).getKey().bytes());
+            return candidates.isEmpty() ? Replies.NULL : Reply.bulk(pickOne(candidates).getKey().bytes());
         }
         List<Reply> replies = new ArrayList<>();
-        for (Map.Entry<Value, Sibling> picked : count < 0 ? repeated(all) : distinct(all)) {
+        for (Map.Entry<Value, Sibling> picked : count < 0 ? pickWithRepeats(candidates) : pickDistinct(candidates)) {
             replies.add(Reply.bulk(picked.getKey().bytes()));
             if (withValues) {
                 replies.add(valueToReply.apply(picked.getValue()));
@@ -67,31 +67,31 @@ public record RandomPick(boolean isSingle, int count, boolean withValues) {
         return withValues ? ElementReplies.pairs(protocol, replies) : new Reply.Array(replies);
     }
 
-    private static <T> T any(List<T> all) {
-        return all.get(ThreadLocalRandom.current().nextInt(all.size()));
+    private static <T> T pickOne(List<T> candidates) {
+        return candidates.get(ThreadLocalRandom.current().nextInt(candidates.size()));
     }
 
-    private <T> List<T> distinct(List<T> all) {
-        int wanted = Math.min(count, all.size());
+    private <T> List<T> pickDistinct(List<T> candidates) {
+        int pickCount = Math.min(count, candidates.size());
         // A partial Fisher-Yates shuffle.
-        for (int i = 0; i < wanted; i++) {
-            Collections.swap(all, i, ThreadLocalRandom.current().nextInt(i, all.size()));
+        for (int i = 0; i < pickCount; i++) {
+            Collections.swap(candidates, i, ThreadLocalRandom.current().nextInt(i, candidates.size()));
         }
-        return all.subList(0, wanted);
+        return candidates.subList(0, pickCount);
     }
 
-    private List<Map.Entry<Value, Sibling>> repeated(List<Map.Entry<Value, Sibling>> all) {
+    private List<Map.Entry<Value, Sibling>> pickWithRepeats(List<Map.Entry<Value, Sibling>> candidates) {
         List<Map.Entry<Value, Sibling>> picked = new ArrayList<>();
         long bytes = 0;
-        for (int i = 0; i < -count && !all.isEmpty(); i++) {
-            Map.Entry<Value, Sibling> next = any(all);
-            Value value = next.getValue().value();
-            bytes += next.getKey().length() + (long) (withValues && value != null ? value.length() : 0);
+        for (int i = 0; i < -count && !candidates.isEmpty(); i++) {
+            Map.Entry<Value, Sibling> entry = pickOne(candidates);
+            Value value = entry.getValue().value();
+            bytes += entry.getKey().length() + (long) (withValues && value != null ? value.length() : 0);
             if (bytes > REPEATED_BYTES_MAX) {
                 throw new CommandError(
                         "the reply would be larger than " + REPEATED_BYTES_MAX + " bytes; ask for fewer elements");
             }
-            picked.add(next);
+            picked.add(entry);
         }
         return picked;
     }

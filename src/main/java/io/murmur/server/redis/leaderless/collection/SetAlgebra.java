@@ -32,22 +32,22 @@ final class SetAlgebra {
     }
 
     void intersection(Call call) {
-        readAll(call, 1, call.request().size(), all -> unordered(intersect(all)));
+        readAll(call, 1, call.request().size(), operands -> setReply(intersect(operands)));
     }
 
     void union(Call call) {
-        readAll(call, 1, call.request().size(), all -> {
+        readAll(call, 1, call.request().size(), operands -> {
             TreeSet<Value> members = new TreeSet<>();
-            all.forEach(members::addAll);
-            return unordered(members);
+            operands.forEach(members::addAll);
+            return setReply(members);
         });
     }
 
     void difference(Call call) {
-        readAll(call, 1, call.request().size(), all -> {
-            TreeSet<Value> members = new TreeSet<>(all.getFirst());
-            all.subList(1, all.size()).forEach(other -> other.forEach(members::remove));
-            return unordered(members);
+        readAll(call, 1, call.request().size(), operands -> {
+            TreeSet<Value> members = new TreeSet<>(operands.getFirst());
+            operands.subList(1, operands.size()).forEach(other -> other.forEach(members::remove));
+            return setReply(members);
         });
     }
 
@@ -61,37 +61,37 @@ final class SetAlgebra {
             throw new CommandError("Number of keys can't be greater than number of args");
         }
         // The form is `SINTERCARD numkeys key... [LIMIT n]`, so the keys start at argument 2.
-        int end = (int) keys + 2;
-        long limit = limitAt(request, end);
-        readAll(call, 2, end, all -> {
-            long size = intersect(all).size();
+        int keysEnd = (int) keys + 2;
+        long limit = parseLimit(request, keysEnd);
+        readAll(call, 2, keysEnd, operands -> {
+            long size = intersect(operands).size();
             return Reply.number(limit == 0 ? size : Math.min(limit, size));
         });
     }
 
-    /// Parses the `LIMIT` option at argument `at`. Returns 0 if the request has no limit.
-    private static long limitAt(Request request, int at) {
-        if (request.size() == at) {
+    /// Parses the `LIMIT` option at argument `index`. Returns 0 if the request has no limit.
+    private static long parseLimit(Request request, int index) {
+        if (request.size() == index) {
             return 0;
         }
-        if (request.size() != at + 2 || !request.is(at, "LIMIT")) {
+        if (request.size() != index + 2 || !request.is(index, "LIMIT")) {
             throw Arguments.syntaxError();
         }
-        long limit = request.number(at + 1, BAD_LIMIT);
+        long limit = request.number(index + 1, BAD_LIMIT);
         if (limit < 0) {
             throw new CommandError(BAD_LIMIT);
         }
         return limit;
     }
 
-    private static SortedSet<Value> intersect(List<SortedSet<Value>> all) {
-        TreeSet<Value> members = new TreeSet<>(all.getFirst());
-        all.subList(1, all.size()).forEach(other -> members.removeIf(member -> !other.contains(member)));
+    private static SortedSet<Value> intersect(List<SortedSet<Value>> operands) {
+        TreeSet<Value> members = new TreeSet<>(operands.getFirst());
+        operands.subList(1, operands.size()).forEach(other -> members.removeIf(member -> !other.contains(member)));
         return members;
     }
 
-    private static Reply unordered(Collection<Value> members) {
-        return new Reply.Set(ElementReplies.bulks(members));
+    private static Reply setReply(Collection<Value> members) {
+        return new Reply.Set(ElementReplies.bulkStrings(members));
     }
 
     /// Reads the sets from argument `from` (inclusive) to `to` (exclusive), and replies with the result of `toReply`.
@@ -115,7 +115,7 @@ final class SetAlgebra {
         private final Call call;
         private final List<SortedSet<Value>> members;
         private final Function<List<SortedSet<Value>>, Reply> toReply;
-        private @Nullable Outcome failed;
+        private @Nullable Outcome firstFailure;
         private int pending;
 
         ReadCollector(Call call, int count, Function<List<SortedSet<Value>>, Reply> toReply) {
@@ -129,12 +129,12 @@ final class SetAlgebra {
             VisibleElements elements = sets.visibleElements(key, outcome);
             if (elements != null) {
                 members.set(index, new TreeSet<>(elements.all().keySet()));
-            } else if (failed == null) {
-                failed = outcome;
+            } else if (firstFailure == null) {
+                firstFailure = outcome;
             }
             pending--;
             if (pending == 0) {
-                call.answer(failed == null ? toReply.apply(members) : ElementAccess.failureOf(failed));
+                call.answer(firstFailure == null ? toReply.apply(members) : ElementAccess.errorReply(firstFailure));
             }
         }
     }

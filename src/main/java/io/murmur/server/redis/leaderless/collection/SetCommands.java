@@ -36,13 +36,13 @@ final class SetCommands {
     }
 
     void areMembers(Call call) {
-        sets.read(call, elements -> elements.each(call.request(), ElementReplies::exists));
+        sets.read(call, elements -> elements.replyPerName(call.request(), ElementReplies::exists));
     }
 
     void members(Call call) {
         sets.read(
                 call,
-                elements -> new Reply.Set(ElementReplies.bulks(elements.all().keySet())));
+                elements -> new Reply.Set(ElementReplies.bulkStrings(elements.all().keySet())));
     }
 
     void size(Call call) {

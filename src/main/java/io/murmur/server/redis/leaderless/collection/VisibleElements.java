@@ -36,12 +36,12 @@ public record VisibleElements(StoredObject object, KeyType type, long wallMillis
 
     /// Returns a list with one reply for each element that is named from argument 2 on. The function receives null
     /// for an element that does not exist.
-    public Reply each(Request request, Function<@Nullable Sibling, Reply> each) {
+    public Reply replyPerName(Request request, Function<@Nullable Sibling, Reply> replyPerName) {
         List<Value> names = ElementAccess.namesFrom(request, 2);
         SortedMap<Value, Sibling> all = names.size() > SINGLE_LOOKUPS_MAX ? all() : null;
         List<Reply> replies = new ArrayList<>(names.size());
         for (Value name : names) {
-            replies.add(each.apply(all == null ? find(name) : all.get(name)));
+            replies.add(replyPerName.apply(all == null ? find(name) : all.get(name)));
         }
         return new Reply.Array(replies);
     }

@@ -41,7 +41,7 @@ final class ContentWriter {
     private final Call call;
     private final DataDependencies dependencies;
     private final Key key;
-    private final Runnable then;
+    private final Runnable onDone;
     private final Deque<Mutation> steps = new ArrayDeque<>();
     private final @Nullable CausalPast past;
     private boolean hasWritten;
@@ -52,17 +52,17 @@ final class ContentWriter {
     ///     value
     record Target(Key key, KeyContent keyContent, @Nullable CausalPast pastWhenAbsent) {}
 
-    private ContentWriter(Call call, DataDependencies dependencies, Target target, Runnable then) {
+    private ContentWriter(Call call, DataDependencies dependencies, Target target, Runnable onDone) {
         this.call = call;
         this.dependencies = dependencies;
         this.key = target.key();
         this.past = target.pastWhenAbsent();
-        this.then = then;
+        this.onDone = onDone;
     }
 
-    /// Writes the content and then runs `then`. If a write fails, replies with an error instead.
-    static void write(Call call, DataDependencies dependencies, Target target, Runnable then) {
-        ContentWriter writer = new ContentWriter(call, dependencies, target, then);
+    /// Writes the content and then runs `onDone`. If a write fails, replies with an error instead.
+    static void write(Call call, DataDependencies dependencies, Target target, Runnable onDone) {
+        ContentWriter writer = new ContentWriter(call, dependencies, target, onDone);
         KeyContent keyContent = target.keyContent();
         switch (keyContent.content()) {
             case Content.Text(var value) -> writer.steps.add(new Mutation.Set(value, keyContent.expiry()));
@@ -72,10 +72,10 @@ final class ContentWriter {
                 }
                 // The elements carry the expiry time themselves, in case the node fails before the next step. The
                 // next step is still needed, because only an expiry event applies to the whole key.
-                boolean expires = keyContent.expiry() != Lifetime.PLAIN
+                boolean elementsCarryExpiry = keyContent.expiry() != Lifetime.PLAIN
                         && dependencies.expiryOptions().cluster().hasExpiringElements();
                 writer.steps.add(new PutElements(
-                        type, entriesOf(type, elements), expires ? keyContent.expiry() : Lifetime.KEPT));
+                        type, entriesOf(type, elements), elementsCarryExpiry ? keyContent.expiry() : Lifetime.KEPT));
                 // PLAIN means that the key does not expire.
                 if (keyContent.expiry() != Lifetime.PLAIN) {
                     writer.steps.add(new Mutation.Expire(keyContent.expiry()));
@@ -96,7 +96,7 @@ final class ContentWriter {
     private void submitNextStep() {
         Mutation step = steps.poll();
         if (step == null) {
-            then.run();
+            onDone.run();
             return;
         }
         // Only a write that replaces the whole value takes a causal context. Writes of elements and of expiry times

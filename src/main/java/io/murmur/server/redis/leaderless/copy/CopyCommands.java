@@ -45,43 +45,43 @@ public final class CopyCommands {
 
     /// Registers the handlers of these commands in `registry`.
     public void registerIn(CommandRegistry registry) {
-        var dumps = new DumpCommands(dependencies, valueBytesMax);
-        registry.serveAfterEarlier("COPY", this::copy)
-                .serveAfterEarlier("RENAME", this::rename)
-                .serveAfterEarlier("MOVE", this::move)
-                .serve("DUMP", dumps::dump)
-                .serveAfterEarlier("RESTORE", dumps::restore)
-                .serveAfterEarlier("RESTORE-ASKING", dumps::restore);
+        var dumpCommands = new DumpCommands(dependencies, valueBytesMax);
+        registry.serveExclusively("COPY", this::copy)
+                .serveExclusively("RENAME", this::rename)
+                .serveExclusively("MOVE", this::move)
+                .serve("DUMP", dumpCommands::dump)
+                .serveExclusively("RESTORE", dumpCommands::restore)
+                .serveExclusively("RESTORE-ASKING", dumpCommands::restore);
     }
 
     private void copy(Call call) {
-        Key from = arguments.key(call, 1);
+        Key sourceKey = arguments.key(call, 1);
         CopyOptions options = options(call);
-        Key to = arguments.key(call, 2, options.database());
-        if (from.equals(to)) {
+        Key targetKey = arguments.key(call, 2, options.database());
+        if (sourceKey.equals(targetKey)) {
             throw new CommandError("source and destination objects are the same");
         }
-        read(call, from, source -> {
-            KeyContent content = KeyContent.of(from, source, dependencies);
+        read(call, sourceKey, sourceObject -> {
+            KeyContent content = KeyContent.of(sourceKey, sourceObject, dependencies);
             if (content == null) {
                 call.answer(Replies.ZERO);
             } else if (options.replaces()) {
                 ContentWriter.write(
-                        call, dependencies, new ContentWriter.Target(to, content, null), () -> call.answer(ONE));
+                        call, dependencies, new ContentWriter.Target(targetKey, content, null), () -> call.answer(ONE));
             } else {
-                copyIfAbsent(call, to, content, () -> call.answer(ONE));
+                copyIfAbsent(call, targetKey, content, () -> call.answer(ONE));
             }
         });
     }
 
-    /// Writes the content to the key `to` and runs `then`. Replies with 0 instead if that key exists.
-    private void copyIfAbsent(Call call, Key to, KeyContent content, Runnable then) {
-        read(call, to, existing -> {
-            if (dependencies.typeOf(to, existing) != null) {
+    /// Writes the content to the key `targetKey` and runs `onDone`. Replies with 0 instead if that key exists.
+    private void copyIfAbsent(Call call, Key targetKey, KeyContent content, Runnable onDone) {
+        read(call, targetKey, existing -> {
+            if (dependencies.typeOf(targetKey, existing) != null) {
                 call.answer(Replies.ZERO);
             } else {
                 // The write supersedes only what this read saw, so a value that is written concurrently survives.
-                ContentWriter.write(call, dependencies, new ContentWriter.Target(to, content, existing.past()), then);
+                ContentWriter.write(call, dependencies, new ContentWriter.Target(targetKey, content, existing.past()), onDone);
             }
         });
     }
@@ -93,12 +93,12 @@ public final class CopyCommands {
         Request request = call.request();
         int database = call.session().database();
         boolean replaces = false;
-        for (int at = 3; at < request.size(); at++) {
-            if (request.is(at, "REPLACE")) {
+        for (int index = 3; index < request.size(); index++) {
+            if (request.is(index, "REPLACE")) {
                 replaces = true;
-            } else if (request.is(at, "DB") && at + 1 < request.size()) {
-                at++;
-                database = databaseAt(request, at);
+            } else if (request.is(index, "DB") && index + 1 < request.size()) {
+                index++;
+                database = parseDatabase(request, index);
             } else {
                 throw Arguments.syntaxError();
             }
@@ -106,8 +106,8 @@ public final class CopyCommands {
         return new CopyOptions(database, replaces);
     }
 
-    private int databaseAt(Request request, int at) {
-        long database = request.number(at);
+    private int parseDatabase(Request request, int index) {
+        long database = request.number(index);
         if (database < 0 || database >= cluster.databases()) {
             throw new CommandError("DB index is out of range");
         }
@@ -120,18 +120,18 @@ public final class CopyCommands {
         if (cluster.mode() == ServerMode.CLUSTER) {
             throw new CommandError("MOVE is not allowed in cluster mode");
         }
-        int database = databaseAt(call.request(), 2);
+        int database = parseDatabase(call.request(), 2);
         if (database == call.session().database()) {
             throw new CommandError("source and destination objects are the same");
         }
-        Key from = arguments.key(call, 1);
-        Key to = arguments.key(call, 1, database);
-        read(call, from, source -> {
-            KeyContent content = KeyContent.of(from, source, dependencies);
+        Key sourceKey = arguments.key(call, 1);
+        Key targetKey = arguments.key(call, 1, database);
+        read(call, sourceKey, sourceObject -> {
+            KeyContent content = KeyContent.of(sourceKey, sourceObject, dependencies);
             if (content == null) {
                 call.answer(Replies.ZERO);
             } else {
-                copyIfAbsent(call, to, content, () -> delete(call, from, source, ONE));
+                copyIfAbsent(call, targetKey, content, () -> delete(call, sourceKey, sourceObject, ONE));
             }
         });
     }
@@ -139,34 +139,34 @@ public final class CopyCommands {
     /// Overwrites the new key, and then deletes the values that were read from the old key. A concurrent write to the
     /// old key survives.
     private void rename(Call call) {
-        Key from = arguments.key(call, 1);
-        Key to = arguments.key(call, 2);
-        read(call, from, source -> {
-            KeyContent content = KeyContent.of(from, source, dependencies);
+        Key sourceKey = arguments.key(call, 1);
+        Key targetKey = arguments.key(call, 2);
+        read(call, sourceKey, sourceObject -> {
+            KeyContent content = KeyContent.of(sourceKey, sourceObject, dependencies);
             if (content == null) {
                 call.answer(NO_SUCH_KEY);
-            } else if (from.equals(to)) {
+            } else if (sourceKey.equals(targetKey)) {
                 call.answer(Replies.OK);
             } else {
                 ContentWriter.write(
                         call,
                         dependencies,
-                        new ContentWriter.Target(to, content, null),
-                        () -> delete(call, from, source, Replies.OK));
+                        new ContentWriter.Target(targetKey, content, null),
+                        () -> delete(call, sourceKey, sourceObject, Replies.OK));
             }
         });
     }
 
-    private void delete(Call call, Key key, StoredObject asRead, Reply done) {
+    private void delete(Call call, Key key, StoredObject objectAsRead, Reply successReply) {
         call.submit(
-                dependencies.newWrite(key, new Mutation.Delete(), asRead.past()),
-                outcome -> call.answer(outcome instanceof Outcome.Written ? done : OLD_KEY_MAY_REMAIN));
+                dependencies.newWrite(key, new Mutation.Delete(), objectAsRead.past()),
+                outcome -> call.answer(outcome instanceof Outcome.Written ? successReply : OLD_KEY_MAY_REMAIN));
     }
 
-    private static void read(Call call, Key key, Consumer<StoredObject> then) {
+    private static void read(Call call, Key key, Consumer<StoredObject> onDone) {
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (outcome instanceof Outcome.Read(var object)) {
-                then.accept(object);
+                onDone.accept(object);
             } else {
                 call.answer(FailureReplies.of(outcome));
             }

@@ -25,7 +25,7 @@ final class DumpCommands {
     /// The maximum number of elements of a key (`murmur.replica.elements-max`).
     private static final int ELEMENTS_MAX = 10_000;
 
-    private static final Reply BUSY = new Reply.Failure("BUSYKEY", "Target key name already exists.");
+    private static final Reply KEY_EXISTS = new Reply.Failure("BUSYKEY", "Target key name already exists.");
 
     private final DataDependencies dependencies;
     private final DumpLimits limits;
@@ -49,10 +49,10 @@ final class DumpCommands {
 
     void restore(Call call) {
         Key key = dependencies.arguments().key(call, 1);
-        RestoreOptions options = RestoreOptions.of(call.request());
+        RestoreOptions options = RestoreOptions.parse(call.request());
         long expiry =
-                options.expiryOf(call.request(), dependencies.expiryOptions().countedFrom(), Lifetime.PLAIN);
-        Content content = DumpReader.read(call.request().at(3), limits);
+                options.expiryOf(call.request(), dependencies.expiryOptions().relativeBaseMillis(), Lifetime.PLAIN);
+        Content content = DumpReader.read(call.request().bytesAt(3), limits);
         // The payload is valid, but has a type that leaderless keys cannot hold.
         if (content instanceof Content.Unsupported(var description)) {
             call.answer(new Reply.Failure(
@@ -71,7 +71,7 @@ final class DumpCommands {
             if (!(outcome instanceof Outcome.Read(var object))) {
                 call.answer(FailureReplies.of(outcome));
             } else if (dependencies.typeOf(key, object) != null) {
-                call.answer(BUSY);
+                call.answer(KEY_EXISTS);
             } else {
                 write(call, key, keyContent, object.past());
             }

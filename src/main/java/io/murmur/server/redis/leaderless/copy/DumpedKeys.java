@@ -25,7 +25,7 @@ public final class DumpedKeys {
             return null;
         }
         // The payload holds the first value of a string. Its other concurrent values are stored separately.
-        List<Value> siblings = keyContent.content() instanceof Content.Text
+        List<Value> otherValues = keyContent.content() instanceof Content.Text
                 ? dependencies.visibleSiblings(key, object).stream()
                         .skip(1)
                         .map(Sibling::value)
@@ -36,6 +36,6 @@ public final class DumpedKeys {
                 key,
                 keyContent.expiry() == Lifetime.PLAIN ? DumpedKey.NEVER : keyContent.expiry(),
                 Value.ofOwned(DumpWriter.write(keyContent.content())),
-                siblings);
+                otherValues);
     }
 }

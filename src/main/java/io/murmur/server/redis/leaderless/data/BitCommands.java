@@ -15,7 +15,7 @@ final class BitCommands {
 
     private static final long OFFSET_MAX = (1L << 32) - 1;
     private static final Reply ONE = Reply.number(1);
-    private static final Reply NONE = Reply.number(-1);
+    private static final Reply NOT_FOUND = Reply.number(-1);
 
     private final DataDependencies dependencies;
 
@@ -25,10 +25,10 @@ final class BitCommands {
 
     /// Registers the handlers of these commands in `registry`.
     void registerIn(CommandRegistry registry) {
-        registry.serve("GETBIT", this::get).serve("BITCOUNT", this::count).serve("BITPOS", this::find);
+        registry.serve("GETBIT", this::getBit).serve("BITCOUNT", this::bitCount).serve("BITPOS", this::bitPos);
     }
 
-    private void get(Call call) {
+    private void getBit(Call call) {
         long offset = parseOffset(call.request());
         dependencies.readValue(call, value -> value != null && Bits.isSet(value.bytes(), offset) ? ONE : Replies.ZERO);
     }
@@ -45,35 +45,35 @@ final class BitCommands {
         throw new CommandError("bit offset is not an integer or out of range");
     }
 
-    private void count(Call call) {
-        BitRange range = BitRange.ofCount(call.request());
+    private void bitCount(Call call) {
+        BitRange range = BitRange.parseBitCount(call.request());
         dependencies.readValue(call, value -> {
             int length = value == null ? 0 : value.length();
             return value == null || range.isInverted()
                     ? Replies.ZERO
-                    : Reply.number(Bits.count(value.bytes(), range.from(length), range.to(length)));
+                    : Reply.number(Bits.count(value.bytes(), range.startBit(length), range.endBit(length)));
         });
     }
 
     /// Implements `BITPOS`. All bits past the end of the value count as 0, unless the client specified the end of the
     /// range.
-    private void find(Call call) {
+    private void bitPos(Call call) {
         Request request = call.request();
         long bit = request.number(2);
         if (bit != 0 && bit != 1) {
             throw new CommandError("The bit argument must be 1 or 0.");
         }
-        BitRange range = BitRange.ofSearch(request);
+        BitRange range = BitRange.parseBitPos(request);
         dependencies.readValue(call, value -> {
             if (value == null) {
-                return bit == 0 ? Replies.ZERO : NONE;
+                return bit == 0 ? Replies.ZERO : NOT_FOUND;
             }
-            long from = range.from(value.length());
-            long to = range.to(value.length());
-            long found = Bits.find(value.bytes(), bit == 1, from, to);
+            long from = range.startBit(value.length());
+            long to = range.endBit(value.length());
+            long position = Bits.find(value.bytes(), bit == 1, from, to);
             // The value has only one bits in the range, so the first zero bit is the one just past its end.
-            boolean isPastEnd = found < 0 && bit == 0 && from < to && !range.hasEnd();
-            return Reply.number(isPastEnd ? to : found);
+            boolean isPastEnd = position < 0 && bit == 0 && from < to && !range.hasEnd();
+            return Reply.number(isPastEnd ? to : position);
         });
     }
 }

@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class ContextCommands {
 
     private final DataDependencies dependencies;
-    private final RequestQuorums levels;
+    private final RequestQuorums quorums;
 
     ContextCommands(DataDependencies dependencies, ShownClusterCache cluster) {
         this.dependencies = dependencies;
-        this.levels = new RequestQuorums(dependencies.namespaces(), cluster);
+        this.quorums = new RequestQuorums(dependencies.namespaces(), cluster);
     }
 
     /// Implements `KV.GET key [R n [WEAK]]`.
@@ -50,8 +50,8 @@ final class ContextCommands {
         int readQuorum = 0;
         boolean isWeak = request.size() == 5 && request.is(4, "WEAK");
         if ((request.size() == 4 || isWeak) && request.is(2, "R")) {
-            readQuorum = request.number(3, 1, levels.max());
-            levels.checkReadQuorum(key, readQuorum, isWeak);
+            readQuorum = request.number(3, 1, quorums.replicaCount());
+            quorums.checkReadQuorum(key, readQuorum, isWeak);
         } else if (request.size() != 2) {
             throw Arguments.syntaxError();
         }
@@ -84,15 +84,15 @@ final class ContextCommands {
         write(call, null, 2);
     }
 
-    private void write(Call call, @Nullable Value value, int optionsFrom) {
+    private void write(Call call, @Nullable Value value, int firstOptionIndex) {
         Key key = dependencies.arguments().key(call, 1);
-        Options options = new Options(key, call.request(), optionsFrom, value != null);
-        if (options.isForeign) {
+        Options options = new Options(key, call.request(), firstOptionIndex, value != null);
+        if (options.hasForeignContext) {
             call.answer(FailureReplies.of(Failure.FOREIGN_CONTEXT));
             return;
         }
         if (options.writeQuorum > 0) {
-            levels.checkWriteQuorum(key, options.writeQuorum, options.isWeak);
+            quorums.checkWriteQuorum(key, options.writeQuorum, options.isWeak);
         }
         OperationId id = options.id;
         // A write without a client's id cannot be retried, so this is its only attempt.
@@ -102,7 +102,7 @@ final class ContextCommands {
                 key,
                 Mutation.of(value, options.expiry),
                 options.past,
-                id == null ? dependencies.ids().next() : id,
+                id == null ? dependencies.operationIds().next() : id,
                 attempt,
                 options.writeQuorum);
         call.submit(
@@ -121,43 +121,43 @@ final class ContextCommands {
         private @Nullable OperationId id;
         private boolean isFirst;
         /// Whether the client passed a context that belongs to another key.
-        private boolean isForeign;
+        private boolean hasForeignContext;
         private boolean isWeak;
         private int writeQuorum;
         private long expiry = Lifetime.PLAIN;
 
-        Options(Key key, Request request, int from, boolean mayExpire) {
-            int at = from;
-            while (at < request.size()) {
-                if (request.is(at, "FIRST") && id != null && !isFirst) {
+        Options(Key key, Request request, int firstIndex, boolean mayExpire) {
+            int index = firstIndex;
+            while (index < request.size()) {
+                if (request.is(index, "FIRST") && id != null && !isFirst) {
                     isFirst = true;
-                    at++;
+                    index++;
                     continue;
                 }
-                if (request.is(at, "WEAK") && writeQuorum > 0 && !isWeak) {
+                if (request.is(index, "WEAK") && writeQuorum > 0 && !isWeak) {
                     isWeak = true;
-                    at++;
+                    index++;
                     continue;
                 }
-                if (at + 1 >= request.size()) {
+                if (index + 1 >= request.size()) {
                     throw Arguments.syntaxError();
                 }
-                read(key, request, at, mayExpire);
-                at += 2;
+                parseOptionWithValue(key, request, index, mayExpire);
+                index += 2;
             }
         }
 
-        private void read(Key key, Request request, int at, boolean mayExpire) {
-            if (request.is(at, "CONTEXT") && past == null && !isForeign) {
-                past = ContextToken.decode(key, request.at(at + 1));
-                isForeign = past == null;
-            } else if (request.is(at, "ID") && id == null) {
-                id = parseId(request.text(at + 1));
-            } else if (request.is(at, "W") && writeQuorum == 0) {
-                writeQuorum = request.number(at + 1, 1, levels.max());
-            } else if ((request.is(at, "EX") || request.is(at, "PX")) && mayExpire && expiry == Lifetime.PLAIN) {
-                ExpiryOptions.Unit unit = request.is(at, "EX") ? ExpiryOptions.Unit.EX : ExpiryOptions.Unit.PX;
-                expiry = dependencies.expiryOptions().parseForWrite(request, at + 1, unit);
+        private void parseOptionWithValue(Key key, Request request, int index, boolean mayExpire) {
+            if (request.is(index, "CONTEXT") && past == null && !hasForeignContext) {
+                past = ContextToken.decode(key, request.bytesAt(index + 1));
+                hasForeignContext = past == null;
+            } else if (request.is(index, "ID") && id == null) {
+                id = parseId(request.text(index + 1));
+            } else if (request.is(index, "W") && writeQuorum == 0) {
+                writeQuorum = request.number(index + 1, 1, quorums.replicaCount());
+            } else if ((request.is(index, "EX") || request.is(index, "PX")) && mayExpire && expiry == Lifetime.PLAIN) {
+                ExpiryOptions.Unit unit = request.is(index, "EX") ? ExpiryOptions.Unit.EX : ExpiryOptions.Unit.PX;
+                expiry = dependencies.expiryOptions().parseForWrite(request, index + 1, unit);
             } else {
                 throw Arguments.syntaxError();
             }

@@ -24,7 +24,7 @@ public final class ContextToken {
     /// Returns a token with an empty context. A write with this token supersedes nothing, so it becomes a sibling of
     /// all values of the key.
     public static byte[] empty(Key key) {
-        return encode(key, CausalPast.NOTHING);
+        return encode(key, CausalPast.EMPTY);
     }
 
     static byte[] encode(Key key, CausalPast past) {

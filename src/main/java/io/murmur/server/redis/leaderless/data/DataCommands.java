@@ -10,58 +10,58 @@ public final class DataCommands {
 
     private final DataDependencies dependencies;
     private final ShownClusterCache cluster;
-    private final WrittenEvents written;
+    private final WrittenEvents writtenEvents;
 
-    /// @param written the events that were written through this server, which `WAIT` needs
-    public DataCommands(DataDependencies dependencies, ShownClusterCache cluster, WrittenEvents written) {
+    /// @param writtenEvents the events that were written through this server, which `WAIT` needs
+    public DataCommands(DataDependencies dependencies, ShownClusterCache cluster, WrittenEvents writtenEvents) {
         this.dependencies = dependencies;
         this.cluster = cluster;
-        this.written = written;
+        this.writtenEvents = writtenEvents;
     }
 
     /// Registers the handlers of these commands in `registry`.
     public void registerIn(CommandRegistry registry) {
-        var read = new ReadCommands(dependencies);
-        registry.serve("GET", read::get)
-                .serve("MGET", read::mget)
-                .serve("STRLEN", read::strlen)
-                .serve("GETRANGE", read::range)
-                .serve("SUBSTR", read::range)
-                .serve("TYPE", read::type)
-                .serve("EXISTS", read::exists)
-                .serve("TOUCH", read::exists);
-        var write = new WriteCommands(dependencies);
-        registry.serve("SET", write::set)
-                .serve("SETEX", write::setEx)
-                .serve("PSETEX", write::psetEx)
-                .serve("MSET", write::mset)
-                .serve("DEL", write::delete)
-                .serve("UNLINK", write::delete);
-        var counter = new CounterCommands(dependencies);
-        registry.serve("INCR", counter::increment)
-                .serve("DECR", counter::decrement)
-                .serve("INCRBY", counter::incrementBy)
-                .serve("DECRBY", counter::decrementBy);
+        var readCommands = new ReadCommands(dependencies);
+        registry.serve("GET", readCommands::get)
+                .serve("MGET", readCommands::mget)
+                .serve("STRLEN", readCommands::strlen)
+                .serve("GETRANGE", readCommands::getRange)
+                .serve("SUBSTR", readCommands::getRange)
+                .serve("TYPE", readCommands::type)
+                .serve("EXISTS", readCommands::exists)
+                .serve("TOUCH", readCommands::exists);
+        var writeCommands = new WriteCommands(dependencies);
+        registry.serve("SET", writeCommands::set)
+                .serve("SETEX", writeCommands::setEx)
+                .serve("PSETEX", writeCommands::psetEx)
+                .serve("MSET", writeCommands::mset)
+                .serve("DEL", writeCommands::delete)
+                .serve("UNLINK", writeCommands::delete);
+        var counterCommands = new CounterCommands(dependencies);
+        registry.serve("INCR", counterCommands::increment)
+                .serve("DECR", counterCommands::decrement)
+                .serve("INCRBY", counterCommands::incrementBy)
+                .serve("DECRBY", counterCommands::decrementBy);
         registerExpiryCommands(registry);
-        var context = new ContextCommands(dependencies, cluster);
-        registry.serve("KV.GET", context::get).serve("KV.SET", context::set).serve("KV.DEL", context::delete);
+        var contextCommands = new ContextCommands(dependencies, cluster);
+        registry.serve("KV.GET", contextCommands::get).serve("KV.SET", contextCommands::set).serve("KV.DEL", contextCommands::delete);
         new BitCommands(dependencies).registerIn(registry);
         new HyperLogLogCommands(dependencies).registerIn(registry);
         new ObjectCommands(dependencies).registerIn(registry);
-        new WaitCommand(written, cluster).registerIn(registry);
+        new WaitCommand(writtenEvents, cluster).registerIn(registry);
     }
 
     private void registerExpiryCommands(CommandRegistry registry) {
-        var expiry = new ExpiryCommands(dependencies);
-        registry.serve("EXPIRE", expiry::expire)
-                .serve("PEXPIRE", expiry::pexpire)
-                .serve("EXPIREAT", expiry::expireAt)
-                .serve("PEXPIREAT", expiry::pexpireAt)
-                .serve("PERSIST", expiry::persist)
-                .serveAfterEarlier("GETEX", expiry::getEx)
-                .serve("TTL", expiry::ttl)
-                .serve("PTTL", expiry::pttl)
-                .serve("EXPIRETIME", expiry::expireTime)
-                .serve("PEXPIRETIME", expiry::pexpireTime);
+        var expiryCommands = new ExpiryCommands(dependencies);
+        registry.serve("EXPIRE", expiryCommands::expire)
+                .serve("PEXPIRE", expiryCommands::pexpire)
+                .serve("EXPIREAT", expiryCommands::expireAt)
+                .serve("PEXPIREAT", expiryCommands::pexpireAt)
+                .serve("PERSIST", expiryCommands::persist)
+                .serveExclusively("GETEX", expiryCommands::getEx)
+                .serve("TTL", expiryCommands::ttl)
+                .serve("PTTL", expiryCommands::pttl)
+                .serve("EXPIRETIME", expiryCommands::expireTime)
+                .serve("PEXPIRETIME", expiryCommands::pexpireTime);
     }
 }

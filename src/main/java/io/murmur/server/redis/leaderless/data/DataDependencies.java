@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// common helpers, which create write operations and interpret the [StoredObject] that a read returns.
 ///
 /// @param namespaces provides the settings of each namespace, including how concurrent values are resolved
-/// @param ids creates operation ids for clients that send none
+/// @param operationIds creates operation ids for clients that send none
 /// @param arguments converts arguments to keys
 /// @param expiryOptions parses expiry times and provides the current time
 public record DataDependencies(
-        NamespaceSource namespaces, OperationIds ids, Arguments arguments, ExpiryOptions expiryOptions) {
+        NamespaceSource namespaces, OperationIds operationIds, Arguments arguments, ExpiryOptions expiryOptions) {
 
     /// Creates a write operation without a causal context. It supersedes all writes that were acknowledged before.
     /// The operation has a new id, and is marked as its only attempt.
@@ -44,7 +44,7 @@ public record DataDependencies(
     /// @param past the events that the write supersedes; null for all writes that were acknowledged before
     public ClientOperation newWrite(Key key, Mutation mutation, @Nullable CausalPast past) {
         // The write quorum 0 selects the namespace's default.
-        return new ClientOperation.Put(key, mutation, past, ids.next(), AttemptCount.ONLY, 0);
+        return new ClientOperation.Put(key, mutation, past, operationIds.next(), AttemptCount.ONLY, 0);
     }
 
     /// Converts a value to a reply.
@@ -135,12 +135,12 @@ public record DataDependencies(
     /// Appends the namespace of a key to an error message. Use this for an error that the same command would not get
     /// in every namespace.
     ///
-    /// @param at the index of the key in `request`
-    public Reply withNamespace(Reply error, Request request, int at) {
+    /// @param keyIndex the index of the key in `request`
+    public Reply withNamespace(Reply error, Request request, int keyIndex) {
         return error instanceof Reply.Failure(var code, var message)
                 ? new Reply.Failure(
                         code,
-                        message + " " + namespaces.of(Key.in(0, request.at(at))).errorSuffix())
+                        message + " " + namespaces.of(Key.inDatabase(0, request.bytesAt(keyIndex))).errorSuffix())
                 : error;
     }
 }

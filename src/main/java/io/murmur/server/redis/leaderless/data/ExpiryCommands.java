@@ -74,17 +74,17 @@ final class ExpiryCommands {
         long expiry = expiryOptions.parse(request, 2, unit);
         call.submit(
                 newExpiryWrite(arguments.key(call, 1), expiryOptions.isPast(expiry, unit) ? Lifetime.PLAIN : expiry),
-                outcome -> call.answer(replyTo(outcome)));
+                outcome -> call.answer(toExpireReply(outcome)));
     }
 
-    private static Reply replyTo(Outcome outcome) {
-        if (outcome instanceof Outcome.Written written) {
-            return written.existed() ? ONE : Replies.ZERO;
+    private static Reply toExpireReply(Outcome outcome) {
+        if (outcome instanceof Outcome.Written onWritten) {
+            return onWritten.existed() ? ONE : Replies.ZERO;
         }
-        return isAbsent(outcome) ? Replies.ZERO : FailureReplies.of(outcome);
+        return isNoSuchKey(outcome) ? Replies.ZERO : FailureReplies.of(outcome);
     }
 
-    private static boolean isAbsent(Outcome outcome) {
+    private static boolean isNoSuchKey(Outcome outcome) {
         return outcome instanceof Outcome.Failed(var failure) && failure == Failure.NO_SUCH_KEY;
     }
 
@@ -109,16 +109,16 @@ final class ExpiryCommands {
                     return expiry == Expiry.NEVER || expiry == Lifetime.PLAIN ? Replies.ZERO : ONE;
                 }));
         // Operations on one key run in the order of their submission, so the write starts after the read.
-        call.submit(newExpiryWrite(key, Lifetime.ENDLESS), steps::written);
+        call.submit(newExpiryWrite(key, Lifetime.ENDLESS), steps::onWritten);
     }
 
     /// Implements `GETEX`. Sets the expiry time only after a read has found a value to return.
     void getEx(Call call) {
         Request request = call.request();
         Key key = arguments.key(call, 1);
-        boolean persists = request.size() == 3 && request.is(2, "PERSIST");
+        boolean isPersist = request.size() == 3 && request.is(2, "PERSIST");
         // KEPT leaves the expiry time unchanged, and ENDLESS removes it.
-        long expiry = request.size() == 2 ? Lifetime.KEPT : persists ? Lifetime.ENDLESS : parseExpiry(request);
+        long expiry = request.size() == 2 ? Lifetime.KEPT : isPersist ? Lifetime.ENDLESS : parseExpiry(request);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             ReadThenWrite steps = new ReadThenWrite(call);
             if (outcome instanceof Outcome.Read(var object) && dependencies.isCollection(key, object)) {
@@ -127,7 +127,7 @@ final class ExpiryCommands {
             }
             steps.onRead(outcome, object -> value(key, object));
             if (steps.keyExisted && expiry != Lifetime.KEPT) {
-                call.submit(newExpiryWrite(key, expiry), steps::written);
+                call.submit(newExpiryWrite(key, expiry), steps::onWritten);
             } else {
                 call.answer(steps.reply);
             }
@@ -149,7 +149,7 @@ final class ExpiryCommands {
     }
 
     void ttl(Call call) {
-        replyWithExpiry(call, expiry -> inSeconds(expiryOptions.millisUntil(expiry)));
+        replyWithExpiry(call, expiry -> toSeconds(expiryOptions.millisUntil(expiry)));
     }
 
     void pttl(Call call) {
@@ -157,7 +157,7 @@ final class ExpiryCommands {
     }
 
     void expireTime(Call call) {
-        replyWithExpiry(call, ExpiryCommands::inSeconds);
+        replyWithExpiry(call, ExpiryCommands::toSeconds);
     }
 
     void pexpireTime(Call call) {
@@ -165,7 +165,7 @@ final class ExpiryCommands {
     }
 
     /// Converts milliseconds to the nearest whole second, as Redis does.
-    private static long inSeconds(long millis) {
+    private static long toSeconds(long millis) {
         return (millis + MILLIS_PER_SECOND / 2) / MILLIS_PER_SECOND;
     }
 
@@ -217,10 +217,10 @@ final class ExpiryCommands {
 
         /// Replies when the write has finished. The replica that coordinates the write may lack the value that the
         /// read returned. In that case nothing was written, and the client is told to retry.
-        void written(Outcome outcome) {
-            if (isAbsent(outcome) && keyExisted) {
+        void onWritten(Outcome outcome) {
+            if (isNoSuchKey(outcome) && keyExisted) {
                 call.answer(FailureReplies.of(Failure.TRY_AGAIN));
-            } else if (isAbsent(outcome)) {
+            } else if (isNoSuchKey(outcome)) {
                 call.answer(reply);
             } else if (outcome instanceof Outcome.Written) {
                 call.answer(readFailed ? FailureReplies.partlyWritten() : reply);

@@ -26,11 +26,11 @@ public record ExpiryOptions(ClusterView cluster) {
         /// Milliseconds since 1970.
         PXAT(1, false);
 
-        private final long millis;
+        private final long millisPerUnit;
         private final boolean isRelative;
 
-        Unit(long millis, boolean isRelative) {
-            this.millis = millis;
+        Unit(long millisPerUnit, boolean isRelative) {
+            this.millisPerUnit = millisPerUnit;
             this.isRelative = isRelative;
         }
     }
@@ -52,20 +52,20 @@ public record ExpiryOptions(ClusterView cluster) {
 
     /// Returns the time to which a relative expiry is added, in milliseconds since 1970. It can be later than [#now]
     /// if the clocks of the nodes disagree.
-    public long countedFrom() {
+    public long relativeBaseMillis() {
         return cluster.latestMillis();
     }
 
     /// Returns the milliseconds until `expiry`, as `PTTL` reports them, or 0 if that time has passed.
     long millisUntil(long expiry) {
-        return Math.max(0, expiry - countedFrom());
+        return Math.max(0, expiry - relativeBaseMillis());
     }
 
     /// Returns whether an expiry time is in the past.
     ///
     /// @param unit the option with which the client specified the time
     boolean isPast(long expiry, Unit unit) {
-        return expiry <= (unit.isRelative ? countedFrom() : now());
+        return expiry <= (unit.isRelative ? relativeBaseMillis() : now());
     }
 
     /// Parses the expiry time at argument `index`, and returns it in milliseconds since 1970. The result may be in
@@ -74,25 +74,25 @@ public record ExpiryOptions(ClusterView cluster) {
     /// @throws CommandError if the argument is not a number or is out of range
     long parse(Request request, int index, Unit unit) {
         long number = request.number(index);
-        long from = unit.isRelative ? countedFrom() : 0;
+        long baseMillis = unit.isRelative ? relativeBaseMillis() : 0;
         // Rejects values for which the sum below would overflow, or reach Long.MAX_VALUE.
-        if (number > (Long.MAX_VALUE - 1 - from) / unit.millis || number < -(Long.MAX_VALUE / unit.millis)) {
-            throw invalid(request);
+        if (number > (Long.MAX_VALUE - 1 - baseMillis) / unit.millisPerUnit || number < -(Long.MAX_VALUE / unit.millisPerUnit)) {
+            throw invalidExpiryError(request);
         }
-        return from + number * unit.millis;
+        return baseMillis + number * unit.millisPerUnit;
     }
 
     /// Parses the expiry time of a write such as `SET`, and returns it in milliseconds since 1970. As in Redis, the
     /// argument must be positive.
     long parseForWrite(Request request, int index, Unit unit) {
         if (request.number(index) <= 0) {
-            throw invalid(request);
+            throw invalidExpiryError(request);
         }
         // The result must not be mistaken for PLAIN, which means "no expiry".
         return Math.max(Lifetime.PLAIN + 1, parse(request, index, unit));
     }
 
-    private static CommandError invalid(Request request) {
+    private static CommandError invalidExpiryError(Request request) {
         return new CommandError("invalid expire time in '" + request.text(0).toLowerCase(Locale.ROOT) + "' command");
     }
 }

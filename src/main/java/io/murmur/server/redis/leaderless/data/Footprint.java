@@ -13,7 +13,7 @@ final class Footprint {
     private static final int PREFIX_BYTES = 10;
     /// The size of a row key in the dot index: partition, writer and counter. The value of such a row is the user's
     /// key.
-    private static final int EVENT_BYTES = 26;
+    private static final int DOT_INDEX_KEY_BYTES = 26;
     /// A placeholder for the origin of an object. Any origin will do, because all origins have the same encoded
     /// length.
     private static final Provenance ANY_PROVENANCE = new Provenance(Provenance.Source.WRITTEN, 1L << 41);
@@ -23,9 +23,9 @@ final class Footprint {
     /// Returns the total size of all rows of this key, before compression.
     static long bytesOf(Key key, StoredObject object) {
         // A key has an object row and an index row, and one row in the dot index for each sibling.
-        long rows = 2L * (PREFIX_BYTES + key.length())
+        long rowBytes = 2L * (PREFIX_BYTES + key.length())
                 + object.encoded().length
                 + IndexRow.of(object, ANY_PROVENANCE).encode().length;
-        return rows + object.siblings().size() * (long) (EVENT_BYTES + key.length());
+        return rowBytes + object.siblings().size() * (long) (DOT_INDEX_KEY_BYTES + key.length());
     }
 }

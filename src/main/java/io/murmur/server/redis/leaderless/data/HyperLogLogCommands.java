@@ -31,20 +31,20 @@ final class HyperLogLogCommands {
 
     /// Registers the handlers of these commands in `registry`.
     void registerIn(CommandRegistry registry) {
-        registry.serve("PFADD", this::add).serve("PFCOUNT", this::count).serveAfterEarlier("PFMERGE", this::merge);
+        registry.serve("PFADD", this::add).serve("PFCOUNT", this::count).serveExclusively("PFMERGE", this::merge);
     }
 
     private void add(Call call) {
         Request request = call.request();
         List<byte[]> elements = new ArrayList<>(request.size() - 2);
         for (int i = 2; i < request.size(); i++) {
-            elements.add(request.at(i));
+            elements.add(request.bytesAt(i));
         }
         mergeIntoKey(call, HyperLogLog.ofElements(elements), written -> Reply.number(written.number()));
     }
 
     private void count(Call call) {
-        readAll(call, 1, all -> call.answer(Reply.number(HyperLogLog.union(all).estimate())));
+        readAll(call, 1, sketches -> call.answer(Reply.number(HyperLogLog.union(sketches).estimate())));
     }
 
     /// Implements `PFMERGE`: reads all source keys, and adds their registers to the target key. The target key does
@@ -54,7 +54,7 @@ final class HyperLogLogCommands {
             // Without source keys, PFMERGE only creates the target key if it is missing.
             mergeIntoKey(call, HyperLogLog.EMPTY, _ -> Replies.OK);
         } else {
-            readAll(call, 2, all -> mergeIntoKey(call, HyperLogLog.union(all), _ -> Replies.OK));
+            readAll(call, 2, sketches -> mergeIntoKey(call, HyperLogLog.union(sketches), _ -> Replies.OK));
         }
     }
 
@@ -69,15 +69,15 @@ final class HyperLogLogCommands {
                                 : FailureReplies.of(outcome)));
     }
 
-    /// Reads the keys from argument `from` on. Each key is read by a separate operation, so the result is not an
+    /// Reads the keys from argument `firstIndex` on. Each key is read by a separate operation, so the result is not an
     /// atomic snapshot.
-    private void readAll(Call call, int from, Consumer<List<HyperLogLog>> then) {
+    private void readAll(Call call, int firstIndex, Consumer<List<HyperLogLog>> onDone) {
         Request request = call.request();
-        List<Key> keys = new ArrayList<>(request.size() - from);
-        for (int i = from; i < request.size(); i++) {
+        List<Key> keys = new ArrayList<>(request.size() - firstIndex);
+        for (int i = firstIndex; i < request.size(); i++) {
             keys.add(dependencies.arguments().key(call, i));
         }
-        ReadCollector collector = new ReadCollector(call, keys.size(), then);
+        ReadCollector collector = new ReadCollector(call, keys.size(), onDone);
         for (Key key : keys) {
             call.submit(new ClientOperation.Get(key, 0), outcome -> collector.add(key, outcome));
         }
@@ -88,14 +88,14 @@ final class HyperLogLogCommands {
     private final class ReadCollector {
 
         private final Call call;
-        private final Consumer<List<HyperLogLog>> then;
-        private final List<HyperLogLog> all = new ArrayList<>();
-        private @Nullable Reply failed;
+        private final Consumer<List<HyperLogLog>> onDone;
+        private final List<HyperLogLog> sketches = new ArrayList<>();
+        private @Nullable Reply firstError;
         private int pending;
 
-        ReadCollector(Call call, int count, Consumer<List<HyperLogLog>> then) {
+        ReadCollector(Call call, int count, Consumer<List<HyperLogLog>> onDone) {
             this.call = call;
-            this.then = then;
+            this.onDone = onDone;
             this.pending = count;
         }
 
@@ -108,23 +108,23 @@ final class HyperLogLogCommands {
                 if (sketch == null) {
                     fail(FailureReplies.of(Failure.WRONG_TYPE));
                 } else {
-                    all.add(sketch);
+                    sketches.add(sketch);
                 }
             } else {
                 fail(FailureReplies.of(outcome));
             }
             pending--;
             if (pending == 0) {
-                if (failed == null) {
-                    then.accept(all);
+                if (firstError == null) {
+                    onDone.accept(sketches);
                 } else {
-                    call.answer(failed);
+                    call.answer(firstError);
                 }
             }
         }
 
         private void fail(Reply reply) {
-            failed = failed == null ? reply : failed;
+            firstError = firstError == null ? reply : firstError;
         }
     }
 }

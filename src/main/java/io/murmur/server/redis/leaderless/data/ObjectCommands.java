@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 /// describe how it is stored.
 final class ObjectCommands {
 
-    private static final int KEY_AT = 2;
+    private static final int KEY_INDEX = 2;
     private static final Reply STRING_ENCODING = Reply.bulk("raw");
     private static final Reply COLLECTION_ENCODING = Reply.bulk("listpack");
     private static final Reply ONE = Reply.number(1);
@@ -36,10 +36,10 @@ final class ObjectCommands {
                         call -> inspect(
                                 call, (type, _) -> type == KeyType.STRING ? STRING_ENCODING : COLLECTION_ENCODING))
                 .serve("OBJECT REFCOUNT", call -> inspect(call, (_, _) -> ONE))
-                .serve("MEMORY USAGE", this::usage);
+                .serve("MEMORY USAGE", this::memoryUsage);
     }
 
-    private void usage(Call call) {
+    private void memoryUsage(Call call) {
         Request request = call.request();
         boolean hasSamples = request.size() == 5 && request.is(3, "SAMPLES");
         if (request.size() > 3 && !hasSamples) {
@@ -49,13 +49,13 @@ final class ObjectCommands {
             // The number is only validated. The size is exact, so no sampling is needed.
             request.number(4, 0, Integer.MAX_VALUE);
         }
-        Key key = dependencies.arguments().key(call, KEY_AT);
+        Key key = dependencies.arguments().key(call, KEY_INDEX);
         inspect(call, (_, object) -> Reply.number(Footprint.bytesOf(key, object)));
     }
 
     /// Reads the key and replies with the result of `toReply`, or with null if the key does not exist.
     private void inspect(Call call, BiFunction<KeyType, StoredObject, Reply> toReply) {
-        Key key = dependencies.arguments().key(call, KEY_AT);
+        Key key = dependencies.arguments().key(call, KEY_INDEX);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (outcome instanceof Outcome.Read(var object)) {
                 KeyType type = dependencies.typeOf(key, object);

@@ -10,24 +10,24 @@ import java.util.concurrent.atomic.AtomicLong;
 /// sequence number follows the wall clock, but it keeps increasing even if the clock is set back.
 public final class OperationIds {
 
-    private final long origin;
+    private final long prefix;
     private final InstantSource wallClock;
-    private final AtomicLong last = new AtomicLong();
+    private final AtomicLong lastSequence = new AtomicLong();
 
-    /// @param origin the random prefix of all ids
-    public OperationIds(long origin, InstantSource wallClock) {
-        this.origin = origin;
+    /// @param prefix the random prefix of all ids
+    public OperationIds(long prefix, InstantSource wallClock) {
+        this.prefix = prefix;
         this.wallClock = wallClock;
     }
 
     /// Returns a new, unique id.
     public OperationId next() {
-        long now = OperationId.firstSequenceAt(wallClock.millis());
+        long clockSequence = OperationId.firstSequenceAt(wallClock.millis());
         while (true) {
-            long previous = last.get();
-            long next = Math.max(previous + 1, now);
-            if (last.compareAndSet(previous, next)) {
-                return new OperationId(origin, next);
+            long previous = lastSequence.get();
+            long next = Math.max(previous + 1, clockSequence);
+            if (lastSequence.compareAndSet(previous, next)) {
+                return new OperationId(prefix, next);
             }
         }
     }

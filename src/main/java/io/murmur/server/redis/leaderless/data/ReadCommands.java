@@ -31,7 +31,7 @@ public final class ReadCommands {
     }
 
     void get(Call call) {
-        dependencies.readValue(call, ReadCommands::bulk);
+        dependencies.readValue(call, ReadCommands::bulkOrNull);
     }
 
     void strlen(Call call) {
@@ -39,18 +39,18 @@ public final class ReadCommands {
     }
 
     /// Implements `GETRANGE`. Both offsets are inclusive, and negative offsets count from the end.
-    void range(Call call) {
-        long first = call.request().number(2);
-        long last = call.request().number(3);
+    void getRange(Call call) {
+        long startOffset = call.request().number(2);
+        long endOffset = call.request().number(3);
         dependencies.readValue(
-                call, value -> value == null ? EMPTY_STRING : Reply.bulk(slice(value.bytes(), first, last)));
+                call, value -> value == null ? EMPTY_STRING : Reply.bulk(slice(value.bytes(), startOffset, endOffset)));
     }
 
-    private static byte[] slice(byte[] bytes, long first, long last) {
-        long from = Math.max(0, first < 0 ? bytes.length + first : first);
+    private static byte[] slice(byte[] bytes, long startOffset, long endOffset) {
+        long from = Math.max(0, startOffset < 0 ? bytes.length + startOffset : startOffset);
         // As in Redis, an offset before the start of the value means the start, unless the range is reversed.
-        boolean isReversed = first < 0 && last < 0 && first > last;
-        long to = 1 + Math.min(bytes.length - 1, Math.max(0, last < 0 ? bytes.length + last : last));
+        boolean isReversed = startOffset < 0 && endOffset < 0 && startOffset > endOffset;
+        long to = 1 + Math.min(bytes.length - 1, Math.max(0, endOffset < 0 ? bytes.length + endOffset : endOffset));
         return isReversed || from >= to ? new byte[0] : Arrays.copyOfRange(bytes, (int) from, (int) to);
     }
 
@@ -81,7 +81,7 @@ public final class ReadCommands {
                 // As in Redis, MGET returns nil instead of an error for a key of another type.
                 (key, object) -> dependencies.isCollection(key, object)
                         ? Replies.NULL
-                        : bulk(dependencies.visibleValue(key, object)),
+                        : bulkOrNull(dependencies.visibleValue(key, object)),
                 Reply.Array::new);
     }
 
@@ -96,7 +96,7 @@ public final class ReadCommands {
         Reply reply(Key key, StoredObject object);
     }
 
-    private static Reply bulk(@Nullable Value value) {
+    private static Reply bulkOrNull(@Nullable Value value) {
         return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
 
@@ -126,7 +126,7 @@ public final class ReadCommands {
         private final ObjectToReply toReply;
         private final Reply[] replies;
         private final Function<List<Reply>, Reply> combine;
-        private @Nullable Outcome failed;
+        private @Nullable Outcome firstFailure;
         private int pending;
 
         ReadCollector(Call call, ObjectToReply toReply, int count, Function<List<Reply>, Reply> combine) {
@@ -140,12 +140,12 @@ public final class ReadCommands {
         void add(int index, Key key, Outcome outcome) {
             if (outcome instanceof Outcome.Read(var object)) {
                 replies[index] = toReply.reply(key, object);
-            } else if (failed == null) {
-                failed = outcome;
+            } else if (firstFailure == null) {
+                firstFailure = outcome;
             }
             pending--;
             if (pending == 0) {
-                call.answer(failed == null ? combine.apply(Arrays.asList(replies)) : FailureReplies.of(failed));
+                call.answer(firstFailure == null ? combine.apply(Arrays.asList(replies)) : FailureReplies.of(firstFailure));
             }
         }
     }

@@ -11,7 +11,7 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 record RequestQuorums(NamespaceSource namespaces, ShownClusterCache cluster) {
 
     /// Returns the largest possible quorum, which is the number of replicas (N).
-    int max() {
+    int replicaCount() {
         return cluster.current().snapshot().replicas().getFirst().size();
     }
 
@@ -21,9 +21,9 @@ record RequestQuorums(NamespaceSource namespaces, ShownClusterCache cluster) {
     ///     `isWeak` is false
     void checkReadQuorum(Key key, int readQuorum, boolean isWeak) {
         Namespace namespace = namespaces.of(key);
-        boolean overlaps = readQuorum + namespace.writeQuorum() > max();
+        boolean overlaps = readQuorum + namespace.writeQuorum() > replicaCount();
         if (!overlaps && readQuorum < namespace.readQuorum() && !isWeak) {
-            throw new CommandError("R " + readQuorum + " with write-quorum " + namespace.writeQuorum() + " of " + max()
+            throw new CommandError("R " + readQuorum + " with write-quorum " + namespace.writeQuorum() + " of " + replicaCount()
                     + " replicas may miss acknowledged writes; add WEAK after it to accept that");
         }
     }
@@ -36,10 +36,10 @@ record RequestQuorums(NamespaceSource namespaces, ShownClusterCache cluster) {
     ///     `isWeak` is false
     void checkWriteQuorum(Key key, int writeQuorum, boolean isWeak) {
         Namespace namespace = namespaces.of(key);
-        boolean overlaps = writeQuorum + Math.min(namespace.readQuorum(), namespace.writeQuorum()) > max();
+        boolean overlaps = writeQuorum + Math.min(namespace.readQuorum(), namespace.writeQuorum()) > replicaCount();
         if (!overlaps && writeQuorum < namespace.writeQuorum() && !isWeak) {
             throw new CommandError("W " + writeQuorum + " with read-quorum " + namespace.readQuorum()
-                    + " and write-quorum " + namespace.writeQuorum() + " of " + max()
+                    + " and write-quorum " + namespace.writeQuorum() + " of " + replicaCount()
                     + " replicas may be missed by later reads and writes; add WEAK to accept that");
         }
     }

@@ -23,56 +23,56 @@ import org.jspecify.annotations.Nullable;
 /// `WAITAOF numlocal numreplicas timeout` does the same, and reports the first replica as the local one.
 final class WaitCommand {
 
-    private final WrittenEvents written;
+    private final WrittenEvents writtenEvents;
     private final ShownClusterCache cluster;
 
-    /// @param written the events that were written through this server
-    WaitCommand(WrittenEvents written, ShownClusterCache cluster) {
-        this.written = written;
+    /// @param writtenEvents the events that were written through this server
+    WaitCommand(WrittenEvents writtenEvents, ShownClusterCache cluster) {
+        this.writtenEvents = writtenEvents;
         this.cluster = cluster;
     }
 
     /// Registers both commands. They start only after all earlier commands have their replies, because they report on
     /// the writes of those commands.
     void registerIn(CommandRegistry registry) {
-        registry.serveAfterEarlier("WAIT", call -> begin(call, 1, WaitCommand::replyWithoutPrimary))
-                .serveAfterEarlier("WAITAOF", this::waitAof);
+        registry.serveExclusively("WAIT", call -> begin(call, 1, WaitCommand::replyWithoutPrimary))
+                .serveExclusively("WAITAOF", this::waitAof);
     }
 
-    private static Reply replyWithoutPrimary(int holding) {
-        return Reply.number(Math.max(0, holding - 1));
+    private static Reply replyWithoutPrimary(int replicasWithWrites) {
+        return Reply.number(Math.max(0, replicasWithWrites - 1));
     }
 
     private void waitAof(Call call) {
         // `numlocal` is only validated.
         var _ = call.request().number(1, 0, 1);
-        begin(call, 2, holding -> {
+        begin(call, 2, replicasWithWrites -> {
             // With `durability = os`, replicas do not report when a write has reached their disks.
-            int synced = call.session().writes().areSynced() ? holding : 0;
+            int synced = call.session().writes().areSynced() ? replicasWithWrites : 0;
             return Reply.array(Reply.number(Math.min(1, synced)), replyWithoutPrimary(synced));
         });
     }
 
     /// Starts waiting for the replicas.
     ///
-    /// @param at the index of the argument `numreplicas`, which the timeout follows
-    /// @param reply creates the reply from the number of replicas that hold all writes
-    private void begin(Call call, int at, IntFunction<Reply> reply) {
+    /// @param replicasIndex the index of the argument `numreplicas`, which the timeout follows
+    /// @param toReply creates the reply from the number of replicas that hold all writes
+    private void begin(Call call, int replicasIndex, IntFunction<Reply> toReply) {
         // Add one for the replica that takes the place of Redis's primary.
-        int replicas = 1 + call.request().number(at, 0, Integer.MAX_VALUE - 1);
-        long given = call.request().number(at + 1, "timeout is not an integer or out of range");
-        if (given < 0 || given > Integer.MAX_VALUE) {
-            throw new CommandError(given < 0 ? "timeout is negative" : "timeout is out of range");
+        int replicas = 1 + call.request().number(replicasIndex, 0, Integer.MAX_VALUE - 1);
+        long timeoutArgument = call.request().number(replicasIndex + 1, "timeout is not an integer or out of range");
+        if (timeoutArgument < 0 || timeoutArgument > Integer.MAX_VALUE) {
+            throw new CommandError(timeoutArgument < 0 ? "timeout is negative" : "timeout is out of range");
         }
-        int timeout = (int) given;
+        int timeout = (int) timeoutArgument;
         // As in Redis, a timeout of 0 means to wait forever.
         int waitMillis = timeout == 0 ? Integer.MAX_VALUE : timeout;
-        int all = cluster.current().snapshot().replicas().getFirst().size();
-        List<Integer> partitions = call.session().writes().unconfirmed(replicas);
+        int replicaCount = cluster.current().snapshot().replicas().getFirst().size();
+        List<Integer> partitions = call.session().writes().unconfirmedPartitions(replicas);
         // A `raft` or `paxos` write is acknowledged once a majority holds it. The other replicas are not queried, so
         // only a majority is known to hold such a write.
-        int known = call.session().order().hasWritten() ? Quorums.majorityOf(all) : all;
-        CountCollector collector = new CountCollector(call, reply, replicas, known, partitions.size());
+        int replicasMax = call.session().groupOrder().hasWritten() ? Quorums.majorityOf(replicaCount) : replicaCount;
+        CountCollector collector = new CountCollector(call, toReply, replicas, replicasMax, partitions.size());
         if (partitions.isEmpty()) {
             collector.finish();
         } else {
@@ -80,7 +80,7 @@ final class WaitCommand {
         }
         for (int partition : partitions) {
             call.submit(
-                    new ClientOperation.Confirm(partition, written.of(partition), replicas, waitMillis),
+                    new ClientOperation.Confirm(partition, writtenEvents.eventsIn(partition), replicas, waitMillis),
                     collector::add);
         }
     }
@@ -89,25 +89,25 @@ final class WaitCommand {
     private static final class CountCollector {
 
         private final Call call;
-        private final IntFunction<Reply> reply;
-        private final int wanted;
-        private int reached;
+        private final IntFunction<Reply> toReply;
+        private final int requestedReplicas;
+        private int reachedReplicas;
         private int pending;
-        private @Nullable Outcome failed;
+        private @Nullable Outcome lastFailure;
 
-        CountCollector(Call call, IntFunction<Reply> reply, int wanted, int all, int pending) {
+        CountCollector(Call call, IntFunction<Reply> toReply, int requestedReplicas, int replicaCount, int pending) {
             this.call = call;
-            this.reply = reply;
-            this.wanted = wanted;
-            this.reached = all;
+            this.toReply = toReply;
+            this.requestedReplicas = requestedReplicas;
+            this.reachedReplicas = replicaCount;
             this.pending = pending;
         }
 
         void add(Outcome outcome) {
             if (outcome instanceof Outcome.Counted counted) {
-                reached = (int) Math.min(reached, counted.number());
+                reachedReplicas = (int) Math.min(reachedReplicas, counted.number());
             } else {
-                failed = outcome;
+                lastFailure = outcome;
             }
             pending--;
             if (pending == 0) {
@@ -116,11 +116,11 @@ final class WaitCommand {
         }
 
         void finish() {
-            if (failed == null) {
-                int holding = call.session().writes().confirm(wanted, reached);
-                call.answer(reply.apply(holding));
+            if (lastFailure == null) {
+                int replicasWithWrites = call.session().writes().confirm(requestedReplicas, reachedReplicas);
+                call.answer(toReply.apply(replicasWithWrites));
             } else {
-                call.answer(FailureReplies.of(failed));
+                call.answer(FailureReplies.of(lastFailure));
             }
         }
     }

@@ -99,22 +99,22 @@ final class WriteCommands {
 
         SetOptions(Request request) {
             // The options follow `SET key value`.
-            int at = 3;
-            while (at < request.size()) {
-                ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, at);
-                Reply unsupported = UNSUPPORTED_OPTIONS.get(request.at(at));
-                boolean isKeepTtl = request.is(at, "KEEPTTL");
+            int index = 3;
+            while (index < request.size()) {
+                ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, index);
+                Reply unsupported = UNSUPPORTED_OPTIONS.get(request.bytesAt(index));
+                boolean isKeepTtl = request.is(index, "KEEPTTL");
                 if (unsupported != null) {
                     error = dependencies.withNamespace(unsupported, request, 1);
                 } else if (expiry == Lifetime.PLAIN && isKeepTtl) {
                     expiry = Lifetime.KEPT;
-                } else if (expiry == Lifetime.PLAIN && unit != null && at + 1 < request.size()) {
-                    at++;
-                    expiry = dependencies.expiryOptions().parseForWrite(request, at, unit);
+                } else if (expiry == Lifetime.PLAIN && unit != null && index + 1 < request.size()) {
+                    index++;
+                    expiry = dependencies.expiryOptions().parseForWrite(request, index, unit);
                 } else {
                     throw Arguments.syntaxError();
                 }
-                at++;
+                index++;
             }
         }
     }
@@ -179,9 +179,9 @@ final class WriteCommands {
         }
 
         void add(Outcome outcome) {
-            if (outcome instanceof Outcome.Written done) {
+            if (outcome instanceof Outcome.Written written) {
                 succeeded++;
-                existingKeys += done.existed() ? 1 : 0;
+                existingKeys += written.existed() ? 1 : 0;
             } else if (failed == null || isUnknown(outcome)) {
                 failed = outcome;
             }

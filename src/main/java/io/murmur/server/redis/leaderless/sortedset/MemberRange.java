@@ -13,47 +13,47 @@ sealed interface MemberRange {
     boolean includes(ScoredMember candidate);
 
     /// Parses the bounds of a score range: `1.5` (inclusive), `(1.5` (exclusive), `-inf` or `+inf`.
-    static MemberRange ofScores(Request request, int lowAt, int highAt) {
-        return new OfScores(ScoreBound.parse(request.at(lowAt)), ScoreBound.parse(request.at(highAt)));
+    static MemberRange parseScoreRange(Request request, int lowIndex, int highIndex) {
+        return new ScoreRange(ScoreBound.parse(request.bytesAt(lowIndex)), ScoreBound.parse(request.bytesAt(highIndex)));
     }
 
     /// Parses the bounds of a lexicographic range: `[a` (inclusive), `(a` (exclusive), `-` or `+`.
-    static MemberRange ofMembers(Request request, int lowAt, int highAt) {
-        return new OfMembers(LexBound.parse(request.at(lowAt)), LexBound.parse(request.at(highAt)));
+    static MemberRange parseLexRange(Request request, int lowIndex, int highIndex) {
+        return new LexRange(LexBound.parse(request.bytesAt(lowIndex)), LexBound.parse(request.bytesAt(highIndex)));
     }
 
     /// A range of scores.
-    record OfScores(ScoreBound low, ScoreBound high) implements MemberRange {
+    record ScoreRange(ScoreBound low, ScoreBound high) implements MemberRange {
 
         @Override
         public boolean includes(ScoredMember candidate) {
-            int fromLow = Double.compare(candidate.score(), low.score);
-            int fromHigh = Double.compare(candidate.score(), high.score);
-            return (low.isOpen ? fromLow > 0 : fromLow >= 0) && (high.isOpen ? fromHigh < 0 : fromHigh <= 0);
+            int lowComparison = Double.compare(candidate.score(), low.score);
+            int highComparison = Double.compare(candidate.score(), high.score);
+            return (low.isExclusive ? lowComparison > 0 : lowComparison >= 0) && (high.isExclusive ? highComparison < 0 : highComparison <= 0);
         }
     }
 
     /// One bound of a score range.
     ///
-    /// @param isOpen whether the bound is exclusive
-    record ScoreBound(double score, boolean isOpen) {
+    /// @param isExclusive whether the bound is exclusive
+    record ScoreBound(double score, boolean isExclusive) {
 
         static ScoreBound parse(byte[] text) {
-            boolean isOpen = text.length > 0 && text[0] == '(';
-            byte[] number = isOpen ? Arrays.copyOfRange(text, 1, text.length) : text;
-            return new ScoreBound(Reals.parse(number, "min or max is not a float"), isOpen);
+            boolean isExclusive = text.length > 0 && text[0] == '(';
+            byte[] number = isExclusive ? Arrays.copyOfRange(text, 1, text.length) : text;
+            return new ScoreBound(Reals.parse(number, "min or max is not a float"), isExclusive);
         }
     }
 
     /// A lexicographic range of members. It is useful only if all scores are equal.
-    record OfMembers(LexBound low, LexBound high) implements MemberRange {
+    record LexRange(LexBound low, LexBound high) implements MemberRange {
 
         @Override
         public boolean includes(ScoredMember candidate) {
             // Here the bound is compared with the member, so the signs are the reverse of those in a score range.
-            int fromLow = low.compareTo(candidate.member());
-            int fromHigh = high.compareTo(candidate.member());
-            return (low.isOpen ? fromLow < 0 : fromLow <= 0) && (high.isOpen ? fromHigh > 0 : fromHigh >= 0);
+            int lowComparison = low.compareTo(candidate.member());
+            int highComparison = high.compareTo(candidate.member());
+            return (low.isExclusive ? lowComparison < 0 : lowComparison <= 0) && (high.isExclusive ? highComparison > 0 : highComparison >= 0);
         }
     }
 
@@ -61,18 +61,18 @@ sealed interface MemberRange {
     ///
     /// @param side negative if the bound is before all members, positive if it is after all members, and 0 if it is
     ///     at `member`
-    /// @param isOpen whether the bound is exclusive
-    record LexBound(int side, Value member, boolean isOpen) {
+    /// @param isExclusive whether the bound is exclusive
+    record LexBound(int side, Value member, boolean isExclusive) {
 
         static LexBound parse(byte[] text) {
-            char kind = text.length == 0 ? ' ' : (char) text[0];
-            if (text.length == 1 && (kind == '-' || kind == '+')) {
-                return new LexBound(kind == '-' ? -1 : 1, Value.EMPTY, true);
+            char prefix = text.length == 0 ? ' ' : (char) text[0];
+            if (text.length == 1 && (prefix == '-' || prefix == '+')) {
+                return new LexBound(prefix == '-' ? -1 : 1, Value.EMPTY, true);
             }
-            if (kind != '[' && kind != '(') {
+            if (prefix != '[' && prefix != '(') {
                 throw new CommandError("min or max not valid string range item");
             }
-            return new LexBound(0, Value.ofOwned(Arrays.copyOfRange(text, 1, text.length)), kind == '(');
+            return new LexBound(0, Value.ofOwned(Arrays.copyOfRange(text, 1, text.length)), prefix == '(');
         }
 
         int compareTo(Value other) {

@@ -23,7 +23,7 @@ final class RangeCommands {
     }
 
     void zrange(Call call) {
-        range(call, RangeQuery.ofZrange(call.request()));
+        range(call, RangeQuery.parseZrange(call.request()));
     }
 
     void byRankReversed(Call call) {
@@ -50,21 +50,21 @@ final class RangeCommands {
         boolean withScores = query.options().withScores();
         RespVersion protocol = call.session().protocol();
         sortedSets.read(
-                call, elements -> ScoredMember.reply(query.select(ScoredMember.all(elements)), withScores, protocol));
+                call, elements -> ScoredMember.reply(query.select(ScoredMember.sortedMembers(elements)), withScores, protocol));
     }
 
     void countByScore(Call call) {
-        count(call, MemberRange.ofScores(call.request(), 2, 3));
+        count(call, MemberRange.parseScoreRange(call.request(), 2, 3));
     }
 
     void countByMember(Call call) {
-        count(call, MemberRange.ofMembers(call.request(), 2, 3));
+        count(call, MemberRange.parseLexRange(call.request(), 2, 3));
     }
 
     private void count(Call call, MemberRange range) {
         sortedSets.read(
                 call,
-                elements -> Reply.number(ScoredMember.all(elements).stream()
+                elements -> Reply.number(ScoredMember.sortedMembers(elements).stream()
                         .filter(range::includes)
                         .count()));
     }
@@ -85,14 +85,14 @@ final class RangeCommands {
         }
         Value member = Arguments.value(request, 2);
         sortedSets.read(call, elements -> {
-            Sibling found = elements.find(member);
-            if (found == null) {
+            Sibling storedMember = elements.find(member);
+            if (storedMember == null) {
                 return withScore ? Replies.NULL_ARRAY : Replies.NULL;
             }
-            List<ScoredMember> all = ScoredMember.all(elements);
-            int index = Collections.binarySearch(all, new ScoredMember(member, Score.of(found)));
-            Reply rank = Reply.number(isReversed ? all.size() - 1 - index : index);
-            return withScore ? Reply.array(rank, Score.reply(found)) : rank;
+            List<ScoredMember> sortedMembers = ScoredMember.sortedMembers(elements);
+            int index = Collections.binarySearch(sortedMembers, new ScoredMember(member, Score.decode(storedMember)));
+            Reply rank = Reply.number(isReversed ? sortedMembers.size() - 1 - index : index);
+            return withScore ? Reply.array(rank, Score.reply(storedMember)) : rank;
         });
     }
 }

@@ -21,7 +21,7 @@ record RangeQuery(@Nullable MemberRange range, long start, long stop, Options op
     private static final List<String> MEMBER_OPTIONS = List.of("LIMIT");
 
     /// Parses the arguments of `ZRANGE`.
-    static RangeQuery ofZrange(Request request) {
+    static RangeQuery parseZrange(Request request) {
         Options options = new Options(request, ZRANGE_OPTIONS, false);
         if (options.byScore && options.byMember) {
             throw Arguments.syntaxError();
@@ -33,62 +33,62 @@ record RangeQuery(@Nullable MemberRange range, long start, long stop, Options op
             throw new CommandError("syntax error, WITHSCORES not supported in combination with BYLEX");
         }
         return options.byScore
-                ? scores(request, options)
-                : options.byMember ? members(request, options) : ranks(request, options);
+                ? scoreQuery(request, options)
+                : options.byMember ? lexQuery(request, options) : rankQuery(request, options);
     }
 
     /// Parses the arguments of `ZREVRANGE`.
     static RangeQuery byRankReversed(Request request) {
-        return ranks(request, new Options(request, RANK_OPTIONS, true));
+        return rankQuery(request, new Options(request, RANK_OPTIONS, true));
     }
 
     /// Parses the arguments of `ZRANGEBYSCORE` and `ZREVRANGEBYSCORE`.
     static RangeQuery byScore(Request request, boolean isReversed) {
-        return scores(request, new Options(request, SCORE_OPTIONS, isReversed));
+        return scoreQuery(request, new Options(request, SCORE_OPTIONS, isReversed));
     }
 
     /// Parses the arguments of `ZRANGEBYLEX` and `ZREVRANGEBYLEX`.
     static RangeQuery byMember(Request request, boolean isReversed) {
-        return members(request, new Options(request, MEMBER_OPTIONS, isReversed));
+        return lexQuery(request, new Options(request, MEMBER_OPTIONS, isReversed));
     }
 
-    private static RangeQuery ranks(Request request, Options options) {
+    private static RangeQuery rankQuery(Request request, Options options) {
         return new RangeQuery(null, request.number(2), request.number(3), options);
     }
 
-    private static RangeQuery scores(Request request, Options options) {
-        return new RangeQuery(MemberRange.ofScores(request, options.lowAt(), options.highAt()), 0, -1, options);
+    private static RangeQuery scoreQuery(Request request, Options options) {
+        return new RangeQuery(MemberRange.parseScoreRange(request, options.lowIndex(), options.highIndex()), 0, -1, options);
     }
 
-    private static RangeQuery members(Request request, Options options) {
-        return new RangeQuery(MemberRange.ofMembers(request, options.lowAt(), options.highAt()), 0, -1, options);
+    private static RangeQuery lexQuery(Request request, Options options) {
+        return new RangeQuery(MemberRange.parseLexRange(request, options.lowIndex(), options.highIndex()), 0, -1, options);
     }
 
     /// Returns the members in the range, in the requested order.
     ///
     /// @param ordered all members of the set, in ascending order
     List<ScoredMember> select(List<ScoredMember> ordered) {
-        List<ScoredMember> directed = options.isReversed ? ordered.reversed() : ordered;
-        return range == null ? selectByRank(directed) : selectInRange(directed, range);
+        List<ScoredMember> inRequestedOrder = options.isReversed ? ordered.reversed() : ordered;
+        return range == null ? selectByRank(inRequestedOrder) : selectInRange(inRequestedOrder, range);
     }
 
-    private List<ScoredMember> selectByRank(List<ScoredMember> directed) {
-        long from = Math.max(0, start < 0 ? directed.size() + start : start);
-        long to = Math.min(directed.size() - 1, stop < 0 ? directed.size() + stop : stop) + 1;
-        return from >= to ? List.of() : directed.subList((int) from, (int) to);
+    private List<ScoredMember> selectByRank(List<ScoredMember> inRequestedOrder) {
+        long from = Math.max(0, start < 0 ? inRequestedOrder.size() + start : start);
+        long to = Math.min(inRequestedOrder.size() - 1, stop < 0 ? inRequestedOrder.size() + stop : stop) + 1;
+        return from >= to ? List.of() : inRequestedOrder.subList((int) from, (int) to);
     }
 
-    private List<ScoredMember> selectInRange(List<ScoredMember> directed, MemberRange wanted) {
-        List<ScoredMember> found = new ArrayList<>();
-        long passed = 0;
-        for (ScoredMember each : directed) {
+    private List<ScoredMember> selectInRange(List<ScoredMember> inRequestedOrder, MemberRange memberRange) {
+        List<ScoredMember> selected = new ArrayList<>();
+        long matchesSeen = 0;
+        for (ScoredMember candidate : inRequestedOrder) {
             // As in Redis, a negative count means no limit, and a negative offset selects nothing.
-            boolean isFull = options.count >= 0 && found.size() >= options.count;
-            if (options.offset >= 0 && !isFull && wanted.includes(each) && passed++ >= options.offset) {
-                found.add(each);
+            boolean isFull = options.count >= 0 && selected.size() >= options.count;
+            if (options.offset >= 0 && !isFull && memberRange.includes(candidate) && matchesSeen++ >= options.offset) {
+                selected.add(candidate);
             }
         }
-        return found;
+        return selected;
     }
 
     /// The options that follow the two bounds. In a reversed range of scores or members, the upper bound comes first.
@@ -104,30 +104,30 @@ record RangeQuery(@Nullable MemberRange range, long start, long stop, Options op
 
         Options(Request request, List<String> allowedOptions, boolean isReversed) {
             this.isReversed = isReversed;
-            int at = 4;
-            while (at < request.size()) {
-                at += read(request, at, allowedOptions);
+            int index = 4;
+            while (index < request.size()) {
+                index += parseOption(request, index, allowedOptions);
             }
         }
 
-        /// Parses the option at argument `at`, and returns the number of arguments that it takes up.
-        private int read(Request request, int at, List<String> allowedOptions) {
-            String word = allowedOptions.stream()
-                    .filter(known -> request.is(at, known))
+        /// Parses the option at argument `index`, and returns the number of arguments that it takes up.
+        private int parseOption(Request request, int index, List<String> allowedOptions) {
+            String option = allowedOptions.stream()
+                    .filter(allowed -> request.is(index, allowed))
                     .findFirst()
                     .orElse("");
-            switch (word) {
+            switch (option) {
                 case "BYSCORE" -> byScore = true;
                 case "BYLEX" -> byMember = true;
                 case "REV" -> isReversed = true;
                 case "WITHSCORES" -> withScores = true;
                 case "LIMIT" -> {
-                    if (at + 2 >= request.size()) {
+                    if (index + 2 >= request.size()) {
                         throw Arguments.syntaxError();
                     }
                     isLimited = true;
-                    offset = request.number(at + 1);
-                    count = request.number(at + 2);
+                    offset = request.number(index + 1);
+                    count = request.number(index + 2);
                     return 3;
                 }
                 default -> throw Arguments.syntaxError();
@@ -139,11 +139,11 @@ record RangeQuery(@Nullable MemberRange range, long start, long stop, Options op
             return withScores;
         }
 
-        private int lowAt() {
+        private int lowIndex() {
             return isReversed ? 3 : 2;
         }
 
-        private int highAt() {
+        private int highIndex() {
             return isReversed ? 2 : 3;
         }
     }

@@ -24,7 +24,7 @@ final class Score {
     /// Returns the score of a member.
     ///
     /// @throws MalformedBytes if the stored value is not a score
-    static double of(Sibling member) {
+    static double decode(Sibling member) {
         Value value = member.value();
         if (value == null || value.length() != Double.BYTES) {
             throw new MalformedBytes("a member of the sorted set has an invalid stored score");
@@ -34,6 +34,6 @@ final class Score {
 
     /// Returns the score of a member as a reply, or the null reply if the member does not exist.
     static Reply reply(@Nullable Sibling member) {
-        return member == null ? Replies.NULL : new Reply.Real(of(member));
+        return member == null ? Replies.NULL : new Reply.Real(decode(member));
     }
 }

@@ -16,22 +16,22 @@ import java.util.Map;
 record ScoredMember(Value member, double score) implements Comparable<ScoredMember> {
 
     /// Returns all members of a set in ascending order.
-    static List<ScoredMember> all(VisibleElements elements) {
-        List<ScoredMember> all = new ArrayList<>();
+    static List<ScoredMember> sortedMembers(VisibleElements elements) {
+        List<ScoredMember> sortedMembers = new ArrayList<>();
         for (Map.Entry<Value, Sibling> entry : elements.all().entrySet()) {
-            all.add(new ScoredMember(entry.getKey(), Score.of(entry.getValue())));
+            sortedMembers.add(new ScoredMember(entry.getKey(), Score.decode(entry.getValue())));
         }
-        Collections.sort(all);
-        return all;
+        Collections.sort(sortedMembers);
+        return sortedMembers;
     }
 
     /// Returns a reply that lists the members, with their scores if `withScores` is true.
     static Reply reply(List<ScoredMember> members, boolean withScores, RespVersion protocol) {
         List<Reply> replies = new ArrayList<>();
-        for (ScoredMember each : members) {
-            replies.add(Reply.bulk(each.member.bytes()));
+        for (ScoredMember scored : members) {
+            replies.add(Reply.bulk(scored.member.bytes()));
             if (withScores) {
-                replies.add(new Reply.Real(each.score));
+                replies.add(new Reply.Real(scored.score));
             }
         }
         return withScores ? ElementReplies.pairs(protocol, replies) : new Reply.Array(replies);

@@ -80,7 +80,7 @@ public final class SortedSetCommands {
         }
         TreeMap<Value, PutElements.Entry> entries = new TreeMap<>();
         for (int i = 2; i < request.size(); i += 2) {
-            double score = Reals.parse(request.at(i), "value is not a valid float");
+            double score = Reals.parse(request.bytesAt(i), "value is not a valid float");
             Value member = Arguments.value(request, i + 1);
             entries.put(member, new PutElements.Entry(member, Score.encode(score)));
         }
@@ -90,7 +90,7 @@ public final class SortedSetCommands {
     /// Implements `ZINCRBY`, which accepts only integer increments. A sum of other doubles depends on the order of
     /// the additions, and that order differs between replicas.
     private void increment(Call call) {
-        double amount = Reals.parse(call.request().at(2), "value is not a valid float");
+        double amount = Reals.parse(call.request().bytesAt(2), "value is not a valid float");
         if (amount != Math.rint(amount) || Math.abs(amount) > EXACT_INTEGER_MAX) {
             call.answer(dependencies.withNamespace(FRACTION_UNSUPPORTED, call.request(), 1));
             return;
@@ -106,7 +106,7 @@ public final class SortedSetCommands {
     }
 
     private void scores(Call call) {
-        sortedSets.read(call, elements -> elements.each(call.request(), Score::reply));
+        sortedSets.read(call, elements -> elements.replyPerName(call.request(), Score::reply));
     }
 
     private void size(Call call) {
@@ -118,7 +118,7 @@ public final class SortedSetCommands {
         ElementScan scan = ElementScan.parse(call.request());
         sortedSets.read(
                 call,
-                elements -> scan.reply(elements.all(), member -> Reply.bulk(new Reply.Real(Score.of(member)).text())));
+                elements -> scan.reply(elements.all(), member -> Reply.bulk(new Reply.Real(Score.decode(member)).text())));
     }
 
     private void random(Call call) {

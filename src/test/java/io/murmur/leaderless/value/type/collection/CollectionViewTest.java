@@ -48,7 +48,7 @@ class CollectionViewTest {
     private StoredObject put(StoredObject object, Sibling... elements) {
         StoredObject after = object;
         for (Sibling element : elements) {
-            after = merge.change(after, before -> Objects.equals(element.part(), before.part()), List.of(element));
+            after = merge.applyElementChange(after, before -> Objects.equals(element.part(), before.part()), List.of(element));
         }
         return after;
     }
@@ -56,7 +56,7 @@ class CollectionViewTest {
     private StoredObject remove(StoredObject object, Dot dot, KeyType type, String name) {
         Sibling removal = new Sibling(
                 dot, HybridTime.atMillis(dot.counter()), new OperationId(9, 9), null, null, new Element(type, null));
-        return merge.change(
+        return merge.applyElementChange(
                 object, before -> new Element(type, Value.of(name)).equals(before.part()), List.of(removal));
     }
 

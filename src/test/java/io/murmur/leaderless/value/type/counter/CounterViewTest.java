@@ -55,20 +55,20 @@ class CounterViewTest {
     void addsIncrementsToEachConcurrentValue() {
         StoredObject one = set(StoredObject.ABSENT, new Dot(A, 1), "10");
         StoredObject two = set(StoredObject.ABSENT, new Dot(B, 1), "-3");
-        StoredObject added = merge.add(merge.merge(one, two), amount(new Dot(A, 2), 5, 2), NOW);
+        StoredObject added = merge.applyIncrement(merge.merge(one, two), amount(new Dot(A, 2), 5, 2), NOW);
         assertEquals(List.of("2", "15"), shown(added));
-        assertEquals(2, CounterView.shown(added, ConflictRule.SIBLINGS, NOW), "a plain reader sees the last writer's");
-        assertEquals(2, CounterView.shown(added, ConflictRule.LAST_WRITER, NOW));
+        assertEquals(2, CounterView.visibleNumber(added, ConflictRule.SIBLINGS, NOW), "a plain reader sees the last writer's");
+        assertEquals(2, CounterView.visibleNumber(added, ConflictRule.LAST_WRITER, NOW));
     }
 
     @Test
     void showsTheSumOfIncrementsIfThereIsNoValue() {
-        StoredObject added = merge.add(StoredObject.ABSENT, amount(new Dot(A, 1), -4, 1), NOW);
+        StoredObject added = merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(A, 1), -4, 1), NOW);
         assertEquals(List.of("-4"), shown(added));
-        StoredObject both = merge.merge(added, merge.add(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
+        StoredObject both = merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
         assertEquals(List.of("2"), shown(both));
         assertTrue(both.isAlive());
-        assertEquals(0, CounterView.shown(StoredObject.ABSENT, ConflictRule.SIBLINGS, NOW));
+        assertEquals(0, CounterView.visibleNumber(StoredObject.ABSENT, ConflictRule.SIBLINGS, NOW));
     }
 
     /// INCR refuses such values, but concurrent writes can still put them beside increments.
@@ -76,26 +76,26 @@ class CounterViewTest {
     void showsValuesThatAreNoNumbersUnchanged() {
         for (String value : List.of("x", "", "1.5", " 1", "+1", "01", "-0", "9223372036854775808", "1".repeat(50))) {
             StoredObject object = set(StoredObject.ABSENT, new Dot(A, 1), value);
-            StoredObject added = merge.merge(object, merge.add(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
+            StoredObject added = merge.merge(object, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
             assertEquals(List.of(value), shown(added));
-            assertNull(CounterView.shown(added, ConflictRule.SIBLINGS, NOW));
+            assertNull(CounterView.visibleNumber(added, ConflictRule.SIBLINGS, NOW));
         }
     }
 
     @Test
     void sumsWrapAroundOnOverflow() {
         StoredObject object = set(StoredObject.ABSENT, new Dot(A, 1), Long.toString(Long.MAX_VALUE));
-        StoredObject added = merge.add(object, amount(new Dot(A, 2), 1, 2), NOW);
+        StoredObject added = merge.applyIncrement(object, amount(new Dot(A, 2), 1, 2), NOW);
         assertEquals(List.of(Long.toString(Long.MIN_VALUE)), shown(added));
-        StoredObject back = merge.merge(added, merge.add(StoredObject.ABSENT, amount(new Dot(B, 1), -1, 1), NOW));
+        StoredObject back = merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), -1, 1), NOW));
         assertEquals(List.of(Long.toString(Long.MAX_VALUE)), shown(back), "what comes back into range is right");
     }
 
     @Test
     void aWriteSupersedesOnlyTheIncrementsItKnew() {
-        StoredObject three = merge.add(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
+        StoredObject three = merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
         StoredObject written = set(three, new Dot(B, 1), "100");
-        StoredObject seven = merge.add(three, amount(new Dot(A, 2), 7, 1), NOW);
+        StoredObject seven = merge.applyIncrement(three, amount(new Dot(A, 2), 7, 1), NOW);
         assertEquals(List.of("100"), shown(written));
         assertEquals(List.of("104"), shown(merge.merge(written, seven)), "four of the seven came after");
         assertEquals(List.of("4"), shown(merge.merge(deleted(three), seven)));
@@ -112,8 +112,8 @@ class CounterViewTest {
     /// The superseded amount of the earlier counter must not be subtracted from the new counter.
     @Test
     void restartedCounterSubtractsNothing() {
-        StoredObject three = merge.add(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
-        StoredObject anew = merge.add(deleted(three), amount(new Dot(A, 2), 5, 2), NOW);
+        StoredObject three = merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
+        StoredObject anew = merge.applyIncrement(deleted(three), amount(new Dot(A, 2), 5, 2), NOW);
         assertEquals(List.of("5"), shown(anew));
         assertEquals(List.of("5"), shown(merge.merge(anew, three)));
     }
@@ -124,7 +124,7 @@ class CounterViewTest {
         Sibling expiry =
                 new Sibling(new Dot(A, 2), 2, new OperationId(7, 9), null, new Expiry(NOW - 1, 0, value.context()));
         StoredObject ending = merge.expire(value, expiry, NOW);
-        StoredObject added = merge.add(value, amount(new Dot(B, 1), 5, 1), NOW);
+        StoredObject added = merge.applyIncrement(value, amount(new Dot(B, 1), 5, 1), NOW);
         assertEquals(List.of(), shown(merge.merge(ending, added)));
     }
 
@@ -138,8 +138,8 @@ class CounterViewTest {
             assertEquals(a.merge(b), b.merge(a));
             assertEquals(a.merge(b).merge(c), a.merge(b.merge(c)));
             assertEquals(a, a.merge(a));
-            assertEquals(a, a.merge(CausalPast.NOTHING));
-            assertEquals(a, CausalPast.NOTHING.merge(a));
+            assertEquals(a, a.merge(CausalPast.EMPTY));
+            assertEquals(a, CausalPast.EMPTY.merge(a));
         }
     }
 

@@ -30,7 +30,7 @@ class ElementCursorTest {
             do {
                 ElementPage page = ElementPage.of(names, ElementCursor.parse(cursor), 1 + random.nextInt(50));
                 listed.addAll(page.names());
-                cursor = Long.toString((long) Double.parseDouble(ElementCursor.format(page.next())));
+                cursor = Long.toString((long) Double.parseDouble(ElementCursor.format(page.nextPosition())));
             } while (!cursor.equals("0"));
             assertEquals(names.size(), listed.size(), "seed " + seed);
             assertEquals(names, new TreeSet<>(listed), "seed " + seed);

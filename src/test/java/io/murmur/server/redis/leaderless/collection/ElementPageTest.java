@@ -34,7 +34,7 @@ class ElementPageTest {
                 ElementPage page = ElementPage.of(names, cursor, count);
                 assertTrue(page.names().size() <= count);
                 listed.addAll(page.names());
-                cursor = page.next();
+                cursor = page.nextPosition();
             } while (cursor != 0);
             assertEquals(500, listed.size(), "pages of " + count);
             assertEquals(names, new TreeSet<>(listed), "pages of " + count);
@@ -58,7 +58,7 @@ class ElementPageTest {
                 }
                 ElementPage page = ElementPage.of(now, cursor, 1 + random.nextInt(20));
                 page.names().stream().filter(staying::contains).forEach(listed::add);
-                cursor = page.next();
+                cursor = page.nextPosition();
             } while (cursor != 0);
             assertEquals(200, listed.size(), "seed " + seed);
             assertEquals(staying, new TreeSet<>(listed), "seed " + seed);
@@ -71,8 +71,8 @@ class ElementPageTest {
         List<Value> names = List.of(Value.of("a"), Value.of("bb"), Value.of("c"), Value.of("dd"), Value.of("e"));
         ElementPage first = ElementPage.of(names, 0, 1, crowded);
         assertEquals(List.of(Value.of("bb"), Value.of("dd")), first.names());
-        assertEquals(-1, first.next());
-        ElementPage last = ElementPage.of(names, first.next(), 1, crowded);
+        assertEquals(-1, first.nextPosition());
+        ElementPage last = ElementPage.of(names, first.nextPosition(), 1, crowded);
         assertEquals(new ElementPage(List.of(Value.of("a"), Value.of("c"), Value.of("e")), 0), last);
     }
 }

@@ -23,12 +23,12 @@ class ExpiryOptionsTest {
         }
 
         @Override
-        public void whenChanged(Consumer<ClusterSnapshot> listener) {
+        public void setChangeListener(Consumer<ClusterSnapshot> listener) {
             throw new AssertionError("only the time is asked for");
         }
 
         @Override
-        public boolean takesLargeValues() {
+        public boolean acceptsLargeValues() {
             throw new AssertionError("only the time is asked for");
         }
 

@@ -82,13 +82,13 @@ class ScoreTest {
         assertEquals(Score.encode(parse("0")), Score.encode(parse("-0.0")));
         assertEquals(Value.ofOwned(new byte[] {0x3F, (byte) 0xF0, 0, 0, 0, 0, 0, 0}), Score.encode(1));
         for (double score : new double[] {0, 1, -1, 0.1, 1e300, Double.MIN_VALUE, Double.NEGATIVE_INFINITY}) {
-            assertEquals(score, Score.of(member(Score.encode(score))));
+            assertEquals(score, Score.decode(member(Score.encode(score))));
         }
     }
 
     @Test
     void rejectsStoredValueThatIsNotAScore() {
-        assertThrows(MalformedBytes.class, () -> Score.of(member(Value.of("short"))));
+        assertThrows(MalformedBytes.class, () -> Score.decode(member(Value.of("short"))));
     }
 
     @Test

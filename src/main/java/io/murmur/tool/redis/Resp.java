@@ -8,22 +8,22 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Helper methods that build Redis requests and extract values from replies.
-public final class Words {
+public final class Resp {
 
-    private Words() {}
+    private Resp() {}
 
     /// Builds a request from the name of a command and its arguments. A byte array or a [Value] is sent unchanged.
     /// Any other object is sent as its `toString()` in UTF-8.
-    public static Request request(Object... words) {
-        return requestOf(Arrays.asList(words));
+    public static Request request(Object... parts) {
+        return requestOf(Arrays.asList(parts));
     }
 
     /// Builds a request from a list that holds the name of a command and its arguments. Converts them like
     /// [#request].
-    public static Request requestOf(List<?> words) {
-        byte[][] arguments = new byte[words.size()][];
+    public static Request requestOf(List<?> parts) {
+        byte[][] arguments = new byte[parts.size()][];
         for (int i = 0; i < arguments.length; i++) {
-            arguments[i] = switch (words.get(i)) {
+            arguments[i] = switch (parts.get(i)) {
                 case byte[] bytes -> bytes;
                 case Value value -> value.bytes();
                 case Object other -> other.toString().getBytes(StandardCharsets.UTF_8);
