@@ -39,8 +39,8 @@ public final class DelayCost {
         double[] nanos = new double[ROUNDS];
         long bytes = 0;
         try (NodeMetrics metrics = new NodeMetrics()) {
-            var operations =
-                    new MeasuredOperations((_, _, _) -> {}, metrics.operations(), metrics.latencies(), System::nanoTime);
+            var operations = new MeasuredOperations(
+                    (_, _, _) -> {}, metrics.operations(), metrics.latencies(), System::nanoTime);
             ClientOperation operation = new ClientOperation.Get(Key.of("k"), 0);
             ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
             for (int round = 0; round < ROUNDS; round++) {

@@ -38,7 +38,8 @@ final class RaftDrillTest {
     void keepsHistoryThatOthersCanCheck() throws IOException {
         run(Defect.NONE);
         var history = HistoryFile.read(folder.resolve("02-all-killed.jsonl"));
-        assertEquals(new Verdict.Linearizable(), new LinearizabilityChecker(LinearizabilityChecker.RUNS_MAX).check(history));
+        assertEquals(
+                new Verdict.Linearizable(), new LinearizabilityChecker(LinearizabilityChecker.RUNS_MAX).check(history));
     }
 
     @Test

@@ -26,7 +26,8 @@ final class BlockingTime {
             return 0;
         }
         // Stream commands and WAIT take milliseconds. All others take seconds.
-        double nanos = Double.parseDouble(arguments.get(timeoutIndex)) * (isStream || name.startsWith("WAIT") ? 1e6 : 1e9);
+        double nanos =
+                Double.parseDouble(arguments.get(timeoutIndex)) * (isStream || name.startsWith("WAIT") ? 1e6 : 1e9);
         return nanos == 0 ? FOREVER_NANOS : Math.min((long) nanos, FOREVER_NANOS);
     }
 }

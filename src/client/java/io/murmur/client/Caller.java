@@ -111,13 +111,15 @@ final class Caller {
     }
 
     /// Starts a call as soon as the [Limits] allow it. This may block, so it must not run on the network thread.
-    private Call start(Request request, long deadlineNanos, @Nullable Identity retriedIdentity, Consumer<Outcome> completion) {
+    private Call start(
+            Request request, long deadlineNanos, @Nullable Identity retriedIdentity, Consumer<Outcome> completion) {
         boolean isBlocking = !request.isTransaction() && request.command().mayBlock();
         boolean needsExclusive =
                 request.connectionId() == Request.ANY_CONNECTION && (isBlocking || request.isTransaction());
         int connectionId = needsExclusive ? limits.acquireConnection(deadlineNanos) : request.connectionId();
         // A call on an exclusive connection needs no further permit, because those connections are limited too.
-        boolean isAdmitted = needsExclusive ? connectionId != Request.ANY_CONNECTION : limits.acquirePermit(deadlineNanos);
+        boolean isAdmitted =
+                needsExclusive ? connectionId != Request.ANY_CONNECTION : limits.acquirePermit(deadlineNanos);
         Call call = createCall(
                 request.onConnection(connectionId),
                 deadlineNanos + (isBlocking ? BlockingTime.nanosOf(request.command()) : 0),

@@ -36,7 +36,8 @@ final class MicrometerMeters implements Meters {
     }
 
     static Meters create(ClientSettings settings) {
-        MeterRegistry registry = settings.registry instanceof MeterRegistry configured ? configured : Metrics.globalRegistry;
+        MeterRegistry registry =
+                settings.registry instanceof MeterRegistry configured ? configured : Metrics.globalRegistry;
         return new MicrometerMeters(registry, settings.name);
     }
 

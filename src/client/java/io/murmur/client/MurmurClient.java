@@ -69,13 +69,14 @@ public final class MurmurClient implements Commands, AutoCloseable {
                     .findFirst()
                     .orElse("");
             // A TLS failure is final only with a single seed, because other seeds may have valid certificates.
-            boolean isPermanentFailure =
-                    !loginErrorCode.isEmpty() || (settings.seeds.size() == 1 && lastFailure.contains(Connection.TLS_REFUSED));
+            boolean isPermanentFailure = !loginErrorCode.isEmpty()
+                    || (settings.seeds.size() == 1 && lastFailure.contains(Connection.TLS_REFUSED));
             if (isPermanentFailure
                     || System.nanoTime() - deadlineNanos > 0
                     || Thread.currentThread().isInterrupted()) {
                 client.close();
-                throw new NotExecutedException("cannot connect to " + settings.seeds + ": " + lastFailure, loginErrorCode);
+                throw new NotExecutedException(
+                        "cannot connect to " + settings.seeds + ": " + lastFailure, loginErrorCode);
             }
         }
         return client;
@@ -147,7 +148,11 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// cluster does not reply, this method throws after at most `wait` plus the client's timeout.
     public @Nullable Lock tryLock(String key, Duration lease, Duration wait) {
         return Lock.acquire(
-                caller, key, lease, Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS), openLocks);
+                caller,
+                key,
+                lease,
+                Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS),
+                openLocks);
     }
 
     /// Starts a new [Session].

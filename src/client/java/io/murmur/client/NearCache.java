@@ -82,7 +82,8 @@ final class NearCache {
 
     private static int weightOf(String key, Entry entry) {
         long bytes = OVERHEAD_BYTES + (long) key.length();
-        for (Map.Entry<List<String>, CachedReply> queryAndReply : entry.replies().entrySet()) {
+        for (Map.Entry<List<String>, CachedReply> queryAndReply :
+                entry.replies().entrySet()) {
             bytes += OVERHEAD_BYTES
                     + queryAndReply.getValue().reply().weight()
                     + queryAndReply.getKey().stream().mapToLong(String::length).sum();
@@ -122,9 +123,10 @@ final class NearCache {
 
     /// Called when a request has ended. Stores the reply of a read, and invalidates the keys of a write.
     ///
-    /// @param isSourceTrustedAt tests whether the connection that delivered the reply is trusted at a given time, or
-    ///     null if there is no such connection
-    void afterRequest(Request request, @Nullable Object ticket, Outcome outcome, @Nullable LongPredicate isSourceTrustedAt) {
+    /// @param isSourceTrustedAt tests whether the connection that delivered the reply is trusted at a given time,
+    ///     or null if there is no such connection
+    void afterRequest(
+            Request request, @Nullable Object ticket, Outcome outcome, @Nullable LongPredicate isSourceTrustedAt) {
         invalidateWritten(request);
         if (ticket == null || isSourceTrustedAt == null || outcome.kind() != Outcome.Kind.ANSWERED) {
             return;

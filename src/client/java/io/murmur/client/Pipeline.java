@@ -74,7 +74,8 @@ final class Pipeline implements AsyncCommands {
 
     /// Registers a command as the last one on its keys. Returns a future that completes when its predecessors have
     /// ended, with true if all of their outcomes are known.
-    private synchronized CompletableFuture<Boolean> enqueue(List<ByteBuffer> keys, CompletableFuture<Boolean> outcomeKnown) {
+    private synchronized CompletableFuture<Boolean> enqueue(
+            List<ByteBuffer> keys, CompletableFuture<Boolean> outcomeKnown) {
         CompletableFuture<Boolean> allKnown = CompletableFuture.completedFuture(true);
         for (ByteBuffer key : keys) {
             CompletableFuture<Boolean> previous = lastByKey.put(key, outcomeKnown);

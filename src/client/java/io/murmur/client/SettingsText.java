@@ -53,7 +53,8 @@ final class SettingsText {
             Map.entry("near-cache-max-age", (target, source, key) -> target.nearCacheMaxAge(readDuration(source, key))),
             Map.entry("tls", (target, source, key) -> target.tls(source.getBoolean(key))),
             Map.entry("tls-ca", (target, source, key) -> target.tlsCa(Path.of(source.getString(key)))),
-            Map.entry("tls-certificate", (target, source, key) -> target.tlsCertificate(Path.of(source.getString(key)))),
+            Map.entry(
+                    "tls-certificate", (target, source, key) -> target.tlsCertificate(Path.of(source.getString(key)))),
             Map.entry("tls-key", (target, source, key) -> target.tlsKey(Path.of(source.getString(key)))));
 
     private SettingsText() {}

@@ -32,7 +32,8 @@ final class Tls {
         };
     }
 
-    static Function<Address, SSLEngine> engineFactory(@Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {
+    static Function<Address, SSLEngine> engineFactory(
+            @Nullable Path ca, @Nullable Path certificate, @Nullable Path key) {
         SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
         if (ca != null) {
             builder.trustManager(requireReadable(ca));

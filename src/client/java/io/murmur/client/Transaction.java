@@ -122,7 +122,8 @@ public final class Transaction {
         Request request = new Request(commands, true, connectionId, watchLink, null, false);
         Outcome outcome = caller.await(request, deadlineNanos);
         // A successful EXEC has cleared the watches on its connection.
-        boolean areWatchesCleared = outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchLink);
+        boolean areWatchesCleared =
+                outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchLink);
         watchLink = areWatchesCleared ? null : watchLink;
         return caller.replyOrThrow(request, outcome);
     }

@@ -163,7 +163,9 @@ public final class Users {
     public CompletionStage<@Nullable User> login(String name, byte[] password) {
         String sha256 = Passwords.sha256(password);
         User user = find(name);
-        if (user != null && user.isEnabled() && (user.needsNoPassword() || passwords.isCachedMatch(user.passwords(), sha256))) {
+        if (user != null
+                && user.isEnabled()
+                && (user.needsNoPassword() || passwords.isCachedMatch(user.passwords(), sha256))) {
             return CompletableFuture.completedFuture(user);
         }
         return runOnWorker(() -> {
@@ -171,7 +173,9 @@ public final class Users {
             // An unknown or disabled user is hashed too, so that the time does not reveal which users exist.
             List<String> hashes = currentUser != null && currentUser.isEnabled() ? currentUser.passwords() : List.of();
             // Check the cache again: another client may have sent the same password while this task was queued.
-            return passwords.isCachedMatch(hashes, sha256) || passwords.findMatch(hashes, sha256) != null ? currentUser : null;
+            return passwords.isCachedMatch(hashes, sha256) || passwords.findMatch(hashes, sha256) != null
+                    ? currentUser
+                    : null;
         });
     }
 
@@ -210,7 +214,10 @@ public final class Users {
     /// @throws io.murmur.bytes.MalformedBytes if a rule is invalid. Nothing has changed in that case
     public void edit(String name, List<String> words) throws IOException {
         User original = find(name);
-        change(name, applyRules(original == null ? User.withoutPermissions(name) : original, words).text());
+        change(
+                name,
+                applyRules(original == null ? User.withoutPermissions(name) : original, words)
+                        .text());
     }
 
     /// Sets or deletes a user on all nodes. Returns after this node has persisted the change and sent it to the

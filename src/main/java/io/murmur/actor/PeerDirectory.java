@@ -17,8 +17,8 @@ public final class PeerDirectory {
 
     /// A node to which messages can be sent.
     ///
-    /// @param frameSender sends frames to the node, and stays the same when the node restarts. It neither blocks nor
-    ///     throws. Frames may be lost in transit
+    /// @param frameSender sends frames to the node, and stays the same when the node restarts. It neither blocks
+    ///     nor throws. Frames may be lost in transit
     public record Entry(Peer peer, Consumer<Frame> frameSender) {}
 
     private volatile Map<NodeId, Entry> entries = Collections.emptyMap();

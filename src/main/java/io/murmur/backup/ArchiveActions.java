@@ -86,7 +86,8 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     private boolean verifyAndPrint(String name) throws IOException {
         try {
             Manifest backup = archive.find(name);
-            out.println(name + " is intact: " + KeyNames.count(archive.verify(backup)) + ", " + formatSize(backup.bytes()));
+            out.println(
+                    name + " is intact: " + KeyNames.count(archive.verify(backup)) + ", " + formatSize(backup.bytes()));
             return true;
         } catch (DamagedFile damaged) {
             out.println(name + ": " + damaged.getMessage());

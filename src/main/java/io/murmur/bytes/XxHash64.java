@@ -56,7 +56,8 @@ public final class XxHash64 {
             hash = Long.rotateLeft(hash ^ round(0, longAt(bytes, position)), 27) * PRIME_1 + PRIME_4;
         }
         if (position + 4 <= end) {
-            hash = Long.rotateLeft(hash ^ ((int) INTS.get(bytes, position) & 0xFFFFFFFFL) * PRIME_1, 23) * PRIME_2 + PRIME_3;
+            hash = Long.rotateLeft(hash ^ ((int) INTS.get(bytes, position) & 0xFFFFFFFFL) * PRIME_1, 23) * PRIME_2
+                    + PRIME_3;
             position += 4;
         }
         for (; position < end; position++) {

@@ -69,8 +69,7 @@ public final class Main {
     /// @param program the class whose `main` method runs this command line. `murmur dev` starts its nodes with this
     ///     class
     public CommandLine commandLine(Class<?> program) {
-        CommandContext context =
-                new CommandContext(program.getName(), environment, ProcessControl.OWN, isTerminal());
+        CommandContext context = new CommandContext(program.getName(), environment, ProcessControl.OWN, isTerminal());
         return new CommandLine(new MurmurCommand())
                 .addSubcommand(new NodeCommand(launcher, environment, ProcessControl.OWN, LogSetup::apply))
                 .addSubcommand(new DevCommand(context))

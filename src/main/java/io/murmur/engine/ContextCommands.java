@@ -85,14 +85,17 @@ final class ContextCommands {
                 throw Invocation.syntaxError();
             }
         }
-        Long expectedHash =
-                contextIndex == 0 ? null : FORMAT.read(request.bytesAt(contextIndex)).i64();
+        Long expectedHash = contextIndex == 0
+                ? null
+                : FORMAT.read(request.bytesAt(contextIndex)).i64();
         // Strip the options before the command is fingerprinted, because a retry does not include FIRST.
         Request withoutOptions = Request.ofBytes(
                 IntStream.range(0, optionsIndex).mapToObj(request::bytesAt).toArray(byte[][]::new));
         Invocation strippedCall = new Invocation(withoutOptions, call.workspace(), call.client(), call.valueBytesMax());
         Command replace = replaceCommand(expectedHash, expiresAt);
-        return idIndex == 0 ? replace.run(strippedCall) : OnceCommand.run(request.bytesAt(idIndex), replace, strippedCall);
+        return idIndex == 0
+                ? replace.run(strippedCall)
+                : OnceCommand.run(request.bytesAt(idIndex), replace, strippedCall);
     }
 
     private static Command replaceCommand(@Nullable Long expectedHash, long expiresAt) {

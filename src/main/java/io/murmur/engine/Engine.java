@@ -143,7 +143,8 @@ public final class Engine {
                 // This command only carries the operation id. The remaining commands run as one operation, unless a
                 // retry finds their stored reply.
                 List<Request> remainingCommands = commands.subList(results.size() + 1, commands.size());
-                Reply reply = sequencedReplies.run(command.bytesAt(1), workspace, () -> runAll(remainingCommands, workspace, initialClient));
+                Reply reply = sequencedReplies.run(
+                        command.bytesAt(1), workspace, () -> runAll(remainingCommands, workspace, initialClient));
                 if (!(reply instanceof Reply.Array(var replies))) {
                     return reply;
                 }

@@ -69,7 +69,11 @@ record OnceCommand(NameTable<Command> commands) implements Command {
         }
         BytesWriter replyRecord = new BytesWriter(64).bytes(fingerprint);
         ReplyFormat.write(reply, replyRecord);
-        call.workspace().put(key, Item.text(replyRecord.toByteArray()).withExpiry(call.workspace().wallMillis() + RETENTION_MILLIS));
+        call.workspace()
+                .put(
+                        key,
+                        Item.text(replyRecord.toByteArray())
+                                .withExpiry(call.workspace().wallMillis() + RETENTION_MILLIS));
         return reply;
     }
 

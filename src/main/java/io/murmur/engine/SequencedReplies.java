@@ -23,12 +23,16 @@ record SequencedReplies(Safeguards safeguards) {
     /// index.
     private static final long EXPIRY_STEP_MILLIS = 60_000;
 
-    private static final Reply ID_REUSED_ERROR = Reply.error("the operation id belongs to another command; not executed");
+    private static final Reply ID_REUSED_ERROR =
+            Reply.error("the operation id belongs to another command; not executed");
 
     void addTo(NameTable<Command> commands, Engine engine) {
         commands.put(Sequenced.RUN, call -> {
             Request command = call.request().subRequest(Sequenced.COMMAND_INDEX);
-            return run(call.request().bytesAt(1), call.workspace(), () -> engine.runOrAbortIfUnknown(command, call.workspace(), call.client()));
+            return run(
+                    call.request().bytesAt(1),
+                    call.workspace(),
+                    () -> engine.runOrAbortIfUnknown(command, call.workspace(), call.client()));
         });
         commands.put(Sequenced.SETTLE, call -> {
             Reply reply = ReplyFormat.read(new BytesReader(call.request().bytesAt(3)));

@@ -60,7 +60,9 @@ final class Advisor {
     }
 
     private Stream<LabResult.UnderFault> underFaults(Protocol protocol) {
-        return faults.stream().flatMap(fault -> fault.protocols().stream()).filter(result -> result.protocol() == protocol);
+        return faults.stream()
+                .flatMap(fault -> fault.protocols().stream())
+                .filter(result -> result.protocol() == protocol);
     }
 
     private boolean blockedKeysUntilRestart(Protocol protocol) {
@@ -80,8 +82,9 @@ final class Advisor {
 
     private Optional<LabResult.OfProtocol> choose(Need need) {
         List<LabResult.OfProtocol> candidates = candidates(need);
-        List<LabResult.OfProtocol> unblocked =
-                candidates.stream().filter(result -> !blockedKeysUntilRestart(result.protocol())).toList();
+        List<LabResult.OfProtocol> unblocked = candidates.stream()
+                .filter(result -> !blockedKeysUntilRestart(result.protocol()))
+                .toList();
         List<LabResult.OfProtocol> usable = unblocked.isEmpty() ? candidates : unblocked;
         // The list is sorted by latency. Among the protocols that tie with the fastest, take the preferred one.
         return usable.stream()

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 public final class Amounts {
 
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,9}(?:[.,]\\d{1,9})?) ?([a-z%]*)");
-    private static final Map<String, Double> BYTES_PER_UNIT = Map.of("", 1.0, "b", 1.0, "kb", 1e3, "k", 1024.0, "kib", 1024.0);
+    private static final Map<String, Double> BYTES_PER_UNIT =
+            Map.of("", 1.0, "b", 1.0, "kb", 1e3, "k", 1024.0, "kib", 1024.0);
     private static final int VALUE_BYTES_MIN = 16;
     private static final int VALUE_BYTES_MAX = 256 << 10;
 

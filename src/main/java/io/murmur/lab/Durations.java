@@ -8,7 +8,13 @@ package io.murmur.lab;
 /// @param costMillis the count of messages and syncs, for each protocol and location
 /// @param contentionMillis the measurement at each level of contention
 /// @param faultMillis how long a node is cut off or down
-public record Durations(long warmUpMillis, long latencyMillis, long throughputMillis, long costMillis, long contentionMillis, long faultMillis) {
+public record Durations(
+        long warmUpMillis,
+        long latencyMillis,
+        long throughputMillis,
+        long costMillis,
+        long contentionMillis,
+        long faultMillis) {
 
     public static final Durations QUICK = new Durations(2_000, 4_000, 2_000, 800, 1_500, 6_000);
     public static final Durations FULL = new Durations(15_000, 20_000, 10_000, 3_000, 10_000, 12_000);

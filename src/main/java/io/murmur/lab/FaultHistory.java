@@ -41,7 +41,9 @@ record FaultHistory(
             int keys, boolean wasBlocked, @Nullable Integer differingKeys, @Nullable Double convergedSeconds) {
         return new LabResult.UnderFault(
                 protocol,
-                IntStream.range(0, steadyCommands.size()).mapToObj(this::summarizeLocation).toList(),
+                IntStream.range(0, steadyCommands.size())
+                        .mapToObj(this::summarizeLocation)
+                        .toList(),
                 keys,
                 differingKeys,
                 conflictingKeys(),
@@ -54,7 +56,9 @@ record FaultHistory(
     private char timelineSymbol(Recorded command) {
         return switch (command.outcome()) {
             case ACKNOWLEDGED ->
-                command.latencyMillis() > WAITED_MARGIN_MILLIS + ROUND_TRIPS_MAX * network.longestRoundTrip() ? 'w' : '.';
+                command.latencyMillis() > WAITED_MARGIN_MILLIS + ROUND_TRIPS_MAX * network.longestRoundTrip()
+                        ? 'w'
+                        : '.';
             case REFUSED -> 'r';
             case UNKNOWN -> 'u';
         };
@@ -62,10 +66,12 @@ record FaultHistory(
 
     private LabResult.Served summarizeLocation(int location) {
         List<Recorded> commands = steadyCommands.get(location);
-        List<Recorded> duringFault =
-                commands.stream().filter(recorded -> times.isDuringFault(recorded.sentNanos())).toList();
-        ToIntFunction<Character> count =
-                symbol -> (int) duringFault.stream().filter(recorded -> timelineSymbol(recorded) == symbol).count();
+        List<Recorded> duringFault = commands.stream()
+                .filter(recorded -> times.isDuringFault(recorded.sentNanos()))
+                .toList();
+        ToIntFunction<Character> count = symbol -> (int) duringFault.stream()
+                .filter(recorded -> timelineSymbol(recorded) == symbol)
+                .count();
         return new LabResult.Served(
                 network.locations().get(location),
                 count.applyAsInt('.'),
@@ -83,7 +89,9 @@ record FaultHistory(
                         .distinct()
                         .sorted()
                         .toList(),
-                commands.stream().map(recorded -> String.valueOf(timelineSymbol(recorded))).collect(Collectors.joining()));
+                commands.stream()
+                        .map(recorded -> String.valueOf(timelineSymbol(recorded)))
+                        .collect(Collectors.joining()));
     }
 
     /// Returns the keys that had acknowledged writes during the fault both on the cut-off node and on the other
@@ -92,7 +100,8 @@ record FaultHistory(
         Map<Boolean, Set<String>> bySide = steadyCommands.stream()
                 .flatMap(List::stream)
                 .filter(recorded -> recorded.isWrite() && recorded.isAcknowledged())
-                .filter(recorded -> times.isDuringFault(recorded.sentNanos()) && times.isDuringFault(recorded.endNanos()))
+                .filter(recorded ->
+                        times.isDuringFault(recorded.sentNanos()) && times.isDuringFault(recorded.endNanos()))
                 .collect(Collectors.partitioningBy(
                         recorded -> recorded.node() == times.victim(),
                         Collectors.mapping(recorded -> recorded.item().key(), Collectors.toSet())));
@@ -104,13 +113,16 @@ record FaultHistory(
 
     private LabResult.Locked lockDuration(boolean wasBlocked) {
         long lastEndNanos = retries.stream().mapToLong(Recorded::endNanos).max().orElseThrow();
-        return new LabResult.Locked(FaultTimes.toSeconds(lastEndNanos - times.faultStartNanos()), wasBlocked && lastEndNanos > times.faultEndNanos());
+        return new LabResult.Locked(
+                FaultTimes.toSeconds(lastEndNanos - times.faultStartNanos()),
+                wasBlocked && lastEndNanos > times.faultEndNanos());
     }
 
     /// Checks the history. A protocol fails only if it violates a guarantee that it gives. For example, `passive`
     /// may return stale reads.
     private LabResult.Check check(boolean hasConverged) {
-        List<Recorded> commands = Stream.concat(steadyCommands.stream(), Stream.of(interruptedWrites, retries, finalReads))
+        List<Recorded> commands = Stream.concat(
+                        steadyCommands.stream(), Stream.of(interruptedWrites, retries, finalReads))
                 .flatMap(List::stream)
                 .toList();
         History history = new History(commands);
@@ -128,8 +140,9 @@ record FaultHistory(
                         isEachKeyUsable() ? "" : "a key stayed locked")
                 .filter(message -> !message.isEmpty())
                 .toList();
-        String verdict =
-                violations.isEmpty() ? passedText(linearizable, staleReads) : "FAILED: " + String.join(", ", violations);
+        String verdict = violations.isEmpty()
+                ? passedText(linearizable, staleReads)
+                : "FAILED: " + String.join(", ", violations);
         return new LabResult.Check(
                 commands.size(), linearizable, staleReads, lostWrites, refusedButRead, violations.isEmpty(), verdict);
     }
@@ -142,8 +155,8 @@ record FaultHistory(
     }
 
     private String passedText(History.Linearizable linearizable, long staleReads) {
-        String staleness =
-                "nothing lost, " + (staleReads == 0 ? "no" : staleReads) + (staleReads == 1 ? " stale read" : " stale reads");
+        String staleness = "nothing lost, " + (staleReads == 0 ? "no" : staleReads)
+                + (staleReads == 1 ? " stale read" : " stale reads");
         if (protocol.isLeaderless()) {
             return staleness;
         }

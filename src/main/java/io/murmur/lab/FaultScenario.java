@@ -87,8 +87,8 @@ final class FaultScenario {
             boolean isKill = kind.equals(LabResult.Fault.KILL);
             progress.beginStep(isKill ? "killing a node" : "cutting off a node");
             long startNanos = System.nanoTime();
-            protocols.forEach(
-                    protocol -> loads.put(protocol, new SteadyLoad(testbed, sharedItems(protocol), startNanos, executor)));
+            protocols.forEach(protocol ->
+                    loads.put(protocol, new SteadyLoad(testbed, sharedItems(protocol), startNanos, executor)));
             Pause.millis(BEFORE_FAULT_MILLIS);
             int victim = testbed.leaderOf(
                     Protocol.RAFT, sharedItems(Protocol.RAFT).getFirst().key());
@@ -139,7 +139,8 @@ final class FaultScenario {
         List<Item> written = protocols.stream()
                 .flatMap(protocol -> inFlightItems(protocol).stream())
                 .toList();
-        interruptedWrites.addAll(CrashDuringWrites.run(testbed.cluster(), victim, written, testbed::nextValue, SEND_MILLIS));
+        interruptedWrites.addAll(
+                CrashDuringWrites.run(testbed.cluster(), victim, written, testbed::nextValue, SEND_MILLIS));
         long killNanos = System.nanoTime();
         int nearest = IntStream.range(0, testbed.network().size())
                 .filter(node -> node != victim)
@@ -164,7 +165,9 @@ final class FaultScenario {
         List<NodeStatus.BlockedTransactions> waiting = testbed.inspector()
                 .status((victim + 1) % testbed.network().size(), false)
                 .blockedTransactions();
-        Stream.ofNullable(waiting).flatMap(List::stream).forEach(transactions -> blockedNamespaces.add(transactions.namespace()));
+        Stream.ofNullable(waiting)
+                .flatMap(List::stream)
+                .forEach(transactions -> blockedNamespaces.add(transactions.namespace()));
         testbed.cluster().start(victim);
         return System.nanoTime();
     }
@@ -189,7 +192,8 @@ final class FaultScenario {
     }
 
     private LabResult.Fault finish(FaultTimes times) throws IOException, InterruptedException {
-        List<OptionalLong> converged = Parallel.map(protocols, protocol -> awaitConvergence(protocol, times.readyNanos()));
+        List<OptionalLong> converged =
+                Parallel.map(protocols, protocol -> awaitConvergence(protocol, times.readyNanos()));
         Pause.until(times.readyNanos() + TimeUnit.MILLISECONDS.toNanos(AFTER_FAULT_MILLIS));
         loads.values().forEach(SteadyLoad::stop);
         List<FaultHistory> histories = Parallel.map(protocols, protocol -> historyOf(protocol, times));
@@ -207,7 +211,8 @@ final class FaultScenario {
                                 .get(i)
                                 .evaluate(
                                         KEYS,
-                                        blockedNamespaces.contains(protocols.get(i).displayName()),
+                                        blockedNamespaces.contains(
+                                                protocols.get(i).displayName()),
                                         differingKeyCounts.get(protocols.get(i)),
                                         converged.get(i).isEmpty()
                                                 ? null

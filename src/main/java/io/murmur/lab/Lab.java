@@ -82,16 +82,20 @@ public record Lab(
         String mispredictedProtocols = namesOf(
                 measured,
                 result -> result.locations().stream()
-                        .anyMatch(location -> location.writes() != null && !location.writes().asPredicted()));
+                        .anyMatch(location ->
+                                location.writes() != null && !location.writes().asPredicted()));
         if (!mispredictedProtocols.isEmpty()) {
-            notes.add("Writes of " + mispredictedProtocols + " differ from their prediction by more than 20% plus 3 ms. The"
+            notes.add("Writes of " + mispredictedProtocols
+                    + " differ from their prediction by more than 20% plus 3 ms. The"
                     + " prediction leaves out disks, lost packets, contention and other programs on this machine.");
         }
         String failingProtocols = namesOf(
                 measured,
-                result -> result.locations().stream().anyMatch(location -> location.throughput().failedPercent() > 0));
+                result -> result.locations().stream()
+                        .anyMatch(location -> location.throughput().failedPercent() > 0));
         if (!failingProtocols.isEmpty()) {
-            notes.add("Some commands of " + failingProtocols + " failed at full load. They do not count as throughput.");
+            notes.add(
+                    "Some commands of " + failingProtocols + " failed at full load. They do not count as throughput.");
         }
         if (mix.readPercent() == 100 || mix.readPercent() == 0) {
             notes.add("Your mix does not both read and write, so the throughput test cannot find stale reads. The"
@@ -121,8 +125,9 @@ public record Lab(
         Prediction prediction = new Prediction(network);
         return "You cannot choose where raft has its leader. Its round trips predict a mean of "
                 + IntStream.range(0, network.size())
-                        .mapToObj(leader -> Figures.formatBrief(prediction.meanMillisViaLeader(leader)) + " ms with the leader in "
-                                + network.locations().get(leader))
+                        .mapToObj(leader ->
+                                Figures.formatBrief(prediction.meanMillisViaLeader(leader)) + " ms with the leader in "
+                                        + network.locations().get(leader))
                         .collect(Collectors.joining(", "))
                 + ".";
     }

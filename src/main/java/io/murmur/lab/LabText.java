@@ -36,10 +36,12 @@ public final class LabText {
         for (int one = 0; one < network.size(); one++) {
             for (int other = one + 1; other < network.size(); other++) {
                 links.add(network.locations().get(one) + " - "
-                        + network.locations().get(other) + " " + Figures.formatExact(network.roundTrip(one, other)) + " ms");
+                        + network.locations().get(other) + " " + Figures.formatExact(network.roundTrip(one, other))
+                        + " ms");
             }
         }
-        String jitter = network.jitterMillis() == 0 ? "" : ", jitter " + Figures.formatExact(network.jitterMillis()) + " ms";
+        String jitter =
+                network.jitterMillis() == 0 ? "" : ", jitter " + Figures.formatExact(network.jitterMillis()) + " ms";
         String loss = network.lossPercent() == 0 ? "" : ", loss " + Figures.formatExact(network.lossPercent()) + "%";
         return "Round trips: " + String.join(", ", links) + jitter + loss + "\nMix: "
                 + result.mix().text() + "\nMachine: " + result.machine() + "\n";
@@ -49,13 +51,15 @@ public final class LabText {
     private String table(
             List<String> headings, BiFunction<LabResult.OfProtocol, LabResult.AtLocation, Stream<String>> cells) {
         TextTable table = new TextTable();
-        table.row(Stream.concat(Stream.of("protocol", "client"), headings.stream()).toList());
+        table.row(Stream.concat(Stream.of("protocol", "client"), headings.stream())
+                .toList());
         for (LabResult.OfProtocol protocol : result.protocols()) {
             for (LabResult.AtLocation atLocation : protocol.locations()) {
                 String name = atLocation.equals(protocol.locations().getFirst())
                         ? protocol.protocol().displayName()
                         : "";
-                String client = atLocation.location() + (atLocation.location().equals(protocol.leader()) ? " (leader)" : "");
+                String client =
+                        atLocation.location() + (atLocation.location().equals(protocol.leader()) ? " (leader)" : "");
                 table.row(Stream.concat(Stream.of(name, client), cells.apply(protocol, atLocation))
                         .toList());
             }

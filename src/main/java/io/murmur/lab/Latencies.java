@@ -43,11 +43,13 @@ final class Latencies {
     Latencies(Testbed testbed, Protocol protocol, long millis) throws IOException, InterruptedException {
         this.testbed = testbed;
         this.protocol = protocol;
-        double readPercent = Math.clamp(testbed.mix().readPercent(), READ_OR_WRITE_PERCENT_MIN, 100 - READ_OR_WRITE_PERCENT_MIN);
+        double readPercent =
+                Math.clamp(testbed.mix().readPercent(), READ_OR_WRITE_PERCENT_MIN, 100 - READ_OR_WRITE_PERCENT_MIN);
         this.samples = Load.light(testbed, protocol, testbed.mix().withReads(readPercent), TRACED_SHARE)
                 .run(millis);
-        for (String key :
-                samples.stream().flatMap(sample -> sample.item().keys().stream()).toList()) {
+        for (String key : samples.stream()
+                .flatMap(sample -> sample.item().keys().stream())
+                .toList()) {
             if (!leaderByPartition.containsKey(partitionOf(key))) {
                 leaderByPartition.put(partitionOf(key), testbed.leaderOf(protocol, key));
             }
@@ -62,7 +64,9 @@ final class Latencies {
     @Nullable
     String leader() {
         return protocol == Protocol.RAFT
-                ? testbed.network().locations().get(leaderByPartition.values().iterator().next())
+                ? testbed.network()
+                        .locations()
+                        .get(leaderByPartition.values().iterator().next())
                 : null;
     }
 
@@ -132,8 +136,9 @@ final class Latencies {
 
     /// Returns the write latency at each percentile for which there are enough samples.
     List<LabResult.Point> writePercentiles() {
-        List<Recorded> writes =
-                untraced().filter(sample -> sample.isWrite() && sample.isAcknowledged()).toList();
+        List<Recorded> writes = untraced()
+                .filter(sample -> sample.isWrite() && sample.isAcknowledged())
+                .toList();
         return PERCENTILES.stream()
                 // Show a percentile only if at least one sample lies above it.
                 .filter(percentile -> writes.size() * (100 - percentile) >= 100)

@@ -135,8 +135,9 @@ final class Measurements {
         List<LabResult.Throughput> throughputs = new ArrayList<>();
         for (int node = 0; node < locations; node++) {
             int location = node;
-            List<Recorded> localCommands =
-                    commands.stream().filter(recorded -> recorded.node() == location).toList();
+            List<Recorded> localCommands = commands.stream()
+                    .filter(recorded -> recorded.node() == location)
+                    .toList();
             List<Recorded> reads = localCommands.stream()
                     .filter(recorded -> !recorded.isWrite() && recorded.isAcknowledged())
                     .toList();
@@ -145,14 +146,16 @@ final class Measurements {
                     : retries(protocol, node) - retriesBefore.get(node);
             // Each connection is always busy, even while it waits for its last reply after the end of the run. So the
             // sum of the latencies gives the real duration.
-            double seconds = localCommands.stream().mapToDouble(Recorded::latencyMillis).sum()
-                    / MILLIS_PER_SECOND
-                    / testbed.mix().connections();
+            double seconds =
+                    localCommands.stream().mapToDouble(Recorded::latencyMillis).sum()
+                            / MILLIS_PER_SECOND
+                            / testbed.mix().connections();
             throughputs.add(new LabResult.Throughput(
                     Figures.round(count(localCommands, Recorded::isAcknowledged) / seconds),
                     Figures.percent(count(reads, history::isStale), reads.size()),
                     Figures.percent(conflicts, localCommands.size()),
-                    Figures.percent(count(localCommands, recorded -> !recorded.isAcknowledged()), localCommands.size())));
+                    Figures.percent(
+                            count(localCommands, recorded -> !recorded.isAcknowledged()), localCommands.size())));
         }
         return new FullLoad(Math.min(100, cpuPercent), throughputs);
     }
@@ -261,13 +264,16 @@ final class Measurements {
 
     /// Measures one protocol with `percent` of the commands on the hot key. All protocols are measured at the same
     /// time.
-    private LabResult.Contended measureContention(Protocol protocol, double percent) throws IOException, InterruptedException {
+    private LabResult.Contended measureContention(Protocol protocol, double percent)
+            throws IOException, InterruptedException {
         Mix mix = testbed.mix().withContention(percent);
         List<Recorded> commands = Load.light(testbed, protocol, mix, 0).run(durations.contentionMillis());
         return new LabResult.Contended(
                 percent,
-                Figures.round(
-                        commands.stream().mapToDouble(Recorded::latencyMillis).average().orElse(0)),
+                Figures.round(commands.stream()
+                        .mapToDouble(Recorded::latencyMillis)
+                        .average()
+                        .orElse(0)),
                 Figures.percent(count(commands, recorded -> !recorded.isAcknowledged()), commands.size()));
     }
 }

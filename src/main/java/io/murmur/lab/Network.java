@@ -80,7 +80,8 @@ public record Network(
     void applyTo(FaultProxy proxy) {
         for (int from = 0; from < size(); from++) {
             for (int to = 0; to < from; to++) {
-                proxy.setQuality(from, to, new LinkQuality(roundTrip(from, to), jitterMillis, lossPercent / 100, false));
+                proxy.setQuality(
+                        from, to, new LinkQuality(roundTrip(from, to), jitterMillis, lossPercent / 100, false));
             }
         }
     }

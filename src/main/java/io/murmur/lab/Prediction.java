@@ -25,7 +25,8 @@ final class Prediction {
     ///
     /// @param leaders the leaders of the command's keys, in the order of their Raft groups
     /// @param replicas the replicas of the command's first key, in the order of the partition map
-    double predictMillis(Protocol protocol, boolean isWrite, int client, List<Integer> leaders, List<Integer> replicas) {
+    double predictMillis(
+            Protocol protocol, boolean isWrite, int client, List<Integer> leaders, List<Integer> replicas) {
         double slowestMillis = leaders.stream()
                 .mapToDouble(leader -> millisViaLeader(client, leader))
                 .max()

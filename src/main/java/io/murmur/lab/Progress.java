@@ -23,7 +23,8 @@ public final class Progress {
     void beginStep(String text) {
         int filled = BAR_WIDTH * startedSteps / stepCount;
         startedSteps++;
-        String line = "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + startedSteps + "/" + stepCount + " " + text;
+        String line = "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + startedSteps + "/" + stepCount
+                + " " + text;
         out.print(isTerminal ? CLEAR_LINE + line : line + "\n");
         out.flush();
     }

@@ -127,7 +127,8 @@ public final class RoundTripFile {
         try {
             double parsed = Amounts.millis(time.matches("[0-9.,]+") ? time + "ms" : time);
             if (millisByPair.put(List.copyOf(pair), parsed) != null) {
-                throw usageError(lineLabel + " repeats the round trip from " + pair.getFirst() + " to " + pair.getLast());
+                throw usageError(
+                        lineLabel + " repeats the round trip from " + pair.getFirst() + " to " + pair.getLast());
             }
         } catch (IllegalArgumentException invalid) {
             throw usageError(lineLabel + ": " + invalid.getMessage());

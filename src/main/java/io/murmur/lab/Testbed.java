@@ -57,7 +57,11 @@ final class Testbed implements AutoCloseable {
             nodes.add(DevNode.inDirectory(
                     directory,
                     number,
-                    new DevNode.Ports(ports.reserveNext(nodes), ports.reserveNext(nodes), ports.reserveNext(nodes), ports.reserveNext(nodes))));
+                    new DevNode.Ports(
+                            ports.reserveNext(nodes),
+                            ports.reserveNext(nodes),
+                            ports.reserveNext(nodes),
+                            ports.reserveNext(nodes))));
         }
         String sharedSettings = Stream.of(Protocol.values())
                         .map(protocol -> protocol.hocon(protocol.displayName()) + "\n")

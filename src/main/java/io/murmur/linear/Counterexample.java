@@ -42,7 +42,11 @@ final class Counterexample {
                 .toList();
         List<Operation> counterexample = new Counterexample(earlierOperations, search).shrink();
         return new Verdict.NotLinearizable(
-                counterexample, failingOperation, List.copyOf(search.latestStates()), search.fitsAfter(earlierOperations.reversed()), otherFailingGroups);
+                counterexample,
+                failingOperation,
+                List.copyOf(search.latestStates()),
+                search.fitsAfter(earlierOperations.reversed()),
+                otherFailingGroups);
     }
 
     private List<Operation> shrink() {

@@ -60,7 +60,9 @@ final class Frame {
             hasTriedDue = true;
             return dueOperation;
         }
-        return alternatives == null || alternativesTried == alternatives.length ? NONE : alternatives[alternativesTried++];
+        return alternatives == null || alternativesTried == alternatives.length
+                ? NONE
+                : alternatives[alternativesTried++];
     }
 
     /// Returns whether the operations that might precede the due operation still have to be computed.

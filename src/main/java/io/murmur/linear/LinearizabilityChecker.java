@@ -42,7 +42,8 @@ public final class LinearizabilityChecker {
         for (List<Operation> group : groupsOf(history)) {
             // Try a quick search first. Most histories are linearizable, and finding their order is faster than
             // checking all projections.
-            if (new Search(group, Math.min(runsMax, QUICK_RUNS_PER_OPERATION * group.size())).run() == Search.Result.FOUND) {
+            if (new Search(group, Math.min(runsMax, QUICK_RUNS_PER_OPERATION * group.size())).run()
+                    == Search.Result.FOUND) {
                 continue;
             }
             // A projection onto a few keys often shows a violation much faster than the full search.
@@ -65,7 +66,8 @@ public final class LinearizabilityChecker {
 
     private String undecidedReason(List<Operation> group, Search search) {
         String prefix = group.size() + " operations on keys linked with "
-                + Texts.quoteIfNeeded(Facts.keysOf(group.getFirst()).iterator().next().bytes()) + ": ";
+                + Texts.quoteIfNeeded(
+                        Facts.keysOf(group.getFirst()).iterator().next().bytes()) + ": ";
         Operation expiring = search.expiring();
         return prefix
                 + (expiring == null

@@ -223,7 +223,10 @@ final class Search {
     /// Tries to place `operation` as the frame's choice, and returns whether it fits.
     private boolean place(Frame frame, int operation) {
         State next = model.run(frame.state, events.operations.get(operation));
-        if (next == null && operation == frame.dueOperation && frame.event == latest && latestStates.size() < STATES_MAX) {
+        if (next == null
+                && operation == frame.dueOperation
+                && frame.event == latest
+                && latestStates.size() < STATES_MAX) {
             latestStates.add(frame.state);
         }
         boolean hasNoEffect =

@@ -20,15 +20,16 @@ public sealed interface Verdict {
     /// @param counterexample the smallest counterexample found, in the order in which its operations were sent
     /// @param failingOperation the operation whose reply fits no order
     /// @param possibleStates the values that the keys of `failingOperation` could have had at that time
-    /// @param fittingPredecessor an operation after which `failingOperation` would have fitted, or null. It is often
-    ///     the write of a stale value
+    /// @param fittingPredecessor an operation after which `failingOperation` would have fitted, or null. It is
+    ///     often the write of a stale value
     /// @param otherFailingGroups the number of other groups of keys that are not linearizable either
     record NotLinearizable(
             List<Operation> counterexample,
             Operation failingOperation,
             List<String> possibleStates,
             @Nullable Operation fittingPredecessor,
-            int otherFailingGroups) implements Verdict {
+            int otherFailingGroups)
+            implements Verdict {
 
         public NotLinearizable {
             counterexample = List.copyOf(counterexample);

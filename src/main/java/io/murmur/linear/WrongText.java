@@ -13,7 +13,10 @@ final class WrongText {
     static String of(Verdict.NotLinearizable wrong) {
         StringBuilder text = new StringBuilder("wrong: ");
         boolean isSingleOperation = wrong.counterexample().size() == 1;
-        text.append(isSingleOperation ? "this answer is impossible" : "no order of these operations gives every client its answer");
+        text.append(
+                isSingleOperation
+                        ? "this answer is impossible"
+                        : "no order of these operations gives every client its answer");
         text.append("\n\n");
         int omittedRows = Math.max(0, wrong.counterexample().size() - ROWS_MAX);
         List<String[]> rows = wrong.counterexample().stream()
@@ -32,7 +35,9 @@ final class WrongText {
         text.append(format.formatted("sent", "answered", "client", "command", "answer"));
         text.append(omittedRows > 0 ? "  (" + omittedRows + " earlier ones)\n" : "");
         rows.forEach(row -> text.append(format.formatted((Object[]) row)));
-        text.append("\nWhen ").append(Texts.format(wrong.failingOperation())).append(" was answered, there could only be:");
+        text.append("\nWhen ")
+                .append(Texts.format(wrong.failingOperation()))
+                .append(" was answered, there could only be:");
         wrong.possibleStates().stream()
                 .limit(STATES_MAX)
                 .forEach(state -> text.append("\n  ").append(state));

@@ -103,8 +103,8 @@ public final class FrameLinks implements AutoCloseable {
     ///
     /// @param host the local address to listen on
     /// @param port the port, or 0 for any free one
-    /// @param receiverFactory creates the receiver for the frames of a connection. The receiver runs on the thread of
-    ///     the links, and must neither block nor throw
+    /// @param receiverFactory creates the receiver for the frames of a connection. The receiver runs on the thread
+    ///     of the links, and must neither block nor throw
     /// @throws IOException when the address cannot be bound
     public static FrameLinks listen(String host, int port, Rules rules, Supplier<Consumer<Frame>> receiverFactory)
             throws IOException {
@@ -201,8 +201,7 @@ public final class FrameLinks implements AutoCloseable {
     /// Sends a frame to an address at which a node may accept direct connections, although it has not announced
     /// that. The first frames are lost while the connection is being opened.
     public void tryToSend(String node, Place place, Frame frame) {
-        Link link =
-                trialLinks.computeIfAbsent(node, name -> new Link(name, bootstrap, tls, true, unverifiedMillisMax));
+        Link link = trialLinks.computeIfAbsent(node, name -> new Link(name, bootstrap, tls, true, unverifiedMillisMax));
         // The boot number of the process is not known yet, so 0 stands for it.
         link.ensureConnected(0, place, () -> {});
         var _ = link.send(frame);
@@ -282,7 +281,10 @@ public final class FrameLinks implements AutoCloseable {
         private final FrameWriter writer = new FrameWriter();
 
         private IncomingInitializer(
-                ChannelGroup connections, Rules rules, Supplier<Consumer<Frame>> receiverFactory, BooleanSupplier isAnyPaused) {
+                ChannelGroup connections,
+                Rules rules,
+                Supplier<Consumer<Frame>> receiverFactory,
+                BooleanSupplier isAnyPaused) {
             this.isAnyPaused = isAnyPaused;
             this.connections = connections;
             this.rules = rules;

@@ -235,7 +235,9 @@ final class Link {
             var _ = future.channel().close();
             if (!closedChannel.eventLoop().isShuttingDown()) {
                 Runnable nextProbe = () -> probe(closedChannel, attempt, probesDone + 1);
-                var _ = closedChannel.eventLoop().schedule(nextProbe, FIRST_PROBE_PAUSE_MILLIS << (probesDone / 2), TimeUnit.MILLISECONDS);
+                var _ = closedChannel
+                        .eventLoop()
+                        .schedule(nextProbe, FIRST_PROBE_PAUSE_MILLIS << (probesDone / 2), TimeUnit.MILLISECONDS);
             }
         });
     }

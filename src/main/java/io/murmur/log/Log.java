@@ -85,10 +85,11 @@ public final class Log implements AutoCloseable {
     /// The caller must not act on a record before this method returns, because the record may not be durable until
     /// then. If the method throws, the caller must discard the replayed records.
     ///
-    /// @param knownSyncedRecord the last record that the caller knows from its own storage to have been synced, or 0
-    ///     if none
+    /// @param knownSyncedRecord the last record that the caller knows from its own storage to have been synced, or
+    ///     0 if none
     /// @throws DamagedLog if data is missing that was once on disk
-    public static Log open(Path directory, LogSettings settings, long knownSyncedRecord, Reader reader, Listener listener)
+    public static Log open(
+            Path directory, LogSettings settings, long knownSyncedRecord, Reader reader, Listener listener)
             throws IOException {
         long logId = RandomGenerator.getDefault().nextLong();
         return open(new LogDirectory(directory), settings, logId, knownSyncedRecord, reader, listener);
@@ -97,7 +98,8 @@ public final class Log implements AutoCloseable {
     /// Opens a log on the given disk, which may be simulated.
     ///
     /// @param logId the id to give to a new log. The log recognizes its own files by this id
-    public static Log open(LogDisk disk, LogSettings settings, long logId, long knownSyncedRecord, Reader reader, Listener listener)
+    public static Log open(
+            LogDisk disk, LogSettings settings, long logId, long knownSyncedRecord, Reader reader, Listener listener)
             throws IOException {
         LogFailure failure = new LogFailure(listener, settings.safeguards());
         LogOpener opener = new LogOpener(disk, settings, failure, logId, knownSyncedRecord);

@@ -23,7 +23,8 @@ final class LogOpener {
 
     /// @param logId the id to give to a new log
     /// @param knownSyncedRecord the last record that the log must contain
-    LogOpener(LogDisk disk, LogSettings settings, LogFailure failure, long logId, long knownSyncedRecord) throws IOException {
+    LogOpener(LogDisk disk, LogSettings settings, LogFailure failure, long logId, long knownSyncedRecord)
+            throws IOException {
         this.disk = disk;
         this.settings = settings;
         this.failure = failure;
@@ -39,7 +40,8 @@ final class LogOpener {
             for (long number = content.firstSegment(); number <= content.lastSegment(); number++) {
                 listedSegments.add(Segment.open(disk, number, content.logId()));
             }
-            Recovery recovery = new Recovery(disk, settings.safeguards(), reader, listedSegments, content.firstRecord());
+            Recovery recovery =
+                    new Recovery(disk, settings.safeguards(), reader, listedSegments, content.firstRecord());
             recovery.run(knownSyncedRecord);
             return finishOpening(listedSegments, unlistedFiles, recovery);
         } catch (IOException cause) {
@@ -53,10 +55,12 @@ final class LogOpener {
 
     /// Completes the opening after recovery. The listed segments fall into three consecutive ranges: those that
     /// hold records, spares of the configured size, which are kept, and further spares, which are deleted.
-    private InitialState finishOpening(List<Segment> listedSegments, List<String> unlistedFiles, Recovery recovery) throws IOException {
+    private InitialState finishOpening(List<Segment> listedSegments, List<String> unlistedFiles, Recovery recovery)
+            throws IOException {
         int usedCount = Math.min(listedSegments.size(), recovery.currentIndex() + 1);
         int keptCount = usedCount;
-        while (keptCount < listedSegments.size() && listedSegments.get(keptCount).sectors() == settings.sectors()) {
+        while (keptCount < listedSegments.size()
+                && listedSegments.get(keptCount).sectors() == settings.sectors()) {
             keptCount++;
         }
         // These spare segments are about to leave the list. An unlisted file must not appear to hold records, so
@@ -68,7 +72,11 @@ final class LogOpener {
         // Write the list even if it is unchanged. It may exist only in the page cache, and each opening needs a new
         // number.
         SegmentList.Content content = segmentList.content();
-        segmentList.write(new SegmentList.Content(content.logId(), content.firstSegment(), content.firstRecord(), content.firstSegment() + keptCount - 1));
+        segmentList.write(new SegmentList.Content(
+                content.logId(),
+                content.firstSegment(),
+                content.firstRecord(),
+                content.firstSegment() + keptCount - 1));
         int opening = (int) segmentList.version();
         // Delete files only after the list is durable. Before that, a power failure could bring back a list that
         // names them.
@@ -128,6 +136,7 @@ final class LogOpener {
         ByteBuffer first = ByteBuffer.allocateDirect(Sector.BYTES);
         file.read(first, Sector.SECTORS_PER_PAGE * Sector.BYTES);
         file.close();
-        return new Sector().hasValidChecksum(first, 0) && Sector.place(first, 0) == Sector.placeOf(number, Sector.SECTORS_PER_PAGE);
+        return new Sector().hasValidChecksum(first, 0)
+                && Sector.place(first, 0) == Sector.placeOf(number, Sector.SECTORS_PER_PAGE);
     }
 }

@@ -37,7 +37,8 @@ public record LogSettings(
     /// Returns the maximum length of a record, which must fit into one segment.
     public int recordBytesMax() {
         // The first page holds the header. The result must also be a valid array length.
-        return (int) Math.min(Integer.MAX_VALUE - 8L, ((long) sectors() - Sector.SECTORS_PER_PAGE) * Sector.PAYLOAD_BYTES);
+        return (int)
+                Math.min(Integer.MAX_VALUE - 8L, ((long) sectors() - Sector.SECTORS_PER_PAGE) * Sector.PAYLOAD_BYTES);
     }
 
     /// Returns the number of sectors in a segment.

@@ -169,7 +169,8 @@ final class Recovery {
             return kind;
         }
         int sectorOffset = sectorReader.load(segment, number);
-        if (Sector.opening(sectorReader.buffer(), sectorOffset) != recordOpening && safeguards.has(Safeguard.SKIP_LOST_RECORDS)) {
+        if (Sector.opening(sectorReader.buffer(), sectorOffset) != recordOpening
+                && safeguards.has(Safeguard.SKIP_LOST_RECORDS)) {
             return Kind.UNWRITTEN;
         }
         return Sector.recordNumber(sectorReader.buffer(), sectorOffset) == lastRecord + 1 ? kind : Kind.DAMAGED;
@@ -196,7 +197,8 @@ final class Recovery {
             Segment segment = segments.get(index);
             for (int i = segment.end(); i < segment.sectors(); i++) {
                 int sectorOffset = sectorReader.load(segment, i);
-                if (Sector.syncedRecord(sectorReader.buffer(), sectorOffset) > lastRecord && sectorReader.classify(segment, i) != Kind.DAMAGED) {
+                if (Sector.syncedRecord(sectorReader.buffer(), sectorOffset) > lastRecord
+                        && sectorReader.classify(segment, i) != Kind.DAMAGED) {
                     throw missingRecordsError(Sector.syncedRecord(sectorReader.buffer(), sectorOffset));
                 }
             }
@@ -229,7 +231,8 @@ final class Recovery {
             int from = index == first.segment() ? first.sector() : Sector.SECTORS_PER_PAGE;
             while (from < segment.end()) {
                 int sectorOffset = sectorReader.load(segment, from);
-                int bytes = Math.min(sectorReader.buffer().limit() - sectorOffset, (segment.end() - from) * Sector.BYTES);
+                int bytes =
+                        Math.min(sectorReader.buffer().limit() - sectorOffset, (segment.end() - from) * Sector.BYTES);
                 segment.file().write(sectorReader.buffer().slice(sectorOffset, bytes), (long) from * Sector.BYTES);
                 from += bytes / Sector.BYTES;
             }

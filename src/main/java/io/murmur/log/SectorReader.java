@@ -33,7 +33,9 @@ final class SectorReader {
 
     /// Loads a sector into [#buffer] if needed, and returns its offset in the buffer.
     int load(Segment segmentToRead, int sectorIndex) throws IOException {
-        if (segmentToRead != loadedSegment || sectorIndex < firstLoadedSector || sectorIndex >= firstLoadedSector + capacitySectors) {
+        if (segmentToRead != loadedSegment
+                || sectorIndex < firstLoadedSector
+                || sectorIndex >= firstLoadedSector + capacitySectors) {
             loadedSegment = segmentToRead;
             firstLoadedSector = sectorIndex;
             int count = Math.min(capacitySectors, segmentToRead.sectors() - sectorIndex);
@@ -63,6 +65,8 @@ final class SectorReader {
         }
         // A reused file keeps sectors with the same index and a lower segment number. Any other place is a
         // misdirected write.
-        return place < expectedPlace && place % Sector.SECTORS_PER_SEGMENT_MAX == sectorIndex ? Kind.UNWRITTEN : Kind.DAMAGED;
+        return place < expectedPlace && place % Sector.SECTORS_PER_SEGMENT_MAX == sectorIndex
+                ? Kind.UNWRITTEN
+                : Kind.DAMAGED;
     }
 }

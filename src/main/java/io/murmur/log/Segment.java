@@ -108,7 +108,9 @@ final class Segment {
 
     /// Returns what is wrong with a header, or an empty string if it is valid.
     private static String headerProblem(ByteBuffer header, long number, long logId) {
-        if (header.hasRemaining() || !new Sector().hasValidChecksum(header, 0) || header.getLong(MAGIC_OFFSET) != MAGIC) {
+        if (header.hasRemaining()
+                || !new Sector().hasValidChecksum(header, 0)
+                || header.getLong(MAGIC_OFFSET) != MAGIC) {
             return "the file is not a log segment, or its first 512 bytes are damaged";
         }
         if (header.getInt(Integer.BYTES) != FORMAT) {

@@ -54,7 +54,8 @@ final class SegmentList {
             throw new DamagedLog(disk.pathOf(NAME), 0, "the list of segments is missing");
         }
         if (hasNoSegments && knownSyncedRecord > 0) {
-            throw new DamagedLog(disk.pathOf(NAME), 0, "no segment is left of a log with " + knownSyncedRecord + " records");
+            throw new DamagedLog(
+                    disk.pathOf(NAME), 0, "no segment is left of a log with " + knownSyncedRecord + " records");
         }
         LogDisk.File file = disk.open(NAME);
         @Nullable SegmentList even = readSlot(disk, file, 0);
@@ -65,7 +66,8 @@ final class SegmentList {
         // A new log writes both slots before it creates a segment. So a blank slot is valid only if there are no
         // segments.
         @Nullable SegmentList writtenSlot = even == null ? odd : even;
-        if (!hasNoSegments || (writtenSlot != null && writtenSlot.content.lastSegment() >= writtenSlot.content.firstSegment())) {
+        if (!hasNoSegments
+                || (writtenSlot != null && writtenSlot.content.lastSegment() >= writtenSlot.content.firstSegment())) {
             throw new DamagedLog(
                     disk.pathOf(NAME), even == null ? 0 : SLOT_BYTES, "a part of the segment list is missing");
         }
@@ -91,8 +93,11 @@ final class SegmentList {
         if (in.getInt(Integer.BYTES) != FORMAT) {
             throw new DamagedLog(disk.pathOf(NAME), 0, "the list was written by an unknown version of Murmur");
         }
-        Content content =
-                new Content(in.getLong(LOG_ID_OFFSET), in.getLong(FIRST_OFFSET), in.getLong(FIRST_RECORD_OFFSET), in.getLong(LAST_OFFSET));
+        Content content = new Content(
+                in.getLong(LOG_ID_OFFSET),
+                in.getLong(FIRST_OFFSET),
+                in.getLong(FIRST_RECORD_OFFSET),
+                in.getLong(LAST_OFFSET));
         return new SegmentList(file, content, in.getLong(VERSION_OFFSET));
     }
 

@@ -110,7 +110,8 @@ final class SegmentSupply {
         Segment first = oldestNeeded;
         SegmentList.Content content = segmentList.content();
         if (first != null && first.number() > content.firstSegment()) {
-            segmentList.write(new SegmentList.Content(content.logId(), first.number(), first.firstRecord(), content.lastSegment()));
+            segmentList.write(new SegmentList.Content(
+                    content.logId(), first.number(), first.firstRecord(), content.lastSegment()));
         }
     }
 
@@ -161,7 +162,8 @@ final class SegmentSupply {
         }
         disk.sync();
         SegmentList.Content content = segmentList.content();
-        segmentList.write(new SegmentList.Content(content.logId(), content.firstSegment(), content.firstRecord(), number));
+        segmentList.write(
+                new SegmentList.Content(content.logId(), content.firstSegment(), content.firstRecord(), number));
         ready.add(segment);
         spaceError = null;
         return true;

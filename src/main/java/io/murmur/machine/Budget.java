@@ -86,7 +86,8 @@ public final class Budget {
     /// Ends the piece of work.
     public void end(Now now) {
         endedNanos = now.nanos();
-        pauseNanos = hasNoClients() ? 0 : Math.min(PAUSE_NANOS_MAX, (long) ((endedNanos - begunNanos) * averageClients));
+        pauseNanos =
+                hasNoClients() ? 0 : Math.min(PAUSE_NANOS_MAX, (long) ((endedNanos - begunNanos) * averageClients));
     }
 
     /// Subtracts bytes that were fetched.

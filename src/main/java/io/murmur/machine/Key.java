@@ -25,7 +25,8 @@ public final class Key implements Comparable<Key> {
 
     /// The prefix of keys outside database 0. These seven bytes were chosen at random, so that no key of database 0
     /// begins with them. The first byte never occurs in UTF-8.
-    private static final byte[] DATABASE_MARKER = {(byte) 0xFE, (byte) 0x9C, 0x4D, (byte) 0xB3, 0x0E, (byte) 0xD7, 0x61};
+    private static final byte[] DATABASE_MARKER = {(byte) 0xFE, (byte) 0x9C, 0x4D, (byte) 0xB3, 0x0E, (byte) 0xD7, 0x61
+    };
 
     private static final int NAME_OFFSET = DATABASE_MARKER.length + 1;
 
@@ -74,7 +75,8 @@ public final class Key implements Comparable<Key> {
     /// Returns whether `name` cannot be a key of database 0, because it begins with the marker of the other
     /// databases.
     public static boolean isReserved(byte[] name) {
-        return name.length >= DATABASE_MARKER.length && Arrays.equals(name, 0, DATABASE_MARKER.length, DATABASE_MARKER, 0, DATABASE_MARKER.length);
+        return name.length >= DATABASE_MARKER.length
+                && Arrays.equals(name, 0, DATABASE_MARKER.length, DATABASE_MARKER, 0, DATABASE_MARKER.length);
     }
 
     /// Returns the number of the database that the key belongs to.

@@ -128,7 +128,8 @@ public final class NodeMetrics implements AutoCloseable {
     public void bindExchanges(ExchangeStatistics exchanges) {
         String exchangesHelp = "Anti-entropy exchanges that found a difference, by result";
         bindings.counter("murmur.exchanges", exchangesHelp, new Bindings.Tag("result", "done"), exchanges::ended);
-        bindings.counter("murmur.exchanges", exchangesHelp, new Bindings.Tag("result", "broken_off"), exchanges::givenUp);
+        bindings.counter(
+                "murmur.exchanges", exchangesHelp, new Bindings.Tag("result", "broken_off"), exchanges::givenUp);
         bindings.counter(
                 "murmur.exchange.differing",
                 "Partitions that differed when an exchange began, counted for each exchange",
@@ -187,12 +188,14 @@ public final class NodeMetrics implements AutoCloseable {
     ///
     /// @param oldestSeconds provides the age of the oldest report about another node
     public void bindGossip(DoubleSupplier oldestSeconds) {
-        bindings.secondsGauge("murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
+        bindings.secondsGauge(
+                "murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
     }
 
     /// Registers the age of the last backup.
     public void bindBackup(DoubleSupplier ageSeconds) {
-        bindings.secondsGauge("murmur.backup.age", "Time since the last online backup of the cluster finished", ageSeconds);
+        bindings.secondsGauge(
+                "murmur.backup.age", "Time since the last online backup of the cluster finished", ageSeconds);
     }
 
     /// Registers the metrics that indicate that the time of the whole cluster is or was wrong.
@@ -282,10 +285,12 @@ public final class NodeMetrics implements AutoCloseable {
         serverStatistics = server;
         String lookupsHelp = "Keys that reading commands looked up, by whether they existed";
         bindings.counter("murmur.keyspace.lookups", lookupsHelp, new Bindings.Tag("result", "hit"), keys.hits()::sum);
-        bindings.counter("murmur.keyspace.lookups", lookupsHelp, new Bindings.Tag("result", "miss"), keys.misses()::sum);
+        bindings.counter(
+                "murmur.keyspace.lookups", lookupsHelp, new Bindings.Tag("result", "miss"), keys.misses()::sum);
         bindings.counter("murmur.keyspace.expired", "Keys deleted because they had expired", keys.expired()::sum);
         bindings.gauge("murmur.redis.connections", "Open client connections", asDouble(connections));
-        bindings.counter("murmur.redis.connections.accepted", "Client connections accepted", server.acceptedConnections()::sum);
+        bindings.counter(
+                "murmur.redis.connections.accepted", "Client connections accepted", server.acceptedConnections()::sum);
         bindings.counter(
                 "murmur.redis.connections.rejected",
                 "Connections refused because there were too many",
@@ -298,7 +303,10 @@ public final class NodeMetrics implements AutoCloseable {
                 new Bindings.Tag("reason", "garbage"),
                 server.protocolErrors()::sum);
         bindings.counter(
-                "murmur.redis.connections.cut", closedHelp, new Bindings.Tag("reason", "stalled"), server.evictedConnections()::sum);
+                "murmur.redis.connections.cut",
+                closedHelp,
+                new Bindings.Tag("reason", "stalled"),
+                server.evictedConnections()::sum);
         bindings.counter("murmur.redis.commands", "Commands received", server.commands()::sum);
         bindings.counter("murmur.redis.errors", "Commands answered with an error", server.errors()::sum);
         bindings.bytesCounter("murmur.redis.received", "Bytes received from clients", server.bytesIn()::sum);

@@ -106,23 +106,34 @@ final class BackgroundWork {
                 replicas.clock());
         // A dialogue is a job's series of requests to other nodes. The table matches each reply to its dialogue.
         DialogueTable dialogues = new DialogueTable(DialogueTable.requesterOf(boot, Coordinators.BACKGROUND_INDEX));
-        Purging purging =
-                new Purging(new PurgeMachine(clusterState, namespaces, purgeSettings, dialogues.openPermanent()), purges, jobContext);
+        Purging purging = new Purging(
+                new PurgeMachine(clusterState, namespaces, purgeSettings, dialogues.openPermanent()),
+                purges,
+                jobContext);
         Restoring restoring = new Restoring(
                 new RestoreMachine(RestoreSettings.of(namespaces), dialogues.openPermanent()), scrub, jobContext);
         HandoffMachine handoff =
                 new HandoffMachine(replicas.self(), HandoffSettings.of(namespaces), dialogues.openPermanent());
         var fillCallbacks = new Filling.Callbacks(
-                catchesUpAll, exchangeCallbacks.listener().andThen(exchanges::record), progress -> moveProgress = progress);
+                catchesUpAll,
+                exchangeCallbacks.listener().andThen(exchanges::record),
+                progress -> moveProgress = progress);
         var jobs = new BackgroundActor.Jobs(
-                new Exchanges(new ExchangeMachine(clusterState, exchangeSettings, dialogues), exchanges, exchangeCallbacks, purging, jobContext),
+                new Exchanges(
+                        new ExchangeMachine(clusterState, exchangeSettings, dialogues),
+                        exchanges,
+                        exchangeCallbacks,
+                        purging,
+                        jobContext),
                 new Pulls(
-                        new PullMachine(jobContext.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchangeSettings), dialogues),
+                        new PullMachine(
+                                jobContext.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchangeSettings), dialogues),
                         pulls,
                         jobContext),
                 purging,
                 new Handoffs(handoff, handoffs, jobContext),
-                new Filling(new FillMachine(exchangeSettings, namespaces, dialogues), handoff, fillCallbacks, jobContext),
+                new Filling(
+                        new FillMachine(exchangeSettings, namespaces, dialogues), handoff, fillCallbacks, jobContext),
                 new Scrubbing(
                         new ScrubMachine(clusterState, scrubSettings, dialogues.openPermanent(), boot),
                         scrub,

@@ -141,7 +141,9 @@ final class ClusterTracker implements ClusterView {
         return peer == null
                 ? ClusterState.UNKNOWN_MEMBER
                 : new ClusterState.Member(
-                        peer.incarnation(), member.reachable() ? peer.boot() : ClusterState.SILENT, member.isAvailable());
+                        peer.incarnation(),
+                        member.reachable() ? peer.boot() : ClusterState.SILENT,
+                        member.isAvailable());
     }
 
     private synchronized void rebuildSnapshot() {
@@ -339,7 +341,8 @@ final class ClusterTracker implements ClusterView {
         MembershipView view = members;
         double leadSeconds = view == null ? 0 : view.clock().leadMillis() / MILLIS_PER_SECOND;
         double uncertaintySeconds = view == null ? 0 : view.time().uncertaintyMillis() / MILLIS_PER_SECOND;
-        return new NodeStatus.Clock(leadSeconds, guardSeconds, uncertaintySeconds > guardSeconds ? uncertaintySeconds : null);
+        return new NodeStatus.Clock(
+                leadSeconds, guardSeconds, uncertaintySeconds > guardSeconds ? uncertaintySeconds : null);
     }
 
     private NodeStatus.@Nullable GossipReport gossipReportOf(NodeId node) {

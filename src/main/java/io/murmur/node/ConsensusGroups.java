@@ -112,7 +112,8 @@ final class ConsensusGroups implements AutoCloseable {
     private static final long STUCK_MARGIN_MILLIS = 10_000;
 
     /// The commands that may write although they do not have the `write` flag.
-    private static final List<String> UNFLAGGED_WRITE_COMMANDS = List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
+    private static final List<String> UNFLAGGED_WRITE_COMMANDS =
+            List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
 
     private final BooleanSupplier isConfirmed;
     private final LinkThread thread;

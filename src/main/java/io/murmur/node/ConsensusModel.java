@@ -109,7 +109,8 @@ final class ConsensusModel implements ReplicationModel {
         if (obstacle != null) {
             return obstacle;
         }
-        List<CatchUp.LaggingReplica> laggingReplicas = groups.queryShard(shard -> shard.startupCatchUp().behind(), List.of());
+        List<CatchUp.LaggingReplica> laggingReplicas =
+                groups.queryShard(shard -> shard.startupCatchUp().behind(), List.of());
         Map<String, Integer> counts = new TreeMap<>();
         // A replica that cannot reach a majority cannot catch up, so it is not counted. The result reads, for
         // example, "catches up in 1 Paxos group and 3 Raft groups".
@@ -127,8 +128,8 @@ final class ConsensusModel implements ReplicationModel {
         Replicas replicas = groups.plan().replicas().get(replica.group());
         ClusterState clusterState = cluster.get();
         return replicas != null
-                && replicas.isMajority(node ->
-                        replica.available().contains(node) && (node.equals(clusterState.self()) || clusterState.isReachable(node)));
+                && replicas.isMajority(node -> replica.available().contains(node)
+                        && (node.equals(clusterState.self()) || clusterState.isReachable(node)));
     }
 
     /// Returns the size of a majority. A replica that has lost data needs a majority of other replicas to get its
@@ -168,7 +169,9 @@ final class ConsensusModel implements ReplicationModel {
     @Override
     public void prepareEpoch(FormedCluster nextEpoch, AgreedSettings agreedSettings) throws IOException {
         nextEpoch.members().forEach(member -> groups.name(member.node(), member.name()));
-        nextEpoch.lost().forEach(lost -> groups.name(lost.member().node(), lost.member().name()));
+        nextEpoch
+                .lost()
+                .forEach(lost -> groups.name(lost.member().node(), lost.member().name()));
         groups.applyPlan(planOf(nextEpoch, agreedSettings), settings, data, dependencies);
     }
 
@@ -198,7 +201,8 @@ final class ConsensusModel implements ReplicationModel {
                     .map(item -> new NodeView.ConsensusPartition(
                             plan.namespaceOf(item.group()), plan.homeOf(item.group()), item))
                     .toList();
-            return new NodeView.AuditResult(AuditReport.EMPTY, auditedGroups, (System.nanoTime() - startNanos) / 1e9, 0);
+            return new NodeView.AuditResult(
+                    AuditReport.EMPTY, auditedGroups, (System.nanoTime() - startNanos) / 1e9, 0);
         });
     }
 
@@ -227,7 +231,8 @@ final class ConsensusModel implements ReplicationModel {
         long preferredLeaderKeys = 0;
         for (Map.Entry<GroupId, Long> keys : statistics.keys().entrySet()) {
             ownedKeys += keys.getValue();
-            preferredLeaderKeys += groups.plan().isPreferredLeader(data.identity().node(), keys.getKey()) ? keys.getValue() : 0;
+            preferredLeaderKeys +=
+                    groups.plan().isPreferredLeader(data.identity().node(), keys.getKey()) ? keys.getValue() : 0;
         }
         return new NodeStatus.Keys(ownedKeys, preferredLeaderKeys, 0);
     }
@@ -240,14 +245,16 @@ final class ConsensusModel implements ReplicationModel {
         Map<String, Integer> ledGroupsByNamespace = new TreeMap<>();
         statistics
                 .groupsLedHere()
-                .forEach(group -> ledGroupsByNamespace.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
+                .forEach(group ->
+                        ledGroupsByNamespace.merge(plan.namespaceOf(group).name(), 1, Integer::sum));
         Map<String, Map<String, Integer>> leaderCountsByNamespace = new TreeMap<>();
         statistics
                 .leaders()
-                .forEach((group, leader) -> leaderCountsByNamespace.computeIfAbsent(
-                                plan.namespaceOf(group).name(), _ -> new TreeMap<>())
+                .forEach((group, leader) -> leaderCountsByNamespace
+                        .computeIfAbsent(plan.namespaceOf(group).name(), _ -> new TreeMap<>())
                         .merge(leader.toString(), 1, Integer::sum));
-        return new NodeStatus.ConsensusPartitions(statistics.keys().size(), statistics.fetching(), ledGroupsByNamespace, leaderCountsByNamespace);
+        return new NodeStatus.ConsensusPartitions(
+                statistics.keys().size(), statistics.fetching(), ledGroupsByNamespace, leaderCountsByNamespace);
     }
 
     @Override

@@ -33,7 +33,8 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
     synchronized void applyEpoch(FormedCluster formed, Namespaces agreedNamespaces) {
         namespaces = agreedNamespaces;
         order = order.forEpoch(formed.partitionMap());
-        state = state.withPartitionMap(formed.partitionMap(), formed.lostNodes()).withContactOrder(order.contacts());
+        state = state.withPartitionMap(formed.partitionMap(), formed.lostNodes())
+                .withContactOrder(order.contacts());
         changeCount++;
     }
 

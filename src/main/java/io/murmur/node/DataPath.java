@@ -177,10 +177,16 @@ final class DataPath {
     /// @param wasCleanShutdown whether the node's previous run ended with a clean shutdown
     /// @param hasLostData whether the node has lost data and must catch up with other nodes
     /// @param boot the random number that identifies this start of the process
-    CompletableFuture<Void> start(ActorRef<NodeGuardian.Command> guardian, boolean wasCleanShutdown, boolean hasLostData, long boot) {
+    CompletableFuture<Void> start(
+            ActorRef<NodeGuardian.Command> guardian, boolean wasCleanShutdown, boolean hasLostData, long boot) {
         for (int lane = 0; lane < lanes.size(); lane++) {
-            var laneSettings =
-                    new LaneActor.Lane(lane, partitionsOf(lane), wasCleanShutdown, hasLostData, actorSettings.snapshotEvery(), _ -> onLaneReady());
+            var laneSettings = new LaneActor.Lane(
+                    lane,
+                    partitionsOf(lane),
+                    wasCleanShutdown,
+                    hasLostData,
+                    actorSettings.snapshotEvery(),
+                    _ -> onLaneReady());
             NodeGuardian.start(
                     guardian, LaneActor.create(replicas, laneSettings, lanes.get(lane)), "lane-" + lane, Props.empty());
         }

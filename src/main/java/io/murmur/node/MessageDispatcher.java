@@ -112,7 +112,8 @@ record MessageDispatcher(
     private static boolean change(Inbox<LaneActor.Command> lane, LaneActor.Command.Change change) {
         boolean isRetriedBySender = change.request() instanceof ReplicaRequest.Merge merge
                 && merge.askedAt() == ReplicaRequest.Merge.UNASKED;
-        boolean isDropped = isRetriedBySender && lane.bytes() > LANE_QUEUE_BYTES_MAX && change.objectBytes() > DROPPABLE_BYTES_MIN;
+        boolean isDropped =
+                isRetriedBySender && lane.bytes() > LANE_QUEUE_BYTES_MAX && change.objectBytes() > DROPPABLE_BYTES_MIN;
         // A dropped change counts as delivered, because false would report that the inbox is full.
         return isDropped || lane.offer(change);
     }

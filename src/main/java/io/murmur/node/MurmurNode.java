@@ -140,12 +140,20 @@ public final class MurmurNode implements AutoCloseable {
                 openDirectory.dataDirectory(),
                 self,
                 this::stopDeclaredLost,
-                new NodeReplacement(openDirectory.dataDirectory(), settings.place().name(), self, this::restart));
-        this.actors =
-                new NodeActors(system, settings, openDirectory.dataDirectory(), localIdentity, recoveries, nodeTls, fatal);
-        this.waitingReport = actors.newWaitingReport(message -> lifecycle.transitionTo(NodeView.State.FORMING, message));
+                new NodeReplacement(
+                        openDirectory.dataDirectory(), settings.place().name(), self, this::restart));
+        this.actors = new NodeActors(
+                system, settings, openDirectory.dataDirectory(), localIdentity, recoveries, nodeTls, fatal);
+        this.waitingReport =
+                actors.newWaitingReport(message -> lifecycle.transitionTo(NodeView.State.FORMING, message));
         this.report = new NodeReport(
-                settings, openDirectory.dataDirectory(), localIdentity, lifecycle, actors.statistics(), certificateWatch, metrics);
+                settings,
+                openDirectory.dataDirectory(),
+                localIdentity,
+                lifecycle,
+                actors.statistics(),
+                certificateWatch,
+                metrics);
     }
 
     /// Starts a node. Returns when the data directory is open and the search for the cluster has begun.
@@ -217,10 +225,14 @@ public final class MurmurNode implements AutoCloseable {
                 .scheduleWithFixedDelay(
                         SECOND, SECOND, () -> metrics.tick(System.nanoTime()), system.executionContext());
         var _ = system.scheduler()
-                .scheduleWithFixedDelay(PORT_CHECK_INTERVAL, PORT_CHECK_INTERVAL, this::checkPorts, system.executionContext());
+                .scheduleWithFixedDelay(
+                        PORT_CHECK_INTERVAL, PORT_CHECK_INTERVAL, this::checkPorts, system.executionContext());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(
-                        DUPLICATE_CHECK_INTERVAL, DUPLICATE_CHECK_INTERVAL, this::lookForDuplicate, system.executionContext());
+                        DUPLICATE_CHECK_INTERVAL,
+                        DUPLICATE_CHECK_INTERVAL,
+                        this::lookForDuplicate,
+                        system.executionContext());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(SECOND, SECOND, recoveries::finishIfFilled, system.executionContext());
         actors.startForming(this::onBootstrapStatus, this::haltOnFailure);
@@ -325,7 +337,8 @@ public final class MurmurNode implements AutoCloseable {
 
     private void serve(FormedCluster formed) {
         synchronized (hasJoined) {
-            lifecycle.transitionTo(NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
+            lifecycle.transitionTo(
+                    NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
         }
         Departure departure = new Departure(actors.self().node(), lifecycle, this::disconnectClients, this::restart);
         try {

@@ -212,11 +212,13 @@ final class NodeActors {
                 NodeGuardian.start(system, BootstrapActor.create(plan, dependencies), "formation", Props.empty());
         bootstrapActor = bootstrap;
         epochs.whenAdmitted(formed -> bootstrap.tell(new BootstrapActor.Command.EpochReceived(formed)));
-        epochs.whenContactedByOtherCluster((cluster, address) -> bootstrap.tell(new BootstrapActor.Command.ForeignMessageReceived(cluster, address)));
+        epochs.whenContactedByOtherCluster((cluster, address) ->
+                bootstrap.tell(new BootstrapActor.Command.ForeignMessageReceived(cluster, address)));
         if (tls != null) {
             tls.onUnknownHost(() -> bootstrap.tell(new BootstrapActor.Command.ConnectionRefused()));
         }
-        HeartbeatDispatcher heartbeatDispatcher = new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
+        HeartbeatDispatcher heartbeatDispatcher =
+                new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
         heartbeats = heartbeatDispatcher;
         listen(() -> new FrameIntake(
                 new FrameIntake.Routes(localIdentity, exchange, heartbeatDispatcher, statistics),
@@ -382,8 +384,7 @@ final class NodeActors {
         if (heartbeats != null) {
             heartbeats.open(
                     membership,
-                    (peer, port, address) ->
-                            openLink(formed().nameOf(peer.node()), peer, port, address, membership),
+                    (peer, port, address) -> openLink(formed().nameOf(peer.node()), peer, port, address, membership),
                     duplicateNodes,
                     features,
                     plainPorts);

@@ -121,7 +121,8 @@ final class NodeTopology implements TopologyView {
 
     private Topology.Member memberOf(ClusterNode node, FormedCluster formed) {
         FormedCluster.Member member = formed.member(node.id());
-        PlainPortAnnouncement plainPort = node.self() ? plainPorts.ownAnnouncement() : plainPorts.announcementOf(node.id());
+        PlainPortAnnouncement plainPort =
+                node.self() ? plainPorts.ownAnnouncement() : plainPorts.announcementOf(node.id());
         return new Topology.Member(node, plainPort.port(), member == null ? "" : member.zone(), plainPort.isServing());
     }
 

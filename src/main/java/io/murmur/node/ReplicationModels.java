@@ -64,7 +64,10 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     }
 
     int rebuildSourcesNeeded() {
-        return models.stream().mapToInt(ReplicationModel::rebuildSourcesNeeded).max().orElse(0);
+        return models.stream()
+                .mapToInt(ReplicationModel::rebuildSourcesNeeded)
+                .max()
+                .orElse(0);
     }
 
     @Override
@@ -78,7 +81,10 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     }
 
     long newestWriteTime() {
-        return models.stream().mapToLong(ReplicationModel::newestWriteTime).max().orElse(0);
+        return models.stream()
+                .mapToLong(ReplicationModel::newestWriteTime)
+                .max()
+                .orElse(0);
     }
 
     @Nullable
@@ -87,7 +93,8 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
     }
 
     private @Nullable String joinDescriptions(Function<ReplicationModel, @Nullable String> query) {
-        String descriptions = models.stream().map(query).filter(Objects::nonNull).collect(Collectors.joining(", and "));
+        String descriptions =
+                models.stream().map(query).filter(Objects::nonNull).collect(Collectors.joining(", and "));
         return descriptions.isEmpty() ? null : descriptions;
     }
 

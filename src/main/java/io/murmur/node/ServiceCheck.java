@@ -72,7 +72,9 @@ final class ServiceCheck implements RecoveryHandler.Service {
         }
         String ownName = String.valueOf(formed.nameOf(clusterState.self()));
         if (awaited.isEmpty()
-                && !(isReady.getAsBoolean() && hasQuorums(formed, clusterState::isReachable) && canReadAllPartitions())) {
+                && !(isReady.getAsBoolean()
+                        && hasQuorums(formed, clusterState::isReachable)
+                        && canReadAllPartitions())) {
             awaited.add(ownName + " to serve all partitions");
         }
         // A cluster that has members of an earlier version cannot decide epochs, so it cannot choose new stewards.
@@ -98,8 +100,9 @@ final class ServiceCheck implements RecoveryHandler.Service {
                 .max()
                 .orElseThrow();
         return formed.partitionMap().replicaSets().stream()
-                .allMatch(replicaSet -> replicaSet.nodes().stream().filter(isAvailable).count()
-                        >= Math.min(largestQuorum, replicaSet.nodes().size()));
+                .allMatch(replicaSet ->
+                        replicaSet.nodes().stream().filter(isAvailable).count()
+                                >= Math.min(largestQuorum, replicaSet.nodes().size()));
     }
 
     @Override
@@ -121,7 +124,9 @@ final class ServiceCheck implements RecoveryHandler.Service {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         // Listing one key is enough to show that the partition serves reads.
         operations.submit(
-                new ClientOperation.List(partition, 0, 1, 0), READ_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
+                new ClientOperation.List(partition, 0, 1, 0),
+                READ_TIMEOUT_MILLIS,
+                (outcome, _) -> reply.complete(outcome));
         return reply;
     }
 }

@@ -160,7 +160,9 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
         this.agreedSettings =
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);
-        agreedSettings.overruled().forEach(message -> LOG.warn("The configuration differs from the cluster: {}", message));
+        agreedSettings
+                .overruled()
+                .forEach(message -> LOG.warn("The configuration differs from the cluster: {}", message));
         this.cluster = new CurrentCluster(
                 data.identity().actor(),
                 formed,
@@ -170,8 +172,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.tracker = actors.newTracker(formed, cluster, gossip, clock);
         this.broker = openBroker();
         this.tracking = openTracking();
-        this.consensus =
-                new ConsensusGroups(ConsensusModel.planOf(formed, agreedSettings), actors.linkThread(), tracker::isConfirmed);
+        this.consensus = new ConsensusGroups(
+                ConsensusModel.planOf(formed, agreedSettings), actors.linkThread(), tracker::isConfirmed);
         var consensusDependencies = new ConsensusGroups.Dependencies(
                 new Outbox(actors.routes(), settings.frames()),
                 new BusyLinks(
@@ -209,8 +211,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
         this.rebuildWatch = new RebuildWatch(data, models, this::knowsLatestEpoch, this::hasWaitedForMembers);
         this.unmeasuredOperations = models.operations();
-        this.operations =
-                new MeasuredOperations(unmeasuredOperations, metrics.operations(), metrics.latencies(), System::nanoTime);
+        this.operations = new MeasuredOperations(
+                unmeasuredOperations, metrics.operations(), metrics.latencies(), System::nanoTime);
         this.prefixSearch = new PrefixSearch(
                 unmeasuredOperations,
                 cluster,
@@ -350,7 +352,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         recoveries.joinCluster(
                 formed.cluster(), models, () -> cluster.get().partitions().isEmpty());
         actors.joinCluster(
-                formed, dataPath.newDispatcher(actors.transfers(), users.inbox(), consensus::receive, broker, metrics.keys()));
+                formed,
+                dataPath.newDispatcher(actors.transfers(), users.inbox(), consensus::receive, broker, metrics.keys()));
         rebuildWatch.poll();
         leaderless
                 .start(
@@ -410,7 +413,14 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new ClientEndpoints(settings.place().address().host(), redisServer.port(), report.httpPort());
         tracker.setOwnEndpoints(endpoints);
         actors.startMembership(
-                formed, endpoints, topology.plainPorts(), tracker, outages, features, models, epochs::heartbeatAttachment);
+                formed,
+                endpoints,
+                topology.plainPorts(),
+                tracker,
+                outages,
+                features,
+                models,
+                epochs::heartbeatAttachment);
         epochs.start(actors.guardian(), actors.self(), promise);
         listeningSinceNanos = System.nanoTime();
         plans = new Plans(epochs, prefixSearch, settings.exchange().bytesPerSecond());
@@ -474,7 +484,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         formed = nextEpoch;
         Map<NodeId, Set<Integer>> sharedPartitions = new TreeMap<>();
         otherMembers(_ -> true)
-                .forEach(node -> sharedPartitions.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
+                .forEach(node ->
+                        sharedPartitions.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
         outages.updateMembers(sharedPartitions, joined);
         features.updateMembers(otherMembers(_ -> true));
         tracking.updateMembers(otherMembers(_ -> true));
@@ -493,7 +504,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         Map<Integer, Long> caughtUp = new TreeMap<>(moves.done().caughtUp());
         Map<Integer, Long> epochsByPartition = new TreeMap<>();
         for (int partition = 0; partition < known.terms().partitions(); partition++) {
-            PartitionMap.ReplicaSet replicaSet = known.partitionMap().replicaSets().get(partition);
+            PartitionMap.ReplicaSet replicaSet =
+                    known.partitionMap().replicaSets().get(partition);
             if (self.equals(replicaSet.nodeToCatchUp())) {
                 epochsByPartition.put(partition, replicaSet.epoch());
             }
@@ -583,7 +595,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 unmeasuredOperations,
                 () -> report.readiness().isReady());
         return new RecoveryHandler(
-                () -> formed, recoveries, tracker::members, models::newestWriteTime, models::rebuildSourcesNeeded, check);
+                () -> formed,
+                recoveries,
+                tracker::members,
+                models::newestWriteTime,
+                models::rebuildSourcesNeeded,
+                check);
     }
 
     /// Returns the addresses of the unreachable members.

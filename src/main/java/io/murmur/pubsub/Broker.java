@@ -91,7 +91,8 @@ public final class Broker {
     ///
     /// @param localSide queues the change on the subscriber's event loop. It runs under the broker's lock, so no
     ///     message can come between it and the new counts
-    synchronized CompletionStage<?> changeSubscriptions(List<Topic> topics, int delta, Supplier<CompletableFuture<?>> localSide) {
+    synchronized CompletionStage<?> changeSubscriptions(
+            List<Topic> topics, int delta, Supplier<CompletableFuture<?>> localSide) {
         long bytes = subscriptionBytes
                 + delta * topics.stream().mapToLong(Topic::weight).sum();
         if (bytes > settings.subscriptionBytesMax()) {
@@ -104,7 +105,9 @@ public final class Broker {
             localCounts.set(topic, localCounts.countOf(topic) + delta);
             sendToAll(new Update.Subscribed(topic, localCounts.countOf(topic)));
         }
-        return topics.isEmpty() ? localSide.get() : CompletableFuture.allOf(localSide.get(), acknowledgedBy(remotes.values()));
+        return topics.isEmpty()
+                ? localSide.get()
+                : CompletableFuture.allOf(localSide.get(), acknowledgedBy(remotes.values()));
     }
 
     /// Publishes a message on all reachable nodes.
@@ -140,8 +143,9 @@ public final class Broker {
         boolean hasTopicList = remote.hasAllTopics();
         long knownReceivers = remote.counts().receivers(channel);
         return remote.whenAcknowledged(1)
-                .thenApply(hasArrived ->
-                        !hasArrived ? 0 : hasTopicList ? knownReceivers : remote.counts().receivers(channel));
+                .thenApply(hasArrived -> !hasArrived
+                        ? 0
+                        : hasTopicList ? knownReceivers : remote.counts().receivers(channel));
     }
 
     /// Delivers a message only to the subscribers of this node.
@@ -196,7 +200,9 @@ public final class Broker {
     /// Returns the number of subscribers of a topic on this node, or on all reachable nodes if `isClusterWide` is
     /// true.
     public synchronized long subscribers(Topic topic, boolean isClusterWide) {
-        return tables(isClusterWide).stream().mapToLong(table -> table.countOf(topic)).sum();
+        return tables(isClusterWide).stream()
+                .mapToLong(table -> table.countOf(topic))
+                .sum();
     }
 
     /// Returns the topics of a kind that have subscribers on this node, or on any reachable node if `isClusterWide` is
@@ -291,7 +297,9 @@ public final class Broker {
     private OutgoingStream beginStream() {
         OutgoingStream stream = new OutgoingStream(++lastStreamNumber);
         stream.add(new Update.EventsSet(eventSetting).encode());
-        localCounts.topics().forEach(topic -> stream.add(new Update.Subscribed(topic, localCounts.countOf(topic)).encode()));
+        localCounts
+                .topics()
+                .forEach(topic -> stream.add(new Update.Subscribed(topic, localCounts.countOf(topic)).encode()));
         stream.add(new Update.Listed().encode());
         return stream;
     }

@@ -80,6 +80,9 @@ public record EventClasses(int bits) {
 
     private static byte[] channel(String family, Key key, byte[] suffix) {
         byte[] prefix = ("__" + family + "@" + key.database() + "__:").getBytes(StandardCharsets.UTF_8);
-        return new BytesWriter(prefix.length + suffix.length).raw(prefix).raw(suffix).toByteArray();
+        return new BytesWriter(prefix.length + suffix.length)
+                .raw(prefix)
+                .raw(suffix)
+                .toByteArray();
     }
 }

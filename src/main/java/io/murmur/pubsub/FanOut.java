@@ -124,8 +124,9 @@ final class FanOut {
 
     /// Adds subscriptions. Must be called from an [#runInOrder] action.
     void subscribe(Subscriber subscriber, List<Topic> topics) {
-        topics.forEach(topic ->
-                subscribersByTopic.computeIfAbsent(topic, _ -> new LinkedHashSet<>(2)).add(subscriber));
+        topics.forEach(topic -> subscribersByTopic
+                .computeIfAbsent(topic, _ -> new LinkedHashSet<>(2))
+                .add(subscriber));
     }
 
     /// Removes subscriptions. Must be called from an [#runInOrder] action.
@@ -197,7 +198,8 @@ final class FanOut {
     /// Does one step of filling mailboxes. Returns false if there was nothing to do, or a limit was reached.
     private boolean fillMailboxes() {
         if (!remainingSubscribers.hasNext()) {
-            boolean hasCapacity = smallTopicQueue.hasCapacity() && largeTopicQueue.hasCapacity() && unreadBytes <= unreadBytesMax;
+            boolean hasCapacity =
+                    smallTopicQueue.hasCapacity() && largeTopicQueue.hasCapacity() && unreadBytes <= unreadBytesMax;
             Runnable task = hasCapacity ? queue.poll() : null;
             if (task == null) {
                 return false;

@@ -51,7 +51,11 @@ final class RemoteBroker {
     /// @param streamFactory creates a stream that begins with the current state of this node
     /// @param dropped counts the messages that are lost when a stream ends
     RemoteBroker(
-            long localBootId, long bootId, Consumer<BrokerFrame> link, Supplier<OutgoingStream> streamFactory, LongAdder dropped) {
+            long localBootId,
+            long bootId,
+            Consumer<BrokerFrame> link,
+            Supplier<OutgoingStream> streamFactory,
+            LongAdder dropped) {
         this.localBootId = localBootId;
         this.bootId = bootId;
         this.link = link;

@@ -111,7 +111,8 @@ public final class Subscriber {
     }
 
     private CompletionStage<?> removeSubscriptions(List<Topic> removed) {
-        return broker.changeSubscriptions(removed, -1, () -> fanOut.runInOrder(() -> fanOut.unsubscribe(this, removed)));
+        return broker.changeSubscriptions(
+                removed, -1, () -> fanOut.runInOrder(() -> fanOut.unsubscribe(this, removed)));
     }
 
     private Reply confirmation(Topic.Kind kind, String messageType, Reply name) {

@@ -123,7 +123,8 @@ public record CommandFacts(
     /// @param index the index of the key in the list that [KeyPositions#positionsIn] returns
     public KeyPositions.Use useOfKey(int index, Request request) {
         // SET with the option GET also reads the old value. Its options begin at position 3.
-        if (name.equals("SET") && IntStream.range(3, request.size()).anyMatch(position -> request.is(position, "GET"))) {
+        if (name.equals("SET")
+                && IntStream.range(3, request.size()).anyMatch(position -> request.is(position, "GET"))) {
             return KeyPositions.Use.BOTH;
         }
         return name.equals("BITFIELD") && onlyGetsFields(request) ? KeyPositions.Use.READ : keys.useOf(index);

@@ -68,7 +68,8 @@ public final class CommandTable {
         }
         // The columns are: name, arity, flags, keys, group, state, summary, differences from Redis.
         List<String> flags = new ArrayList<>(words(cells.get(2)));
-        List<String> explicitCategories = flags.stream().filter(word -> word.startsWith("@")).toList();
+        List<String> explicitCategories =
+                flags.stream().filter(word -> word.startsWith("@")).toList();
         flags.removeAll(explicitCategories);
         try {
             return new CommandFacts(

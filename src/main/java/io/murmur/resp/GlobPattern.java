@@ -37,7 +37,9 @@ public final class GlobPattern {
         int backtrackTextIndex = 0;
         while (textIndex < text.length) {
             // A character class costs as many steps as it is long.
-            steps += patternIndex < pattern.length && pattern[patternIndex] == '[' ? classEnd(patternIndex) - patternIndex : 1;
+            steps += patternIndex < pattern.length && pattern[patternIndex] == '['
+                    ? classEnd(patternIndex) - patternIndex
+                    : 1;
             if (steps >= STEPS_PER_REPORT) {
                 onSteps.accept(steps);
                 steps = 0;

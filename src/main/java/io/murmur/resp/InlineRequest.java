@@ -83,7 +83,10 @@ final class InlineRequest {
                 currentWord.u8('\\');
             }
             currentWord.u8(character);
-        } else if (character == 'x' && position + 1 < end && hexValue(line[position]) >= 0 && hexValue(line[position + 1]) >= 0) {
+        } else if (character == 'x'
+                && position + 1 < end
+                && hexValue(line[position]) >= 0
+                && hexValue(line[position + 1]) >= 0) {
             currentWord.u8(hexValue(line[position]) << 4 | hexValue(line[position + 1]));
             position += 2;
         } else {

@@ -117,7 +117,8 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         if (argumentsAfterStreams <= 0 || argumentsAfterStreams % 2 != 0) {
             throw new CommandError(INVALID_ARGUMENTS);
         }
-        IntStream.rangeClosed(position + 1, position + argumentsAfterStreams / 2).forEach(positions::add);
+        IntStream.rangeClosed(position + 1, position + argumentsAfterStreams / 2)
+                .forEach(positions::add);
     }
 
     private void addStoreDestination(Request request, List<Integer> positions) {

@@ -92,7 +92,9 @@ public final class RequestDecoder {
         return lineLength
                 // `requestBytes` already includes the bytes of the current argument that have arrived, so only the
                 // unfilled part of its buffer is added.
-                + (isSkipping ? 0 : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentBytesRead);
+                + (isSkipping
+                        ? 0
+                        : Request.weightOf(requestBytes, completeArguments) + argument.length - argumentBytesRead);
     }
 
     /// Performs one step of the state machine. Returns null if the step has no result for the caller.
@@ -219,7 +221,8 @@ public final class RequestDecoder {
         if (argumentLength > limits.argumentBytesMax()) {
             startSkipping(tooLarge(argumentLength, limits.argumentBytesMax()));
         } else if (requestBytes + argumentLength > limits.requestBytesMax()) {
-            startSkipping(error("a request of more than " + limits.requestBytesMax() + " bytes is too large: send it in parts"));
+            startSkipping(error(
+                    "a request of more than " + limits.requestBytesMax() + " bytes is too large: send it in parts"));
         }
         if (argumentLength > LARGE_BYTES && !isSkipping) {
             state = State.ANNOUNCED;
@@ -287,8 +290,9 @@ public final class RequestDecoder {
 
     private Decoded finishRequest() {
         state = State.BETWEEN_REQUESTS;
-        Decoded decoded =
-                isSkipping ? new Decoded.Skipped(pendingError) : new Decoded.Complete(new Request(arguments, requestBytes));
+        Decoded decoded = isSkipping
+                ? new Decoded.Skipped(pendingError)
+                : new Decoded.Complete(new Request(arguments, requestBytes));
         clearRequest();
         return decoded;
     }

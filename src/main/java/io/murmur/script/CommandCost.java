@@ -26,9 +26,15 @@ final class CommandCost {
     static long extraSteps(CommandFacts facts, Request request, Workspace workspace, int database) {
         return switch (facts.name()) {
             case "APPEND", "SETRANGE", "SETBIT", "BITFIELD", "PFADD" ->
-                items(facts, request, workspace, database).mapToLong(Item::weight).sum() / COPIED_BYTES_PER_STEP;
+                items(facts, request, workspace, database)
+                                .mapToLong(Item::weight)
+                                .sum()
+                        / COPIED_BYTES_PER_STEP;
             case "BITCOUNT", "BITPOS" ->
-                items(facts, request, workspace, database).mapToLong(Item::weight).sum() / SEARCHED_BYTES_PER_STEP;
+                items(facts, request, workspace, database)
+                                .mapToLong(Item::weight)
+                                .sum()
+                        / SEARCHED_BYTES_PER_STEP;
             case "BITOP", "PFCOUNT", "PFMERGE" ->
                 lengths(facts, request, workspace, database).sum() / SEARCHED_BYTES_PER_STEP;
             // LCS fills a table with one cell for each pair of bytes.
@@ -39,7 +45,8 @@ final class CommandCost {
 
     private static Stream<Item> items(CommandFacts facts, Request request, Workspace workspace, int database) {
         return facts.keys().positionsIn(request).stream()
-                .flatMap(position -> Stream.ofNullable(workspace.find(Key.inDatabase(database, request.bytesAt(position)))));
+                .flatMap(position ->
+                        Stream.ofNullable(workspace.find(Key.inDatabase(database, request.bytesAt(position)))));
     }
 
     private static LongStream lengths(CommandFacts facts, Request request, Workspace workspace, int database) {

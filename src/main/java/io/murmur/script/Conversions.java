@@ -45,8 +45,10 @@ final class Conversions {
             case Reply.Bool(var flag) -> isResp3 ? Boolean.valueOf(flag) : Double.valueOf(flag ? 1 : 0);
             case Reply.Verbatim(var text) -> isResp3 ? verbatim(text) : encode(text);
             case Reply.Array(var elements) -> toListTable(elements, isResp3);
-            case Reply.Set(var elements) -> isResp3 ? singleFieldTable("set", toKeyedTable(elements, false)) : toListTable(elements, false);
-            case Reply.Map(var elements) -> isResp3 ? singleFieldTable("map", toKeyedTable(elements, true)) : toListTable(elements, false);
+            case Reply.Set(var elements) ->
+                isResp3 ? singleFieldTable("set", toKeyedTable(elements, false)) : toListTable(elements, false);
+            case Reply.Map(var elements) ->
+                isResp3 ? singleFieldTable("map", toKeyedTable(elements, true)) : toListTable(elements, false);
         };
     }
 

@@ -21,7 +21,8 @@ final class RedisLibrary {
     private static final int ARGUMENT_STEPS = 20;
     private static final int DIGEST_STEPS = 40;
     private static final String NO_COMMAND_MESSAGE = "Please specify at least one argument for this redis lib call";
-    private static final String INVALID_ARGUMENT_MESSAGE = "Lua redis lib command arguments must be strings or integers";
+    private static final String INVALID_ARGUMENT_MESSAGE =
+            "Lua redis lib command arguments must be strings or integers";
 
     private final Supplier<ScriptClient> client;
     private final Conversions conversions;

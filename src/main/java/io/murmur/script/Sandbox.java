@@ -68,8 +68,8 @@ final class Sandbox {
         budget.chargeSteps(START_STEPS);
         // Seed `math.random` from the workspace, so that the script behaves the same on every node.
         libraries.reset(call.workspace().random().nextLong());
-        ScriptClient client =
-                new ScriptClient(commandTable, engine, call, isReadOnly || script.writes() == Script.Writes.NEVER, budget);
+        ScriptClient client = new ScriptClient(
+                commandTable, engine, call, isReadOnly || script.writes() == Script.Writes.NEVER, budget);
         try {
             runningClient = client;
             lua.globals().define("KEYS", arguments(call.request(), FIRST_KEY_INDEX, FIRST_KEY_INDEX + keyCount));

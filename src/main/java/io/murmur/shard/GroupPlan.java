@@ -55,8 +55,11 @@ public final class GroupPlan {
         for (int namespaceIndex = 0; namespaceIndex < namespaces.all().size(); namespaceIndex++) {
             for (int home : homesOf(namespaceIndex)) {
                 namespacesByGroupRange.put(
-                        namespaces.groupRangeAt(namespaceIndex), namespaces.all().get(namespaceIndex));
-                replicas.put(idOf(namespaceIndex, home), Replicas.of(map.replicaSets().get(home), contacts.get(home)));
+                        namespaces.groupRangeAt(namespaceIndex),
+                        namespaces.all().get(namespaceIndex));
+                replicas.put(
+                        idOf(namespaceIndex, home),
+                        Replicas.of(map.replicaSets().get(home), contacts.get(home)));
             }
         }
     }
@@ -65,7 +68,8 @@ public final class GroupPlan {
     private List<Integer> homesOf(int namespaceIndex) {
         return switch (namespaces.all().get(namespaceIndex).kind()) {
             case NamespaceKind.Leaderless _ -> List.of();
-            case NamespaceKind.Raft(var together) -> together ? List.of(homeOfSingleGroup(namespaceIndex, partitions)) : allHomes();
+            case NamespaceKind.Raft(var together) ->
+                together ? List.of(homeOfSingleGroup(namespaceIndex, partitions)) : allHomes();
             case NamespaceKind.Paxos _ -> allHomes();
         };
     }
@@ -95,7 +99,9 @@ public final class GroupPlan {
 
     /// Returns the groups of the namespace at this index of [#namespaces], ordered by their home partitions.
     public List<GroupId> groupsAt(int namespaceIndex) {
-        return homesOf(namespaceIndex).stream().map(home -> idOf(namespaceIndex, home)).toList();
+        return homesOf(namespaceIndex).stream()
+                .map(home -> idOf(namespaceIndex, home))
+                .toList();
     }
 
     /// Returns whether there are no groups.
@@ -106,13 +112,17 @@ public final class GroupPlan {
     /// Returns the group of a key, or null if the key's namespace is leaderless.
     public @Nullable GroupId groupOf(Key key) {
         int namespaceIndex = namespaces.indexOf(key);
-        return namespaces.all().get(namespaceIndex).isLeaderless() ? null : idOf(namespaceIndex, homeOf(key, namespaces, partitions));
+        return namespaces.all().get(namespaceIndex).isLeaderless()
+                ? null
+                : idOf(namespaceIndex, homeOf(key, namespaces, partitions));
     }
 
     /// Returns the partition whose nodes store a key. This works for every kind of namespace.
     public static int homeOf(Key key, Namespaces namespaces, Partitions partitions) {
         int namespaceIndex = namespaces.indexOf(key);
-        return namespaces.all().get(namespaceIndex).together() ? homeOfSingleGroup(namespaceIndex, partitions) : partitions.of(key);
+        return namespaces.all().get(namespaceIndex).together()
+                ? homeOfSingleGroup(namespaceIndex, partitions)
+                : partitions.of(key);
     }
 
     /// Returns the home partitions of the namespaces with a single group. Such a partition stores keys of any slot.

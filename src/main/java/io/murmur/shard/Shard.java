@@ -230,7 +230,8 @@ public final class Shard implements AutoCloseable {
     /// @param newSettings the settings for replicas that are created from now on
     /// @param hasLostData whether the node may once have had replicas that its files do not mention. New replicas
     ///     then start as learners
-    public void updatePartitionMap(SortedMap<GroupId, Replicas> replicasByGroup, ShardSettings newSettings, boolean hasLostData) {
+    public void updatePartitionMap(
+            SortedMap<GroupId, Replicas> replicasByGroup, ShardSettings newSettings, boolean hasLostData) {
         thread.run(() -> {
             files.updateSettings(newSettings);
             groups.updatePartitionMap(replicasByGroup, hasLostData);

@@ -64,7 +64,10 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     private volatile boolean rebuilding;
 
     DataDirectory(
-            DataDirectoryParts parts, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> onFatalFailure)
+            DataDirectoryParts parts,
+            StorageSettings settings,
+            RandomGenerator random,
+            Consumer<StorageFailure> onFatalFailure)
             throws IOException {
         this.random = random;
         this.path = parts.path();
@@ -76,7 +79,8 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         this.database = parts.database();
         this.counters = new StorageCounters();
         this.diskSpace = new DiskSpace(path, settings.reserveBytes());
-        CommitterRules rules = new CommitterRules(settings.queueMax(), diskSpace::hasSpaceFor, Safeguards.ALL, onFatalFailure);
+        CommitterRules rules =
+                new CommitterRules(settings.queueMax(), diskSpace::hasSpaceFor, Safeguards.ALL, onFatalFailure);
         this.committer = new Committer(database, parts.chain(), counters, rules);
         this.readers = new ThreadPoolExecutor(
                 READER_THREADS,
@@ -287,8 +291,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     /// Locks the data directory for this process. Returns the locked file, or null if the directory is already in
     /// use.
     static @Nullable FileChannel lock(Path path) throws IOException {
-        FileChannel channel =
-                FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         boolean acquired = false;
         try {
             acquired = channel.tryLock() != null;

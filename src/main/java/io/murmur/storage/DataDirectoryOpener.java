@@ -229,7 +229,8 @@ final class DataDirectoryOpener {
         }
         // A node without its Raft log reports less progress than other nodes remember, so a missing log is also a
         // loss. This loss needs no flag, because the replicas fetch all data before they vote again.
-        boolean dataLost = rolledBack || hole != null || !hadDatabase || hasOldCopyMarker() || RowFiles.isLogMissing(directory);
+        boolean dataLost =
+                rolledBack || hole != null || !hadDatabase || hasOldCopyMarker() || RowFiles.isLogMissing(directory);
         Identity currentIdentity = dataLost ? acceptLoss(identity, chain) : identity.markedRunning();
         identityFile.write(currentIdentity.encode());
         if (dataLost) {
@@ -301,7 +302,8 @@ final class DataDirectoryOpener {
         Database database = Database.open(databaseDirectory, settings);
         try {
             byte[] format = database.get(Family.META, Keys.format());
-            return new OpenedDatabase(database, format == null ? NO_FORMAT : DataDirectory.decodeLong(format), readChain(database));
+            return new OpenedDatabase(
+                    database, format == null ? NO_FORMAT : DataDirectory.decodeLong(format), readChain(database));
         } catch (StorageFailure damaged) {
             database.close();
             throw damaged;
@@ -310,7 +312,8 @@ final class DataDirectoryOpener {
 
     /// Returns a refusal if the format of the database is unknown, and null otherwise. If the format row is missing
     /// and the loss is accepted, writes that row.
-    private Opening.@Nullable Refused checkFormat(OpenedDatabase openedDatabase, boolean acceptLoss) throws IOException {
+    private Opening.@Nullable Refused checkFormat(OpenedDatabase openedDatabase, boolean acceptLoss)
+            throws IOException {
         if (openedDatabase.format() == NO_FORMAT && acceptLoss) {
             WriteOperations format = new WriteOperations(32);
             format.put(Family.META, Keys.format(), DataDirectory.formatRow());
@@ -321,7 +324,8 @@ final class DataDirectoryOpener {
                 ? null
                 : refuse(
                         Opening.Reason.UNKNOWN_FORMAT,
-                        new UnknownFormatException("database", openedDatabase.format(), DataDirectory.FORMAT).getMessage()
+                        new UnknownFormatException("database", openedDatabase.format(), DataDirectory.FORMAT)
+                                        .getMessage()
                                 + ".");
     }
 
@@ -332,7 +336,8 @@ final class DataDirectoryOpener {
 
     private Opening createOpened(DataDirectoryParts parts, boolean clean, boolean fresh, boolean lossAccepted)
             throws IOException {
-        return new Opening.Opened(new DataDirectory(parts, settings, random, onFatalFailure), clean, fresh, lossAccepted);
+        return new Opening.Opened(
+                new DataDirectory(parts, settings, random, onFatalFailure), clean, fresh, lossAccepted);
     }
 
     private static Opening.Refused refuse(Opening.Reason reason, String message) {

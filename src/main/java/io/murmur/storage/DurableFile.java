@@ -56,7 +56,10 @@ public final class DurableFile {
         ByteBuffer buffer = ByteBuffer.allocate(content.length + CHECKSUM_BYTES);
         buffer.put(content).putInt(checksum(content, content.length)).flip();
         try (FileChannel channel = FileChannel.open(
-                temporaryFile, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+                temporaryFile,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE)) {
             while (buffer.hasRemaining()) {
                 channel.write(buffer);
             }

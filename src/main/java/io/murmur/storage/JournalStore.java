@@ -168,7 +168,8 @@ public final class JournalStore {
                     Family.JOURNAL,
                     Keys.event(persistenceId, 0),
                     Keys.afterEvent(persistenceId, Math.min(toSequence, highest)));
-            operations.put(Family.JOURNAL, Keys.highestSequence(persistenceId), JournalRows.encodeHighestSequence(highest));
+            operations.put(
+                    Family.JOURNAL, Keys.highestSequence(persistenceId), JournalRows.encodeHighestSequence(highest));
             return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
         });
     }

@@ -23,7 +23,8 @@ public final class LayoutFile {
     private static final String NAME = "layout";
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'L', 'A'};
     private static final int FORMAT = 1;
-    private static final String RESTORE_ADVICE = ". Restore it from a copy; or move it away, too, and " + Remedy.REFILL + ".";
+    private static final String RESTORE_ADVICE =
+            ". Restore it from a copy; or move it away, too, and " + Remedy.REFILL + ".";
 
     private LayoutFile() {}
 
@@ -47,8 +48,8 @@ public final class LayoutFile {
     /// @param configuredLanes the value of `murmur.storage.lanes`, from 1 to [#LANES_MAX]
     public static Verdict lanes(DataDirectory dataDirectory, int configuredLanes) throws IOException {
         if (configuredLanes < 1 || configuredLanes > LANES_MAX) {
-            return new Verdict.Refused("murmur.storage.lanes is " + configuredLanes + "; it must be from 1 to " + LANES_MAX
-                    + ". Set it to the number of the node's cores, or slightly higher.");
+            return new Verdict.Refused("murmur.storage.lanes is " + configuredLanes + "; it must be from 1 to "
+                    + LANES_MAX + ". Set it to the number of the node's cores, or slightly higher.");
         }
         DurableFile file = dataDirectory.file(NAME);
         try {
@@ -69,7 +70,8 @@ public final class LayoutFile {
             return new Verdict.Refused("the data directory " + dataDirectory.path() + " has journals, but its file "
                     + NAME + ", which records the number of lanes, is missing" + RESTORE_ADVICE);
         }
-        file.write(new BytesWriter(16).raw(MAGIC).u16(FORMAT).u16(configuredLanes).toByteArray());
+        file.write(
+                new BytesWriter(16).raw(MAGIC).u16(FORMAT).u16(configuredLanes).toByteArray());
         return new Verdict.Accepted(configuredLanes, null);
     }
 

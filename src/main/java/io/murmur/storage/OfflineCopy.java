@@ -163,7 +163,8 @@ public final class OfflineCopy {
         }
     }
 
-    private static @Nullable String describeSizeMismatch(Path directory, List<Manifest.Entry> files) throws IOException {
+    private static @Nullable String describeSizeMismatch(Path directory, List<Manifest.Entry> files)
+            throws IOException {
         for (Manifest.Entry file : files) {
             Path path = directory.resolve(file.name());
             if (!Files.isRegularFile(path)) {

@@ -74,7 +74,9 @@ public final class SnapshotStore {
                 .toByteArray();
         WriteOperations operations = new WriteOperations(row.length + 64);
         operations.put(
-                Family.SNAPSHOTS, Keys.snapshot(persistenceId, snapshot.metadata().sequence()), row);
+                Family.SNAPSHOTS,
+                Keys.snapshot(persistenceId, snapshot.metadata().sequence()),
+                row);
         return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
     }
 
@@ -155,7 +157,9 @@ public final class SnapshotStore {
         long millis = in.i64();
         int expectedChecksum = in.i32();
         byte[] content = in.raw(in.remaining());
-        return checksum(content) == expectedChecksum ? new StoredSnapshot(new Metadata(sequence, millis), content) : null;
+        return checksum(content) == expectedChecksum
+                ? new StoredSnapshot(new Metadata(sequence, millis), content)
+                : null;
     }
 
     private static int checksum(byte[] content) {
@@ -173,7 +177,8 @@ public final class SnapshotStore {
     }
 
     /// Adds a deletion to `operations` for each snapshot within the bounds.
-    private void collectDeletions(String persistenceId, Bounds bounds, WriteOperations operations) throws StorageFailure {
+    private void collectDeletions(String persistenceId, Bounds bounds, WriteOperations operations)
+            throws StorageFailure {
         byte[] upTo = Keys.snapshot(persistenceId, Long.MAX_VALUE);
         try (Rows rows = dataDirectory.database().rows(Family.SNAPSHOTS)) {
             rows.seek(Keys.snapshot(persistenceId, Math.max(0, bounds.fromSequence())));

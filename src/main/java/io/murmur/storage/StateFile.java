@@ -24,9 +24,10 @@ public final class StateFile<T> {
     /// The encoding of the state.
     ///
     /// @param defaultState the state to use if the file is missing or unreadable
-    /// @param lossDescription the consequence of an unreadable file. It completes the log message "... cannot be read,
-    ///     so ..."
-    public record Codec<T>(T defaultState, Function<T, byte[]> encode, Function<byte[], T> decode, String lossDescription) {}
+    /// @param lossDescription the consequence of an unreadable file. It completes the log message "... cannot be
+    ///     read, so ..."
+    public record Codec<T>(
+            T defaultState, Function<T, byte[]> encode, Function<byte[], T> decode, String lossDescription) {}
 
     public StateFile(DurableFile file, Codec<T> codec) {
         this.file = file;

@@ -69,12 +69,16 @@ public final class CertificateAuthority {
     /// so every issued certificate verifies against both the old and the new authority certificate.
     public CertificateAuthority renewed() {
         X509Certificate previous = authorityKey.certificate();
-        return new CertificateAuthority(
-                selfSign(previous.getSubjectX500Principal().getEncoded(), previous.getPublicKey(), storedKeyId(previous), authorityKey.key()));
+        return new CertificateAuthority(selfSign(
+                previous.getSubjectX500Principal().getEncoded(),
+                previous.getPublicKey(),
+                storedKeyId(previous),
+                authorityKey.key()));
     }
 
     private static OwnKey selfSign(byte[] subject, PublicKey publicKey, byte[] keyId, PrivateKey key) {
-        byte[] extensions = Der.sequence(IS_AUTHORITY, USED_FOR_CERTIFICATES, extension(SUBJECT_KEY_ID, Der.of(OCTET_STRING, keyId)));
+        byte[] extensions = Der.sequence(
+                IS_AUTHORITY, USED_FOR_CERTIFICATES, extension(SUBJECT_KEY_ID, Der.of(OCTET_STRING, keyId)));
         byte[] content = content(subject, validity(AUTHORITY_LIFETIME), subject, publicKey, extensions);
         return new OwnKey(key, List.of(sign(content, key)));
     }
@@ -177,7 +181,8 @@ public final class CertificateAuthority {
         try {
             return extension == null
                     ? keyId(authority.getPublicKey())
-                    : DerElement.parseAll(DerElement.parseAll(extension).getFirst().content())
+                    : DerElement.parseAll(
+                                    DerElement.parseAll(extension).getFirst().content())
                             .getFirst()
                             .content();
         } catch (IOException impossible) {

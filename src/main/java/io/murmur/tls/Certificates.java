@@ -131,7 +131,8 @@ public final class Certificates {
                 activate(changed);
             }
         } catch (IOException failure) {
-            rejectedFlaws = List.of(new Flaw(Flaw.Reason.FILES, Flaw.Effect.REFUSED, String.valueOf(failure.getMessage())));
+            rejectedFlaws =
+                    List.of(new Flaw(Flaw.Reason.FILES, Flaw.Effect.REFUSED, String.valueOf(failure.getMessage())));
         }
     }
 
@@ -150,7 +151,9 @@ public final class Certificates {
         if (lacksIntermediate(changed.ownKey(), loaded.ownKey())) {
             oldReasons.remove(Flaw.Reason.AUTHORITY);
         }
-        return newFlaws.stream().filter(flaw -> !oldReasons.contains(flaw.reason())).toList();
+        return newFlaws.stream()
+                .filter(flaw -> !oldReasons.contains(flaw.reason()))
+                .toList();
     }
 
     /// Returns whether the new chain lacks an intermediate certificate that the old chain had. This check also
@@ -183,12 +186,17 @@ public final class Certificates {
         List<String> errors = new ArrayList<>();
         if (!rejectedFlaws.isEmpty()) {
             errors.add("new certificates are not used, the previous ones stay in use: "
-                    + String.join("; ", rejectedFlaws.stream().map(Flaw::message).toList()));
+                    + String.join(
+                            "; ", rejectedFlaws.stream().map(Flaw::message).toList()));
         }
         // The flaws of the rejected files come first in the list, and were reported together above.
         allFlaws.stream().skip(rejectedFlaws.size()).map(Flaw::message).forEach(errors::add);
         return new CertificateState(
-                secondsLeft(now), !rejectedFlaws.isEmpty(), reasonsOf(allFlaws), errors, expiryWarnings(now, now.plus(warningPeriod)));
+                secondsLeft(now),
+                !rejectedFlaws.isEmpty(),
+                reasonsOf(allFlaws),
+                errors,
+                expiryWarnings(now, now.plus(warningPeriod)));
     }
 
     private List<String> expiryWarnings(Instant now, Instant until) {
@@ -231,7 +239,8 @@ public final class Certificates {
                 .map(authority -> authority.getNotAfter().toInstant())
                 .max(Instant::compareTo)
                 .orElse(end);
-        return Duration.between(now, end.isBefore(authorityEnd) ? end : authorityEnd).toSeconds();
+        return Duration.between(now, end.isBefore(authorityEnd) ? end : authorityEnd)
+                .toSeconds();
     }
 
     private static Instant earliestExpiry(Stream<X509Certificate> certificates) {

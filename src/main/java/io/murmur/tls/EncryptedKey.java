@@ -95,7 +95,9 @@ final class EncryptedKey {
         List<DerElement> parameters = derivation.getLast().children();
         DerElement lastParameter = parameters.getLast();
         String hash = HASHES.get(
-                lastParameter.tag() == DerElement.SEQUENCE ? lastParameter.children().getFirst().hex() : HMAC_SHA1);
+                lastParameter.tag() == DerElement.SEQUENCE
+                        ? lastParameter.children().getFirst().hex()
+                        : HMAC_SHA1);
         if (hash == null) {
             throw new UnknownEncryption();
         }
@@ -109,7 +111,8 @@ final class EncryptedKey {
     }
 
     /// Decrypts the schemes that preceded PBES2, using the Java runtime.
-    private static byte[] decryptLegacy(byte[] encrypted, String password) throws GeneralSecurityException, IOException {
+    private static byte[] decryptLegacy(byte[] encrypted, String password)
+            throws GeneralSecurityException, IOException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(encrypted);
         SecretKey key =
                 SecretKeyFactory.getInstance(info.getAlgName()).generateSecret(new PBEKeySpec(password.toCharArray()));

@@ -120,9 +120,10 @@ final class KeyReader {
     private static byte[] decrypt(PemFile file, @Nullable String dekInfo, byte[] encrypted, @Nullable String password)
             throws IOException {
         if (password == null) {
-            throw new IOException(file + " has an encrypted key: set " + KEY_PASSWORD_SETTING + ", or " + KEY_PASSWORD_SETTING
-                    + "-file to a file with its password; or decrypt it with: openssl pkey -in " + file
-                    + " -out NEW");
+            throw new IOException(
+                    file + " has an encrypted key: set " + KEY_PASSWORD_SETTING + ", or " + KEY_PASSWORD_SETTING
+                            + "-file to a file with its password; or decrypt it with: openssl pkey -in " + file
+                            + " -out NEW");
         }
         try {
             byte[] key = dekInfo == null
@@ -138,7 +139,8 @@ final class KeyReader {
                     unknown);
         } catch (GeneralSecurityException | IOException | NoSuchElementException failure) {
             throw new IOException(
-                    file + " cannot be decrypted: " + KEY_PASSWORD_SETTING + " is not its password, or the file is damaged",
+                    file + " cannot be decrypted: " + KEY_PASSWORD_SETTING
+                            + " is not its password, or the file is damaged",
                     failure);
         }
     }

@@ -62,7 +62,8 @@ record LoadedFiles(
     static LoadedFiles parse(RawContents rawContents) throws IOException {
         OwnKey ownKey = rawContents.certificate() == null || rawContents.key() == null
                 ? null
-                : KeyReader.readOwnKey(rawContents.key(), rawContents.password(), KeyReader.certificates(rawContents.certificate()));
+                : KeyReader.readOwnKey(
+                        rawContents.key(), rawContents.password(), KeyReader.certificates(rawContents.certificate()));
         List<X509Certificate> authorities =
                 rawContents.authorities() == null ? List.of() : KeyReader.certificates(rawContents.authorities());
         try {
@@ -74,7 +75,8 @@ record LoadedFiles(
         }
     }
 
-    private static KeyManagerFactory createKeyManagers(@Nullable OwnKey ownKey) throws GeneralSecurityException, IOException {
+    private static KeyManagerFactory createKeyManagers(@Nullable OwnKey ownKey)
+            throws GeneralSecurityException, IOException {
         KeyStore keys = emptyStore();
         if (ownKey != null) {
             keys.setKeyEntry("own", ownKey.key(), new char[0], ownKey.chain().toArray(X509Certificate[]::new));

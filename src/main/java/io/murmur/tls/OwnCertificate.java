@@ -31,12 +31,14 @@ public record OwnCertificate(TlsFiles files, OwnKey key, X509ExtendedTrustManage
                 flaws.add(new Flaw(
                         Flaw.Reason.EXPIRED,
                         Flaw.Effect.REFUSED,
-                        messagePrefix + " expired at " + chainCertificate.getNotAfter().toInstant() + "; replace the file with a new one"));
+                        messagePrefix + " expired at "
+                                + chainCertificate.getNotAfter().toInstant() + "; replace the file with a new one"));
             } else if (now.isBefore(chainCertificate.getNotBefore().toInstant())) {
                 flaws.add(new Flaw(
                         Flaw.Reason.EARLY,
                         Flaw.Effect.REFUSED,
-                        messagePrefix + " is not valid before " + chainCertificate.getNotBefore().toInstant()
+                        messagePrefix + " is not valid before "
+                                + chainCertificate.getNotBefore().toInstant()
                                 + "; is the clock of this machine right?"));
             }
         }

@@ -51,7 +51,8 @@ final class Feeds {
     ///
     /// @param message creates the message for a given sequence number
     void sendToAll(LongFunction<TrackingMessage.Numbered> message) {
-        feeds.forEach((node, feed) -> host.send(node, message.apply(feed.nextNumber++).encode()));
+        feeds.forEach(
+                (node, feed) -> host.send(node, message.apply(feed.nextNumber++).encode()));
     }
 
     void removeExpired(Now now) {

@@ -54,8 +54,9 @@ public final class LeaderlessChanges {
             }
         }
         // A null element stands for the whole value of the key, which competes with every value that was kept.
-        boolean competes =
-                writtenElements.contains(null) ? !keptElements.isEmpty() : keptElements.stream().anyMatch(writtenElements::contains);
+        boolean competes = writtenElements.contains(null)
+                ? !keptElements.isEmpty()
+                : keptElements.stream().anyMatch(writtenElements::contains);
         return operation == null || competes ? 0 : writerOf(operation);
     }
 

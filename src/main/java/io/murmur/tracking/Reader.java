@@ -20,7 +20,8 @@ public final class Reader {
     /// @param targetQueue the queue of the connection that `REDIRECT` names, or else the same as `ownQueue`
     /// @param mayRead tests whether the connection's user may read a key
     /// @param needsReminders whether invalidations must be sent twice, see [Reminders]
-    public record Outlet(Invalidations ownQueue, Invalidations targetQueue, Predicate<Value> mayRead, boolean needsReminders) {}
+    public record Outlet(
+            Invalidations ownQueue, Invalidations targetQueue, Predicate<Value> mayRead, boolean needsReminders) {}
 
     private final Tracking tracking;
     private final long id;
@@ -112,7 +113,8 @@ public final class Reader {
     void invalidate(@Nullable Value name) {
         Outlet currentOutlet = outlet;
         // In broadcast mode, the client must not learn the names of keys that its user may not read.
-        if (currentOutlet == null || (name != null && isBroadcast() && !currentOutlet.mayRead().test(name))) {
+        if (currentOutlet == null
+                || (name != null && isBroadcast() && !currentOutlet.mayRead().test(name))) {
             return;
         }
         if (currentOutlet.targetQueue().isClosed()) {

@@ -162,6 +162,7 @@ public final class FrameDecoder {
     }
 
     private static Dropped overLimit(@Nullable FrameHeader header, String actual, int allowed) {
-        return new Dropped(DropReason.OVER_LIMIT, header, "a frame has " + actual + ", at most " + allowed + " allowed");
+        return new Dropped(
+                DropReason.OVER_LIMIT, header, "a frame has " + actual + ", at most " + allowed + " allowed");
     }
 }

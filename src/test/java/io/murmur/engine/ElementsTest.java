@@ -243,6 +243,7 @@ final class ElementsTest {
             assertEquals(List.of(), keys.last().notices());
         }
         assertEquals(2_501, deleted);
-        assertEquals(Set.of(HiddenKeys.LAST_PAGE, Key.inDatabase(1, Value.of("stays").bytes())), keys.rowsAfterExpiry());
+        assertEquals(
+                Set.of(HiddenKeys.LAST_PAGE, Key.inDatabase(1, Value.of("stays").bytes())), keys.rowsAfterExpiry());
     }
 }

@@ -78,7 +78,9 @@ final class RefusalsTest {
                         .forEach(this::run);
                 assertEquals(
                         Replies.OK,
-                        keys.run(MemoryKeys.restoring("k", ((Reply.Bulk) run("DUMP k")).bytes()), Client.forDatabase(0)));
+                        keys.run(
+                                MemoryKeys.restoring("k", ((Reply.Bulk) run("DUMP k")).bytes()),
+                                Client.forDatabase(0)));
             }
         }
         assertTrue(restored > 100 && restored < 2_900, restored + " were restored");

@@ -84,7 +84,9 @@ final class AdvisorTest {
         Namespace app = settings.namespaces().of(Key.of("app:key"));
         assertEquals(
                 protocol.displayName(),
-                protocol.isCommitProtocol() ? app.commit().settingName() : app.protocol().settingName());
+                protocol.isCommitProtocol()
+                        ? app.commit().settingName()
+                        : app.protocol().settingName());
         assertEquals(protocol == Protocol.PASSIVE ? 1 : 2, app.writeQuorum());
     }
 }

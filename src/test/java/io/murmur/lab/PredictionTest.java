@@ -33,8 +33,8 @@ final class PredictionTest {
         assertEquals(
                 expected,
                 IntStream.range(0, 3)
-                        .mapToObj(client ->
-                                Figures.formatExact(prediction.predictMillis(protocol, isWrite, client, nodes, List.of(2, 0, 1))))
+                        .mapToObj(client -> Figures.formatExact(
+                                prediction.predictMillis(protocol, isWrite, client, nodes, List.of(2, 0, 1))))
                         .collect(Collectors.joining(" ")));
     }
 }

@@ -191,7 +191,8 @@ class LogDamageTest {
             LogRun run = new LogRun(seed, Safeguards.ALL);
             assertEquals("", run.violation());
             Random random = new Random(seed);
-            String name = run.disk.fileNames().get(random.nextInt(run.disk.fileNames().size()));
+            String name =
+                    run.disk.fileNames().get(random.nextInt(run.disk.fileNames().size()));
             byte[] bytes = run.disk.bytesOf(name);
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             run.disk.put(name, bytes);

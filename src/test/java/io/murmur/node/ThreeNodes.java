@@ -250,7 +250,9 @@ final class ThreeNodes {
         DataDirectory data = opened.dataDirectory();
         ActorSystem<NodeGuardian.Command> system =
                 ActorSystem.create(NodeGuardian.create(fatal::add), "trio", config());
-        StorageExtension.of(system.classicSystem()).setDataDirectory(data).registerDecoder(LaneBatch.TAG, LaneBatch::decode);
+        StorageExtension.of(system.classicSystem())
+                .setDataDirectory(data)
+                .registerDecoder(LaneBatch.TAG, LaneBatch::decode);
         LocalIdentity localIdentity = new LocalIdentity(self, NodeClock.SYSTEM);
         localIdentity.setCluster(base);
         PeerDirectory peers = new PeerDirectory();

@@ -116,7 +116,9 @@ final class ScriptCommandsTest {
                 },
                 0);
         Request request = Request.of("EVAL", "xpcall(function() pcall(redis.pcall, 'get', 'a') end, type)", "0");
-        assertSame(fault, assertThrows(RuntimeException.class, () -> keys.engine.run(request, failing, Client.forDatabase(0))));
+        assertSame(
+                fault,
+                assertThrows(RuntimeException.class, () -> keys.engine.run(request, failing, Client.forDatabase(0))));
         assertEquals("nil", keys.eval(request.text(1)));
     }
 

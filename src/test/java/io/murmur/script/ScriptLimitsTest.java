@@ -145,8 +145,8 @@ final class ScriptLimitsTest {
             }
         };
         Request endless = Request.of("EVAL", "while true do end", "0");
-        Aborted aborted =
-                assertThrows(Aborted.class, () -> keys.engine.run(endless, new Workspace(late, 0), Client.forDatabase(0)));
+        Aborted aborted = assertThrows(
+                Aborted.class, () -> keys.engine.run(endless, new Workspace(late, 0), Client.forDatabase(0)));
         assertEquals("late", aborted.getMessage());
     }
 

@@ -93,7 +93,8 @@ final class IdleGroupTest {
         shards.on(0, Shard::catchUpAfterStart);
         List<NodeId> alone = List.of(shards.nodeAt(0));
         shards.await(
-                0, shard -> shard.startupCatchUp().behind().getFirst().available().equals(alone));
+                0,
+                shard -> shard.startupCatchUp().behind().getFirst().available().equals(alone));
     }
 
     @Test

@@ -61,7 +61,8 @@ final class SimPeers {
         changes++;
         nodes.keySet().retainAll(formed.nodes());
         members.keySet().retainAll(formed.nodes());
-        state = state.withPartitionMap(formed.partitionMap(), formed.lostNodes()).withMembers(members);
+        state = state.withPartitionMap(formed.partitionMap(), formed.lostNodes())
+                .withMembers(members);
         answered =
                 (int) nodes.values().stream().filter(known -> known.hasAnswered).count();
     }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.storage.SnapshotStore.Bounds;
-import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.SnapshotStore.Metadata;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.failure.StorageFailure;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

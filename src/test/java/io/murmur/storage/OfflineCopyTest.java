@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.SnapshotStore.Metadata;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.backup.Manifest;
 import io.murmur.storage.rocks.LogAudit;
 import java.io.IOException;
@@ -169,7 +169,8 @@ class OfflineCopyTest {
     private void cutOff(int files) throws IOException {
         whole(OfflineCopy.copy(data, backup));
         new DurableFile(backup.resolve(OfflineCopy.MANIFEST)).write(Manifest.encodeIncomplete());
-        for (Path file : Directories.listFilesRecursively(backup).stream().skip(files).toList()) {
+        for (Path file :
+                Directories.listFilesRecursively(backup).stream().skip(files).toList()) {
             if (!file.endsWith(OfflineCopy.MANIFEST)) {
                 Files.delete(file);
             }

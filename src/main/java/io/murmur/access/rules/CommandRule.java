@@ -54,7 +54,8 @@ record CommandRule(boolean allows, String name) {
 
     /// Returns whether `otherName` is this rule's name or one of its subcommands.
     private boolean covers(String otherName) {
-        return otherName.startsWith(name) && (otherName.length() == name.length() || otherName.charAt(name.length()) == ' ');
+        return otherName.startsWith(name)
+                && (otherName.length() == name.length() || otherName.charAt(name.length()) == ' ');
     }
 
     /// Returns the rule in the syntax of `ACL SETUSER`.

@@ -109,7 +109,8 @@ public record User(
         return keyRefusal(command, request, _ -> KeyPositions.Use.WRITE);
     }
 
-    private @Nullable Refusal keyRefusal(CommandFacts command, Request request, IntFunction<KeyPositions.Use> useOfKey) {
+    private @Nullable Refusal keyRefusal(
+            CommandFacts command, Request request, IntFunction<KeyPositions.Use> useOfKey) {
         if (!command.keys().hasKeys() || mayUseAllKeys()) {
             return null;
         }

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// Applies the rules of `ACL SETUSER` to a user, one word at a time. Not thread-safe.
 public final class UserEditor {
 
-    private static final String ALLOWED_RULES = "on, off, nopass, resetpass, >password, <password, #hash, !hash, ~pattern,"
-            + " %R~pattern, %W~pattern, allkeys, resetkeys, &channel, allchannels, resetchannels, +command, -command,"
-            + " +command|subcommand, +@category, -@category, allcommands, nocommands and reset";
+    private static final String ALLOWED_RULES =
+            "on, off, nopass, resetpass, >password, <password, #hash, !hash, ~pattern, %R~pattern, %W~pattern,"
+                + " allkeys, resetkeys, &channel, allchannels, resetchannels, +command, -command, +command|subcommand,"
+                + " +@category, -@category, allcommands, nocommands and reset";
 
     private final @Nullable CommandTable table;
     private final String name;

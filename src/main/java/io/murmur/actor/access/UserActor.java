@@ -97,7 +97,8 @@ public final class UserActor extends AbstractMatchingBehavior<UserActor.Command>
 
     private void handle(Command command) {
         switch (command) {
-            case Command.MessageReceived(var from, var message) -> runMachine(new UserInput.Received(from, message, users()));
+            case Command.MessageReceived(var from, var message) ->
+                runMachine(new UserInput.Received(from, message, users()));
             case Command.AnnounceChange() -> runMachine(new UserInput.Changed(users()));
             case Command.CompareWith(var members, var done) -> {
                 compared = done;

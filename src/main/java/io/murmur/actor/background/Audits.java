@@ -78,7 +78,8 @@ public final class Audits {
         }
         Now now = clock.now();
         PeerInquiry<R> inquiry = inquiryFactory.apply(dialogues.open());
-        running.add(new RunningAudit<>(inquiry, report, now.nanosAfterMillis(DURATION_MILLIS_MAX), new AtomicBoolean()));
+        running.add(
+                new RunningAudit<>(inquiry, report, now.nanosAfterMillis(DURATION_MILLIS_MAX), new AtomicBoolean()));
         inquiry.begin(now, out);
         completeIfOver(now);
     }

@@ -63,7 +63,8 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         record Drain() implements Command {}
     }
 
-    private record LanesAnswered(NodeId from, SyncRequest request, SurveyAnswer surveyResult) implements InternalCommand {}
+    private record LanesAnswered(NodeId from, SyncRequest request, SurveyAnswer surveyResult)
+            implements InternalCommand {}
 
     private record TickDue() implements InternalCommand {}
 

@@ -44,7 +44,8 @@ public final class ExchangeStatistics {
         shared.forEach((peer, partitions) -> {
             Map<Integer, Long> previousTimes = previous.getOrDefault(peer, Collections.emptyMap());
             Map<Integer, Long> times = new TreeMap<>();
-            Arrays.stream(partitions).forEach(partition -> times.put(partition, previousTimes.getOrDefault(partition, nowNanos)));
+            Arrays.stream(partitions)
+                    .forEach(partition -> times.put(partition, previousTimes.getOrDefault(partition, nowNanos)));
             agreedNanos.put(peer, times);
         });
     }

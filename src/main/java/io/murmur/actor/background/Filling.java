@@ -64,8 +64,8 @@ public final class Filling {
         int clientOperations = Math.max(
                 context.operationsInFlight().applyAsInt(context.self()),
                 peer == null ? 0 : context.operationsInFlight().applyAsInt(peer));
-        protocol.on(
-                new FillMachine.Input.Ticked(clientOperations, callbacks.mustCatchUpAll().getAsBoolean()));
+        protocol.on(new FillMachine.Input.Ticked(
+                clientOperations, callbacks.mustCatchUpAll().getAsBoolean()));
         var done = new Moves.Done(new TreeMap<>(machine.caughtUp()), new TreeMap<>(handoff.emptied()));
         callbacks.progress().accept(new Progress(done, handoff.emptyEpoch()));
     }

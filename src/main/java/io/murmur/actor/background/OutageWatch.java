@@ -37,7 +37,11 @@ public final class OutageWatch {
     /// @param wallMillis the wall clock
     /// @param persist stores the history whenever an outage begins, ends or is healed; must not block
     public OutageWatch(
-            NodeId self, OutageLog log, LongSupplier writeCount, LongSupplier wallMillis, Consumer<OutageHistory> persist) {
+            NodeId self,
+            OutageLog log,
+            LongSupplier writeCount,
+            LongSupplier wallMillis,
+            Consumer<OutageHistory> persist) {
         this.self = self;
         this.log = log;
         this.writeCount = writeCount;

@@ -25,7 +25,8 @@ record Protocol<I, N>(ClusterMachine<I, N> machine, JobContext context, Class<N>
     /// holds the same data as a complete node. The exception is a recovery, in which all remaining nodes lack data.
     @Override
     public void send(NodeId to, Message message, int timeoutMillis) {
-        if (!(message instanceof SyncMessage.Announced) || context.mayServeCopies().getAsBoolean()) {
+        if (!(message instanceof SyncMessage.Announced)
+                || context.mayServeCopies().getAsBoolean()) {
             context.outbox().send(to, message, timeoutMillis);
         }
     }

@@ -55,7 +55,8 @@ public final class PullStatistics {
         long now = nanoClock.getAsLong();
         for (AtomicLong entry : behindSinceNanos.values()) {
             long since = entry.get();
-            oldestSeconds = since == NOT_BEHIND ? oldestSeconds : Math.max(oldestSeconds, (now - since) / NANOS_PER_SECOND);
+            oldestSeconds =
+                    since == NOT_BEHIND ? oldestSeconds : Math.max(oldestSeconds, (now - since) / NANOS_PER_SECOND);
         }
         return oldestSeconds;
     }

@@ -56,7 +56,8 @@ final class PendingReplies implements Outputs<Outcome> {
     private static Outbox.RequestTiming timingOf(PeerMessage.Forwarded result) {
         LatencyBreakdown latency = new LatencyBreakdown(result.path(), List.of());
         long waitedNanos = latency.nanosOf(TimeKind.WAITING);
-        return new Outbox.RequestTiming(result.endedNanos() - waitedNanos - latency.nanosOf(TimeKind.PROCESSING), waitedNanos);
+        return new Outbox.RequestTiming(
+                result.endedNanos() - waitedNanos - latency.nanosOf(TimeKind.PROCESSING), waitedNanos);
     }
 
     @Override

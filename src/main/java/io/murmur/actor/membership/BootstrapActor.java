@@ -139,7 +139,8 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
                 decide(new BootstrapCommand.Admitted(formed), ActorOutputs.NO_REPLY_ADDRESS);
             case Command.ForeignMessageReceived(var cluster, var address) ->
                 decide(new BootstrapCommand.Called(cluster, address), ActorOutputs.NO_REPLY_ADDRESS);
-            case Command.ConnectionRefused() -> decide(new BootstrapCommand.CallRefused(), ActorOutputs.NO_REPLY_ADDRESS);
+            case Command.ConnectionRefused() ->
+                decide(new BootstrapCommand.CallRefused(), ActorOutputs.NO_REPLY_ADDRESS);
             case Command.EpochStored(var formed) -> {
                 state = state.with(new BootstrapPhase.Member(formed));
                 yield this;
@@ -186,7 +187,9 @@ public final class BootstrapActor extends AbstractMatchingBehavior<BootstrapActo
 
         @Override
         public void send(NodeId placeholderId, Message message, int timeoutMillis) {
-            dependencies.addressSender().sendTo(dependencies.addresses().addressOf(terms.nameOfPlaceholder(placeholderId)), message);
+            dependencies
+                    .addressSender()
+                    .sendTo(dependencies.addresses().addressOf(terms.nameOfPlaceholder(placeholderId)), message);
         }
 
         @Override

@@ -216,7 +216,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                     host.send(join.address(), new EpochMessage.Rejected(String.valueOf(refusal.getMessage())));
                 }
             });
-            enqueue(new Command.Order((lastEpoch, viewpoint) -> Orders.admit(lastEpoch, viewpoint, applicant), decided));
+            enqueue(new Command.Order(
+                    (lastEpoch, viewpoint) -> Orders.admit(lastEpoch, viewpoint, applicant), decided));
         }
     }
 
@@ -281,9 +282,10 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         if (now.hasReached(nextStepCheckNanos)) {
             nextStepCheckNanos = now.nanosAfterMillis(STEP_CHECK_MILLIS);
             FormedCluster lastEpoch = baseEpoch();
-            FormedCluster proposal = agreement.needsEpoch(host.recovery()) || Orders.lacksStewards(lastEpoch, host.viewpoint())
-                    ? Orders.renewStewards(lastEpoch, host.viewpoint())
-                    : nextStep(lastEpoch, now);
+            FormedCluster proposal =
+                    agreement.needsEpoch(host.recovery()) || Orders.lacksStewards(lastEpoch, host.viewpoint())
+                            ? Orders.renewStewards(lastEpoch, host.viewpoint())
+                            : nextStep(lastEpoch, now);
             if (proposal != null) {
                 isProposingOrder = false;
                 agreement.propose(proposal, effects);

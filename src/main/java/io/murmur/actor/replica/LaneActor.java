@@ -159,7 +159,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             // lane has started.
             case Command.Change _, Command.Survey _, Command.CorrectTree _ ->
                 Effect().unhandled();
-            case Command.Drain _ -> isStarted ? processNextBatch(state) : Effect().none();
+            case Command.Drain _ ->
+                isStarted ? processNextBatch(state) : Effect().none();
             case JournalReplayed _ -> start(state);
         };
     }

@@ -138,7 +138,9 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         for (Recorded recorded : batch.recorded()) {
             changedPartitions.set(recorded.event().partition());
         }
-        for (int partition = changedPartitions.nextSetBit(0); partition >= 0; partition = changedPartitions.nextSetBit(partition + 1)) {
+        for (int partition = changedPartitions.nextSetBit(0);
+                partition >= 0;
+                partition = changedPartitions.nextSetBit(partition + 1)) {
             ReplicaState replica = state.replica(partition);
             if (replica != null) {
                 publishProgress(replica);

@@ -24,7 +24,10 @@ public final class FrameIntake {
 
     /// The receivers of messages and notices, and the identity of this node.
     public record Routes(
-            LocalIdentity localIdentity, LocalActors local, MembershipMessages membership, FrameStatistics statistics) {}
+            LocalIdentity localIdentity,
+            LocalActors local,
+            MembershipMessages membership,
+            FrameStatistics statistics) {}
 
     private final Routes routes;
     private final Outbox outbox;
@@ -49,7 +52,8 @@ public final class FrameIntake {
     public void receive(Frame frame) {
         switch (currentDecoder().decode(frame)) {
             case FrameDecoder.Decoded decoded -> {
-                routes.statistics().recordReceived(frame.length(), decoded.messages().size());
+                routes.statistics()
+                        .recordReceived(frame.length(), decoded.messages().size());
                 dispatch(decoded);
             }
             case FrameDecoder.Dropped dropped -> {

@@ -72,7 +72,8 @@ public final class Archive implements AutoCloseable {
 
     /// Returns whether a directory contains an archive, even one that has lost its descriptor file.
     public static boolean existsIn(Path directory) {
-        return Files.exists(directory.resolve(Descriptor.FILE_NAME)) || Files.exists(directory.resolve(SealedFiles.CHUNK_PREFIX));
+        return Files.exists(directory.resolve(Descriptor.FILE_NAME))
+                || Files.exists(directory.resolve(SealedFiles.CHUNK_PREFIX));
     }
 
     /// Returns whether [#open] created this archive, because the target was empty or missing.
@@ -124,7 +125,10 @@ public final class Archive implements AutoCloseable {
     public List<String> backupNames() throws IOException {
         List<String> backupNames = new ArrayList<>();
         store.list(MANIFEST_PREFIX, file -> backupNames.add(file.name().substring(MANIFEST_PREFIX.length())));
-        return backupNames.stream().filter(BACKUP_NAME.asMatchPredicate()).sorted().toList();
+        return backupNames.stream()
+                .filter(BACKUP_NAME.asMatchPredicate())
+                .sorted()
+                .toList();
     }
 
     /// Returns the backup with the given name, or the newest backup if `name` is null.
@@ -205,12 +209,17 @@ public final class Archive implements AutoCloseable {
         Instant time = startedAt;
         List<String> backupNames = backupNames();
         if (!backupNames.isEmpty()) {
-            Instant earliestAllowed = NAME_TIME_FORMAT.parse(
-                            backupNames.getLast().substring(0, backupNames.getLast().indexOf('-')), Instant::from)
+            Instant earliestAllowed = NAME_TIME_FORMAT
+                    .parse(
+                            backupNames
+                                    .getLast()
+                                    .substring(0, backupNames.getLast().indexOf('-')),
+                            Instant::from)
                     .plusSeconds(1);
             time = earliestAllowed.isAfter(time) ? earliestAllowed : time;
         }
-        return NAME_TIME_FORMAT.format(time) + "-" + UUID.randomUUID().toString().substring(0, 4);
+        return NAME_TIME_FORMAT.format(time) + "-"
+                + UUID.randomUUID().toString().substring(0, 4);
     }
 
     public static String manifestFile(String name) {

@@ -109,7 +109,8 @@ final class ArchiveKey {
         // The result consists of the nonce, the ciphertext and the authentication tag. Start with the nonce.
         byte[] sealed = Arrays.copyOf(nonce, NONCE_BYTES + plaintext.length + TAG_BYTES);
         try {
-            newCipher(Cipher.ENCRYPT_MODE, fileName, sealed).doFinal(plaintext, 0, plaintext.length, sealed, NONCE_BYTES);
+            newCipher(Cipher.ENCRYPT_MODE, fileName, sealed)
+                    .doFinal(plaintext, 0, plaintext.length, sealed, NONCE_BYTES);
             return sealed;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has AES-GCM", impossible);
@@ -123,7 +124,8 @@ final class ArchiveKey {
             return null;
         }
         try {
-            return newCipher(Cipher.DECRYPT_MODE, fileName, sealed).doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
+            return newCipher(Cipher.DECRYPT_MODE, fileName, sealed)
+                    .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES);
         } catch (AEADBadTagException tampered) {
             return null;
         } catch (GeneralSecurityException impossible) {

@@ -94,8 +94,8 @@ public final class ArchiveOpener {
     }
 
     private Store openBucketStore(String target) throws IOException, CommandFailed {
-        String region =
-                optionOrEnvironment(settings.region(), "AWS_REGION", "AWS_DEFAULT_REGION").orElse("us-east-1");
+        String region = optionOrEnvironment(settings.region(), "AWS_REGION", "AWS_DEFAULT_REGION")
+                .orElse("us-east-1");
         if (!region.matches("[A-Za-z0-9_-]+")) {
             throw new CommandFailed(ExitCode.USAGE, "'" + region + "' is not the name of an S3 region");
         }

@@ -23,7 +23,6 @@ public record ArchiveSettings(
 
     /// Returns whether any setting is given that applies only to a bucket.
     boolean hasS3Settings() {
-        return pathStyle
-                || Stream.of(endpoint, region, caFile, credentialsFile).anyMatch(Objects::nonNull);
+        return pathStyle || Stream.of(endpoint, region, caFile, credentialsFile).anyMatch(Objects::nonNull);
     }
 }

@@ -130,7 +130,8 @@ public final class BackupWriter implements AutoCloseable {
         List<Manifest.Layer> layers = part.layers();
         long currentBytes = part.bytes() + part.keys() * LayerEntry.OVERHEAD_BYTES;
         long outdatedBytes = layers.stream().mapToLong(Manifest.Layer::bytes).sum() - currentBytes;
-        boolean isRewriteDue = layers.size() > LAYERS_ALWAYS_KEPT && (sequence + partId.partition()) % REWRITE_CYCLE == 0;
+        boolean isRewriteDue =
+                layers.size() > LAYERS_ALWAYS_KEPT && (sequence + partId.partition()) % REWRITE_CYCLE == 0;
         // Interrupted backups add layers without advancing the sequence, so a part's turn may never come.
         boolean hasTooManyLayers = layers.size() > LAYERS_ALWAYS_KEPT + REWRITE_CYCLE;
         return isRewriteDue || hasTooManyLayers || outdatedBytes > currentBytes / 2 ? List.of() : layers;
@@ -194,14 +195,16 @@ public final class BackupWriter implements AutoCloseable {
         Map<PartId, Manifest.Part> parts = new LinkedHashMap<>(previousParts);
         parts.putAll(finishedParts);
         if (openPart != null) {
-            Manifest.Part partialPart = openPart.writer.writtenSoFar(openPart.partId.namespace(), openPart.partId.partition());
+            Manifest.Part partialPart =
+                    openPart.writer.writtenSoFar(openPart.partId.namespace(), openPart.partId.partition());
             parts.put(openPart.partId, partialPart);
         }
         uploads.awaitAll();
         ClusterState emptyState = new ClusterState(Instant.EPOCH, List.of(), List.of(), List.of(), Map.of());
         files.write(
                 PROGRESS_FILE,
-                ManifestFormat.encode(new Manifest(PROGRESS_FILE, clusterId, sequence, emptyState, 0, nonEmptyParts(parts))));
+                ManifestFormat.encode(
+                        new Manifest(PROGRESS_FILE, clusterId, sequence, emptyState, 0, nonEmptyParts(parts))));
         progressSavedNanos = System.nanoTime();
     }
 

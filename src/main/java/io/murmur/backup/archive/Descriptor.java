@@ -19,7 +19,8 @@ final class Descriptor {
 
     static final String FILE_NAME = "murmur-backups";
 
-    private static final Pattern CONTENT_PATTERN = Pattern.compile("Murmur backups, format (\\d{1,6})\n(.*)", Pattern.DOTALL);
+    private static final Pattern CONTENT_PATTERN =
+            Pattern.compile("Murmur backups, format (\\d{1,6})\n(.*)", Pattern.DOTALL);
     private static final String UNENCRYPTED_LINE = "not encrypted\n";
     private static final String ENCRYPTED_PREFIX = "encrypted, key check ";
 

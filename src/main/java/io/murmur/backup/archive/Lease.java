@@ -139,7 +139,8 @@ final class Lease implements AutoCloseable {
                 .minus(LIFETIME);
         return leaseFiles.stream()
                 // A lease has expired if it is too old, or if its process is known to have exited.
-                .filter(file -> (file.modified().isBefore(expiryCutoff) || LeaseHolder.hasExited(file.name())) == expired)
+                .filter(file ->
+                        (file.modified().isBefore(expiryCutoff) || LeaseHolder.hasExited(file.name())) == expired)
                 .map(Store.FileInfo::name)
                 .toList();
     }

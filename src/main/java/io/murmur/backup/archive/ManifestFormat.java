@@ -43,8 +43,8 @@ final class ManifestFormat {
             long sequence = in.varint();
             long uploadedBytes = in.i64();
             // Java evaluates arguments from left to right, so each call reads the next field.
-            Manifest manifest =
-                    new Manifest(backupName, clusterId, sequence, state(in), uploadedBytes, list(in, ManifestFormat::part));
+            Manifest manifest = new Manifest(
+                    backupName, clusterId, sequence, state(in), uploadedBytes, list(in, ManifestFormat::part));
             in.expectEnd();
             return manifest;
         } catch (MalformedBytes | IllegalArgumentException malformed) {

@@ -27,7 +27,8 @@ public final class Pruning {
     }
 
     /// Matches the name of a chunk file, or of a chunk's temporary file.
-    private static final Pattern CHUNK_FILE = Pattern.compile(SealedFiles.CHUNK_PREFIX + "[0-9a-f]{2}/[0-9a-f]{64}(\\..*\\.tmp)?");
+    private static final Pattern CHUNK_FILE =
+            Pattern.compile(SealedFiles.CHUNK_PREFIX + "[0-9a-f]{2}/[0-9a-f]{64}(\\..*\\.tmp)?");
 
     private static final int PARALLEL_DELETES = 16;
 
@@ -109,7 +110,8 @@ public final class Pruning {
         Set<String> missingChunks = new HashSet<>(neededChunks);
         store.list(SealedFiles.CHUNK_PREFIX, file -> {
             missingChunks.remove(file.name());
-            if (!neededChunks.contains(file.name()) && CHUNK_FILE.matcher(file.name()).matches()) {
+            if (!neededChunks.contains(file.name())
+                    && CHUNK_FILE.matcher(file.name()).matches()) {
                 unusedChunks.add(file);
             }
         });

@@ -47,8 +47,8 @@ record BackupCalls(TargetSession session) {
         // The 0 is the database number.
         return new TargetCommand(
                 0,
-                Resp.requestOf(
-                        Stream.concat(Stream.of("KV.BACKUP"), Stream.of(arguments)).toList()));
+                Resp.requestOf(Stream.concat(Stream.of("KV.BACKUP"), Stream.of(arguments))
+                        .toList()));
     }
 
     static byte[] bytesOf(Reply reply) {

@@ -177,7 +177,8 @@ public final class ClusterReader implements AutoCloseable {
         for (Layout.Namespace namespace : layout.namespaces()) {
             if (!namespace.groups().isEmpty()) {
                 Resp.elements(calls.send("SCRIPTS", namespace.groups().getFirst()))
-                        .forEach(script -> sources.add(new String(BackupCalls.bytesOf(script), StandardCharsets.ISO_8859_1)));
+                        .forEach(script ->
+                                sources.add(new String(BackupCalls.bytesOf(script), StandardCharsets.ISO_8859_1)));
             }
         }
         return List.copyOf(sources);

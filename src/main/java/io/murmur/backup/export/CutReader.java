@@ -89,7 +89,8 @@ final class CutReader {
         // Wait until every group has a leader. Otherwise HOLD would delay commits for the length of an election.
         sendStep(groups, CutStep.KEEP);
         // HOLD is sent only once, because each retry would delay the commits of the other groups again.
-        if (!(calls.sendOnce("CUT", joinWithCommas(groups), CutStep.HOLD, cutId) instanceof Reply.Array(var heldMarks))) {
+        if (!(calls.sendOnce("CUT", joinWithCommas(groups), CutStep.HOLD, cutId)
+                instanceof Reply.Array(var heldMarks))) {
             throw new BackupCalls.CutLost();
         }
         List<FrozenGroup> frozen = sendStep(groups, CutStep.FREEZE).stream()
@@ -102,7 +103,8 @@ final class CutReader {
                 throw new BackupCalls.CutLost();
             } else if (commits.get(i).length() > 0) {
                 // Complete the transactions that are prepared in this group, but already committed in another group.
-                sendStepWithArgument(groups.get(i), CutStep.COMMIT, commits.get(i).bytes());
+                sendStepWithArgument(
+                        groups.get(i), CutStep.COMMIT, commits.get(i).bytes());
             }
         }
         return frozen;
@@ -171,7 +173,10 @@ final class CutReader {
                 if (!rows.containsKey(keysOfLevel.get(index))) {
                     // A reply may hold only some of the rows. The loop then sends another request at the first
                     // missing row.
-                    fetchRows(group, keysOfLevel.subList(index, Math.min(keysOfLevel.size(), index + ROWS_PER_REQUEST)), rows);
+                    fetchRows(
+                            group,
+                            keysOfLevel.subList(index, Math.min(keysOfLevel.size(), index + ROWS_PER_REQUEST)),
+                            rows);
                 }
             }
             parents = keysOfLevel.stream()
@@ -183,7 +188,8 @@ final class CutReader {
     private void fetchRows(long group, List<Key> keys, Map<Key, Item> rows) throws CommandFailed, InterruptedException {
         BytesWriter encodedKeys = new BytesWriter(0);
         keys.forEach(key -> encodedKeys.bytes(key.bytes()));
-        BytesReader in = new BytesReader(BackupCalls.bytesOf(sendStepWithArgument(group, CutStep.ROWS, encodedKeys.toByteArray())));
+        BytesReader in = new BytesReader(
+                BackupCalls.bytesOf(sendStepWithArgument(group, CutStep.ROWS, encodedKeys.toByteArray())));
         while (!in.isAtEnd()) {
             rows.put(Key.ofOwned(in.bytes()), Item.readFrom(in));
         }
@@ -193,7 +199,8 @@ final class CutReader {
     /// collection would occupy the leader for too long. A hash whose fields have all expired yields nil, and is
     /// skipped.
     private void add(Key key, Item item, Workspace keys, KeySink sink) throws IOException, CommandFailed {
-        Reply reply = ENGINE.run(Resp.request(KeyCommands.EXACT_DUMP, key.name()), keys, Client.forDatabase(key.database()));
+        Reply reply =
+                ENGINE.run(Resp.request(KeyCommands.EXACT_DUMP, key.name()), keys, Client.forDatabase(key.database()));
         if (reply instanceof Reply.Failure failure) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster cannot be read: " + failure.text());
         } else if (reply instanceof Reply.Bulk payload) {
@@ -204,7 +211,8 @@ final class CutReader {
     }
 
     /// Sends a step to one group. Also renews the cut in all groups when [#RENEWAL_INTERVAL_NANOS] has elapsed.
-    private Reply sendStepWithArgument(long group, CutStep step, byte[] argument) throws CommandFailed, InterruptedException {
+    private Reply sendStepWithArgument(long group, CutStep step, byte[] argument)
+            throws CommandFailed, InterruptedException {
         if (System.nanoTime() - lastRenewalNanos > RENEWAL_INTERVAL_NANOS) {
             lastRenewalNanos = System.nanoTime();
             sendStep(groups, CutStep.KEEP);

@@ -66,7 +66,8 @@ final class FenceReader {
         long lastIssued = 0;
         for (int part = 0; part < namespace.groups().size(); part++) {
             sink.beginPart(namespace.name(), part);
-            lastIssued = Math.max(lastIssued, scanPaxosGroup(namespace, namespace.groups().get(part), true));
+            lastIssued = Math.max(
+                    lastIssued, scanPaxosGroup(namespace, namespace.groups().get(part), true));
             sink.endPart();
         }
         return lastIssued;
@@ -78,7 +79,9 @@ final class FenceReader {
         for (long group : namespace.groups()) {
             lastIssued = Math.max(
                     lastIssued,
-                    namespace.isRaft() ? Resp.number(calls.send("TOKEN", group), 0) : scanPaxosGroup(namespace, group, false));
+                    namespace.isRaft()
+                            ? Resp.number(calls.send("TOKEN", group), 0)
+                            : scanPaxosGroup(namespace, group, false));
         }
         return lastIssued;
     }

@@ -57,8 +57,9 @@ final class PagedReader {
     }
 
     void read(KeySink sink) throws IOException, CommandFailed, InterruptedException {
-        int partCount =
-                namespace.groups().isEmpty() ? layout.partitions() : namespace.groups().size();
+        int partCount = namespace.groups().isEmpty()
+                ? layout.partitions()
+                : namespace.groups().size();
         for (int part = 0; part < partCount; part++) {
             sink.beginPart(namespace.name(), part);
             // Start each part with the full quorum. An unreachable node may have returned, or may have no replica of
@@ -67,8 +68,8 @@ final class PagedReader {
             // The cursor is the key hash at which the next page starts. After the last page, it is not an integer.
             for (Reply cursor = Replies.ZERO; cursor instanceof Reply.Int(var hash); ) {
                 throttle.beforePage(namespace.name(), part, partCount, hash);
-                List<Reply> page = Resp.elements(
-                        page(namespace.groups().isEmpty() ? part : namespace.groups().get(part), hash));
+                List<Reply> page = Resp.elements(page(
+                        namespace.groups().isEmpty() ? part : namespace.groups().get(part), hash));
                 addAll(Resp.elements(page.get(1)), sink);
                 cursor = page.getFirst();
             }
@@ -114,6 +115,7 @@ final class PagedReader {
 
     private boolean canSkipAnotherReplica() {
         // Only a leaderless namespace has no groups.
-        return namespace.groups().isEmpty() && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
+        return namespace.groups().isEmpty()
+                && layout.replicas() - skippedReplicas > Quorums.majorityOf(layout.replicas());
     }
 }

@@ -48,7 +48,8 @@ public record RdbExport(@Nullable String streamFormat) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "nothing was exported, because old and new servers encode an entry of the stream "
-                            + KeyNames.printable(streamKey.toString()) + " differently, and crash on the other form. Add"
+                            + KeyNames.printable(streamKey.toString())
+                            + " differently, and crash on the other form. Add"
                             + " --stream-format new for Redis 8.8, Valkey 9.1 and later, or --stream-format old");
         }
         return streamFormat.equals("new")

@@ -53,7 +53,7 @@ public final class Fit {
         TargetNamespace namespace = cluster.namespaceOf(key);
         if (key.database() >= cluster.databases()) {
             return "a database that is switched off; run murmur databases --on";
-        // The first namespace is the default namespace.
+            // The first namespace is the default namespace.
         } else if (!allowsNamespaces && !namespace.equals(cluster.namespaces().getFirst())) {
             return "a prefix that selects " + describe(namespace) + "; if that is intended, add --use-namespaces";
         }
@@ -102,11 +102,12 @@ public final class Fit {
         boolean hadAllCommands = source.equals(SOURCE_REDIS) || source.equals("raft");
         List<String> differences = new ArrayList<>();
         if (namespace.isLeaderless() && (hadAllCommands || source.equals("paxos"))) {
-            differences.add("a key for " + describe(namespace) + ", which has no locks, transactions, scripts, conditional"
-                    + " writes, or commands such as APPEND and SETBIT");
+            differences.add(
+                    "a key for " + describe(namespace) + ", which has no locks, transactions, scripts, conditional"
+                            + " writes, or commands such as APPEND and SETBIT");
         } else if (!namespace.isRaft() && hadAllCommands) {
-            differences.add("a key for " + describe(namespace) + ", which has no transactions, and no atomic commands on"
-                    + " several keys");
+            differences.add("a key for " + describe(namespace)
+                    + ", which has no transactions, and no atomic commands on" + " several keys");
         }
         if (!namespace.isLeaderless() && !key.siblings().isEmpty()) {
             differences.add("a key with siblings, which keeps only the value that GET returned");

@@ -30,7 +30,9 @@ final class PaxosSize {
     /// @param stringLengths statistics on the lengths of all strings in the value
     boolean fits(DumpedKey key, IntSummaryStatistics stringLengths) {
         long upperBound = COPIES_MAX
-                        * (stringLengths.getSum() + key.payload().length() + key.key().length())
+                        * (stringLengths.getSum()
+                                + key.payload().length()
+                                + key.key().length())
                 + STRING_OVERHEAD_MAX * stringLengths.getCount();
         // A value whose strings alone are far above the limit is rejected without being restored.
         return upperBound <= BYTES_MAX

@@ -153,7 +153,8 @@ final class BatchLoad {
         }
     }
 
-    private void handleReply(DumpedKey key, Reply received, boolean isRetry) throws CommandFailed, InterruptedException {
+    private void handleReply(DumpedKey key, Reply received, boolean isRetry)
+            throws CommandFailed, InterruptedException {
         Reply reply = resolveRetry(key, received, isRetry);
         recordOutcome(key, mayFitInPieces(key, reply) ? loadInPieces(key) : reply, false);
     }
@@ -254,12 +255,13 @@ final class BatchLoad {
         List<Value> values = new ArrayList<>(key.siblings());
         values.add(visibleValue);
         // The first value creates the key, which fails if the key exists. The loop adds the other values as siblings.
-        Reply reply = restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(new Content.Text(values.getFirst()))));
+        Reply reply =
+                restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(new Content.Text(values.getFirst()))));
         byte[] context = ContextToken.empty(key.key());
         for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
             long remainingMillis = Math.max(1, loadingMarkOf(key) - System.currentTimeMillis());
-            reply = session.send(
-                    TargetCommand.forKey(key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", remainingMillis));
+            reply = session.send(TargetCommand.forKey(
+                    key.key(), "KV.SET", values.get(i), "CONTEXT", context, "PX", remainingMillis));
         }
         return reply instanceof Reply.Failure ? reply : setExpiry(key);
     }

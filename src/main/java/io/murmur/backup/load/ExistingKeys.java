@@ -46,7 +46,9 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
         List<State> states = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             states.add(stateOf(
-                    keys.get(i), storedExpiries.get(i), matchingKeys.contains(keys.get(i).key())));
+                    keys.get(i),
+                    storedExpiries.get(i),
+                    matchingKeys.contains(keys.get(i).key())));
         }
         return states;
     }
@@ -81,7 +83,8 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
                 .toList();
     }
 
-    private State stateOf(DumpedKey key, long storedExpiry, boolean hasEqualValue) throws CommandFailed, InterruptedException {
+    private State stateOf(DumpedKey key, long storedExpiry, boolean hasEqualValue)
+            throws CommandFailed, InterruptedException {
         if (storedExpiry == NO_KEY) {
             return State.ABSENT;
         } else if (isLoadingMark(storedExpiry, key)) {
@@ -132,8 +135,8 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
                 lengths.add(LargeValues.lengthCheckFor(key.key(), content));
             }
         }
-        List<TargetSession.Result> stored =
-                session.sendAll(lengths.stream().map(LargeValues.LengthCheck::query).toList());
+        List<TargetSession.Result> stored = session.sendAll(
+                lengths.stream().map(LargeValues.LengthCheck::query).toList());
         for (int i = 0; i < queriedKeys.size(); i++) {
             if (Resp.number(stored.get(i).reply(), -1) == lengths.get(i).expected()) {
                 matchingKeys.add(queriedKeys.get(i));

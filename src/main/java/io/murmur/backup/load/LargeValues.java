@@ -35,9 +35,11 @@ public record LargeValues(TargetSession session) {
         return switch (Payloads.withoutExpired(content)) {
             case Content.Text(var text) -> new LengthCheck(TargetCommand.forKey(key, "STRLEN"), text.length());
             case Content.Items(var items) -> new LengthCheck(TargetCommand.forKey(key, "LLEN"), items.size());
-            case Content.ExpiringHash(var valuesByName, _) -> new LengthCheck(TargetCommand.forKey(key, "HLEN"), valuesByName.size());
+            case Content.ExpiringHash(var valuesByName, _) ->
+                new LengthCheck(TargetCommand.forKey(key, "HLEN"), valuesByName.size());
             case StreamContent stream ->
-                new LengthCheck(TargetCommand.forKey(key, "XLEN"), stream.entries().size());
+                new LengthCheck(
+                        TargetCommand.forKey(key, "XLEN"), stream.entries().size());
             case Content.Elements(var type, var valuesByName) -> {
                 String command = switch (type) {
                     case HASH, STRING -> "HLEN";
@@ -46,7 +48,8 @@ public record LargeValues(TargetSession session) {
                 };
                 yield new LengthCheck(TargetCommand.forKey(key, command), valuesByName.size());
             }
-            case Content.Unsupported(var description) -> throw new IllegalArgumentException(description + " has no length");
+            case Content.Unsupported(var description) ->
+                throw new IllegalArgumentException(description + " has no length");
         };
     }
 
@@ -69,20 +72,29 @@ public record LargeValues(TargetSession session) {
                         Value::length,
                         (offset, page) -> TargetCommand.forKey(key, "LRANGE", offset, offset + page.size() - 1),
                         LargeValues::equalsValue);
-            case Content.ExpiringHash(var valuesByName, _) -> countMatchingElements(key, KeyType.HASH, valuesByName);
+            case Content.ExpiringHash(var valuesByName, _) ->
+                countMatchingElements(key, KeyType.HASH, valuesByName);
             case Content.Elements(var type, var valuesByName) -> countMatchingElements(key, type, valuesByName);
             case StreamContent stream ->
                 matchCount(
                         stream.entries(),
-                        entry -> entry.fieldsAndValues().stream().mapToInt(Value::length).sum(),
+                        entry -> entry.fieldsAndValues().stream()
+                                .mapToInt(Value::length)
+                                .sum(),
                         (_, page) -> TargetCommand.forKey(
-                                key, "XRANGE", Pieces.formatStreamId(page.getFirst().id()), "+", "COUNT", page.size()),
+                                key,
+                                "XRANGE",
+                                Pieces.formatStreamId(page.getFirst().id()),
+                                "+",
+                                "COUNT",
+                                page.size()),
                         LargeValues::equalsEntry);
             case Content.Unsupported _ -> 0;
         };
         // The cluster's value has nothing extra if it is no longer than the matching portion. Read the length last,
         // because hash fields can expire during the comparison.
-        return session.send(lengthCheckFor(key, content).query()) instanceof Reply.Int(var length) && length <= matchCount;
+        return session.send(lengthCheckFor(key, content).query()) instanceof Reply.Int(var length)
+                && length <= matchCount;
     }
 
     /// Returns whether the cluster's value equals `content`. The caller must already know that their lengths are

@@ -42,6 +42,7 @@ public final class LoadingMark {
     static boolean matches(long storedExpiry, DumpedKey key, TargetNamespace namespace) {
         long tolerance = key.siblings().isEmpty() ? 0 : NEAR_TOLERANCE_MILLIS;
         // The real expiry time can lie within the tolerance, but it means that the key is complete.
-        return storedExpiry != key.expiresAt() && (isFarMark(storedExpiry) || Math.abs(storedExpiry - forKey(key, namespace)) <= tolerance);
+        return storedExpiry != key.expiresAt()
+                && (isFarMark(storedExpiry) || Math.abs(storedExpiry - forKey(key, namespace)) <= tolerance);
     }
 }

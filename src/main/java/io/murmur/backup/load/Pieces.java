@@ -37,12 +37,14 @@ final class Pieces {
         this.key = key;
         this.firstPiece = firstPieceOf(content);
         this.remainingCommands = switch (content) {
-            case Content.Text(var value) -> remainingCommandsOf(value, valueBytesMax).iterator();
+            case Content.Text(var value) ->
+                remainingCommandsOf(value, valueBytesMax).iterator();
             case Content.Items(var items) -> addCommands("RPUSH", items.iterator(), List::of);
             case Content.Elements elements -> remainingCommandsOf(elements);
             case Content.ExpiringHash hash -> remainingCommandsOf(hash).iterator();
             case StreamContent stream -> remainingCommandsOf(stream).iterator();
-            case Content.Unsupported(var description) -> throw new IllegalArgumentException(description + " has no pieces");
+            case Content.Unsupported(var description) ->
+                throw new IllegalArgumentException(description + " has no pieces");
         };
     }
 
@@ -56,7 +58,8 @@ final class Pieces {
     /// piece.
     List<TargetCommand> next() {
         List<TargetCommand> piece = new ArrayList<>();
-        for (long bytes = 0; remainingCommands.hasNext() && bytes < PIECE_BYTES_MAX && piece.size() < PIECE_COMMANDS_MAX; ) {
+        for (long bytes = 0;
+                remainingCommands.hasNext() && bytes < PIECE_BYTES_MAX && piece.size() < PIECE_COMMANDS_MAX; ) {
             piece.add(remainingCommands.next());
             bytes += piece.getLast().request().weight();
         }
@@ -92,11 +95,15 @@ final class Pieces {
         return IntStream.range(0, Math.ceilDiv(text.length(), pieceBytes))
                 .map(piece -> piece * pieceBytes)
                 .mapToObj(offset -> TargetCommand.forKey(
-                        key, "SETRANGE", offset, Arrays.copyOfRange(text.bytes(), offset, Math.min(text.length(), offset + pieceBytes))));
+                        key,
+                        "SETRANGE",
+                        offset,
+                        Arrays.copyOfRange(text.bytes(), offset, Math.min(text.length(), offset + pieceBytes))));
     }
 
     private Iterator<TargetCommand> remainingCommandsOf(Content.Elements elements) {
-        Iterator<Map.Entry<Value, Value>> entries = elements.entries().entrySet().iterator();
+        Iterator<Map.Entry<Value, Value>> entries =
+                elements.entries().entrySet().iterator();
         if (elements.type() == KeyType.SET) {
             return addCommands("SADD", entries, member -> List.of(member.getKey()));
         }
@@ -110,7 +117,8 @@ final class Pieces {
         return Stream.concat(
                 StreamSupport.stream(fields.spliterator(), false),
                 hash.expiresAt().entrySet().stream()
-                        .map(fieldExpiry -> TargetCommand.forKey(key, "HPEXPIREAT", fieldExpiry.getValue(), "FIELDS", 1, fieldExpiry.getKey())));
+                        .map(fieldExpiry -> TargetCommand.forKey(
+                                key, "HPEXPIREAT", fieldExpiry.getValue(), "FIELDS", 1, fieldExpiry.getKey())));
     }
 
     /// Converts a score from its stored form, the eight bytes of a double, to the text that `ZADD` accepts.

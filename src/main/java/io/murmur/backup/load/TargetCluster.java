@@ -39,7 +39,12 @@ public final class TargetCluster {
     private final int valueBytesMax;
 
     private TargetCluster(
-            Address firstAddress, RedisLogin login, Duration retryTimeout, int databases, Reply topology, Reply configReply) {
+            Address firstAddress,
+            RedisLogin login,
+            Duration retryTimeout,
+            int databases,
+            Reply topology,
+            Reply configReply) {
         this.login = login;
         this.retryTimeout = retryTimeout;
         this.databases = databases;
@@ -84,7 +89,8 @@ public final class TargetCluster {
         try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout)) {
             Reply topology = session.sendOrThrow(0, "KV.TOPOLOGY");
             // The user may lack the permission for CONFIG. The constructor then assumes a default limit.
-            Reply configReply = session.sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("CONFIG", "GET", "proto-*"))))
+            Reply configReply = session.sendWithoutRetry(
+                            List.of(new TargetCommand(0, Resp.request("CONFIG", "GET", "proto-*"))))
                     .getFirst();
             return new TargetCluster(plainPort, login, retryTimeout, databases, topology, configReply);
         }
@@ -129,7 +135,8 @@ public final class TargetCluster {
                 Reply time = nodeSession
                         .sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("TIME"))))
                         .getFirst();
-                earliestMicros = time instanceof Reply.Failure ? earliestMicros : Math.min(earliestMicros, parseMicros(time));
+                earliestMicros =
+                        time instanceof Reply.Failure ? earliestMicros : Math.min(earliestMicros, parseMicros(time));
             }
         }
         return earliestMicros;
@@ -149,7 +156,8 @@ public final class TargetCluster {
 
     /// Opens a connection to the first node for a subscription. The connection has no retries and no read timeout.
     public RedisConnection connect() throws IOException {
-        return new RedisConnection(addresses.getFirst().host(), addresses.getFirst().port(), login, Duration.ZERO);
+        return new RedisConnection(
+                addresses.getFirst().host(), addresses.getFirst().port(), login, Duration.ZERO);
     }
 
     /// Returns all namespaces, starting with the default namespace.
@@ -163,7 +171,8 @@ public final class TargetCluster {
         for (int i = 1; i < prefixes.size(); i++) {
             byte[] prefix = prefixes.get(i);
             int prefixEnd = key.nameOffset() + prefix.length;
-            if (key.length() >= prefixEnd && Arrays.equals(key.bytes(), key.nameOffset(), prefixEnd, prefix, 0, prefix.length)) {
+            if (key.length() >= prefixEnd
+                    && Arrays.equals(key.bytes(), key.nameOffset(), prefixEnd, prefix, 0, prefix.length)) {
                 return namespaces.get(i);
             }
         }

@@ -115,8 +115,9 @@ public final class TargetSession implements AutoCloseable {
         List<Key> existingKeys = new ArrayList<>();
         for (int from = 0; from < keys.size(); from += PIPELINE_COMMANDS_MAX) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + PIPELINE_COMMANDS_MAX));
-            List<Result> results = sendAll(
-                    batch.stream().map(key -> TargetCommand.forKey(key, "EXISTS")).toList());
+            List<Result> results = sendAll(batch.stream()
+                    .map(key -> TargetCommand.forKey(key, "EXISTS"))
+                    .toList());
             IntStream.range(0, batch.size())
                     .filter(i -> Resp.number(results.get(i).reply(), 0) > 0)
                     .forEach(i -> existingKeys.add(batch.get(i)));
@@ -132,7 +133,8 @@ public final class TargetSession implements AutoCloseable {
         List<Integer> open = IntStream.range(0, commands.size()).boxed().toList();
         pauseMillis = 0;
         while (!open.isEmpty()) {
-            List<Reply> replies = sendWithoutRetry(open.stream().map(commands::get).toList());
+            List<Reply> replies =
+                    sendWithoutRetry(open.stream().map(commands::get).toList());
             List<Integer> toRetry = new ArrayList<>();
             for (int i = 0; i < open.size(); i++) {
                 Reply reply = throwIfFatal(replies.get(i));
@@ -194,7 +196,8 @@ public final class TargetSession implements AutoCloseable {
         int replyIndex = 0;
         for (int i = 0; i < commands.size(); i++) {
             // A SELECT was inserted wherever the database changes. Skip its reply.
-            replyIndex += i > 0 && commands.get(i).database() != commands.get(i - 1).database() ? 1 : 0;
+            replyIndex +=
+                    i > 0 && commands.get(i).database() != commands.get(i - 1).database() ? 1 : 0;
             commandReplies.add(elements.get(replyIndex++));
         }
         return new Reply.Array(commandReplies);
@@ -213,8 +216,8 @@ public final class TargetSession implements AutoCloseable {
         } catch (LoginRefused refused) {
             throw permissionError(String.valueOf(refused.getMessage()));
         } catch (IOException lost) {
-            Reply failure =
-                    new Reply.Failure(errorCode, "the plain port " + addresses.get(nodeIndex) + ": " + lost.getMessage());
+            Reply failure = new Reply.Failure(
+                    errorCode, "the plain port " + addresses.get(nodeIndex) + ": " + lost.getMessage());
             replies.addAll(Collections.nCopies(commands.size() - replies.size(), failure));
             switchNode();
         }
@@ -248,7 +251,8 @@ public final class TargetSession implements AutoCloseable {
         return open;
     }
 
-    private void sendPipeline(RedisConnection open, List<TargetCommand> commands, List<Reply> replies) throws IOException {
+    private void sendPipeline(RedisConnection open, List<TargetCommand> commands, List<Reply> replies)
+            throws IOException {
         List<Request> requests = new ArrayList<>(commands.size());
         BitSet selectPositions = new BitSet();
         for (TargetCommand command : commands) {

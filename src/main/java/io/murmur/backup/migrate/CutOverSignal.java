@@ -47,7 +47,8 @@ final class CutOverSignal {
         try {
             boolean hasLineBreak = false;
             for (int remaining = input.available(); remaining > 0; remaining -= BLOCK_BYTES) {
-                hasLineBreak |= new String(input.readNBytes(Math.min(remaining, BLOCK_BYTES)), StandardCharsets.ISO_8859_1)
+                hasLineBreak |= new String(
+                                input.readNBytes(Math.min(remaining, BLOCK_BYTES)), StandardCharsets.ISO_8859_1)
                         .contains("\n");
             }
             return hasLineBreak;

@@ -122,7 +122,8 @@ final class KeyImport {
         }
     }
 
-    private void loadEntry(RdbEntry entry, KeyLoader loader, Survey.Report surveyReport, BiConsumer<DumpedKey, Boolean> observer)
+    private void loadEntry(
+            RdbEntry entry, KeyLoader loader, Survey.Report surveyReport, BiConsumer<DumpedKey, Boolean> observer)
             throws CommandFailed, InterruptedException {
         if (entry instanceof RdbEntry.Stored(var key)) {
             boolean fits = fitReport.fits(key, Fit.SOURCE_REDIS);

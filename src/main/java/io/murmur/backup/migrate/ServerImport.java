@@ -82,7 +82,8 @@ final class ServerImport implements AutoCloseable {
     /// Starts to replicate from every server. Returns null on success, or a message that names the server that
     /// rejected `PSYNC`.
     private @Nullable String startLinks() throws IOException, CommandFailed, InterruptedException {
-        Path spool = Objects.requireNonNullElse(settings.spoolDirectory(), Path.of(System.getProperty("java.io.tmpdir")));
+        Path spool =
+                Objects.requireNonNullElse(settings.spoolDirectory(), Path.of(System.getProperty("java.io.tmpdir")));
         for (SourceServer server : sourceServers.all()) {
             output.printLine("Asking " + server + " for a snapshot.");
             links.add(new ReplicationLink(server, spool));

@@ -51,7 +51,8 @@ final class Survey {
     private final List<Key> pendingLookups = new ArrayList<>();
     private long entryCount;
 
-    Survey(TargetCluster cluster, TargetSession session, FitReport fitReport) throws CommandFailed, InterruptedException {
+    Survey(TargetCluster cluster, TargetSession session, FitReport fitReport)
+            throws CommandFailed, InterruptedException {
         this.cluster = cluster;
         this.session = session;
         this.fitReport = fitReport;
@@ -71,7 +72,8 @@ final class Survey {
         switch (entry) {
             case RdbEntry.Foreign(var name, var reason) -> fitReport.addUnfit(reason, name);
             case RdbEntry.ModuleRecord(var module) ->
-                fitReport.addDifferent("a module whose settings and search indexes, if it has any, are left out", module);
+                fitReport.addDifferent(
+                        "a module whose settings and search indexes, if it has any, are left out", module);
             case RdbEntry.Stored(var key) -> add(key);
         }
     }

@@ -42,8 +42,8 @@ public final class DefaultBackup {
                     newest.keys() == 0 ? "the newest backup is empty" : "the target has backups of several clusters";
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:" + describeChoice(newest)
-                            + describeChoice(older));
+                    reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:"
+                            + describeChoice(newest) + describeChoice(older));
         }
     }
 

@@ -29,7 +29,11 @@ import org.jspecify.annotations.Nullable;
 /// - Fences precede keys, so that no key is ever unprotected.
 /// - Users come last, because they can change the password that the other steps need.
 public record Restore(
-        SelectedKeys selectedKeys, TargetCluster cluster, RestoreSettings settings, PrintWriter out, ProgressLine progress) {
+        SelectedKeys selectedKeys,
+        TargetCluster cluster,
+        RestoreSettings settings,
+        PrintWriter out,
+        ProgressLine progress) {
 
     private static final int REFUSALS_SHOWN_MAX = 10;
 
@@ -43,8 +47,8 @@ public record Restore(
             if (selection.isFull()) {
                 // The manifest shows which namespaces have data, so this check can fail before any key is read.
                 failIfNamespacesMissing(selectedKeys.namespaces().stream()
-                        .filter(namespace ->
-                                selectedKeys.backup().parts().stream().anyMatch(part -> part.belongsTo(namespace.name())))
+                        .filter(namespace -> selectedKeys.backup().parts().stream()
+                                .anyMatch(part -> part.belongsTo(namespace.name())))
                         .toList());
             }
             Survey survey = survey(session);
@@ -115,7 +119,8 @@ public record Restore(
         } finally {
             progress.clear();
         }
-        boolean matchesNoKey = survey.keyCount() == 0 && !selectedKeys.selection().isFull();
+        boolean matchesNoKey =
+                survey.keyCount() == 0 && !selectedKeys.selection().isFull();
         if (matchesNoKey && survey.fenceCount() > 0) {
             out.println("The backup has only fences for this selection, and no values."
                     + " An older backup may have the values (--backup).");
@@ -135,7 +140,8 @@ public record Restore(
     /// Returns the scripts to restore. Fails the restore if any script or key does not fit, unless the user gave
     /// `--skip-unfit`.
     private List<String> scriptsThatFit(List<String> scripts, Survey survey) throws CommandFailed {
-        boolean scriptsFit = scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
+        boolean scriptsFit =
+                scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
         if (!scriptsFit) {
             out.println("Does not fit: " + KeyNames.count(scripts.size(), "script")
                     + "; scripts need a raft or paxos namespace.");
@@ -184,7 +190,8 @@ public record Restore(
                 if (survey.canRestoreFence(fence)) {
                     loader.add(fence);
                 }
-                progress.show(() -> "Loaded " + loader.progress().totalKeys() + " of " + survey.fenceCount() + " fences");
+                progress.show(
+                        () -> "Loaded " + loader.progress().totalKeys() + " of " + survey.fenceCount() + " fences");
             });
             LoadResult result = loader.finish();
             if (result.totalKeys() > 0) {

@@ -48,7 +48,9 @@ public record Selection(Kind kind, List<String> namespaces, Value oldPrefix, Val
     DumpedKey apply(DumpedKey dumpedKey) {
         Key key = dumpedKey.key();
         byte[] name = key.name();
-        if (!key.isInAnyOf(databaseMask) || !startsWith(name, oldPrefix) || (kind == Kind.KEY && name.length != oldPrefix.length())) {
+        if (!key.isInAnyOf(databaseMask)
+                || !startsWith(name, oldPrefix)
+                || (kind == Kind.KEY && name.length != oldPrefix.length())) {
             return null;
         } else if (oldPrefix.equals(newPrefix)) {
             return dumpedKey;
@@ -56,12 +58,16 @@ public record Selection(Kind kind, List<String> namespaces, Value oldPrefix, Val
         int suffixLength = name.length - oldPrefix.length();
         byte[] renamed = Arrays.copyOf(newPrefix.bytes(), newPrefix.length() + suffixLength);
         System.arraycopy(name, oldPrefix.length(), renamed, newPrefix.length(), suffixLength);
-        return new DumpedKey(Key.inDatabase(key.database(), renamed), dumpedKey.expiresAt(), dumpedKey.payload(), dumpedKey.siblings());
+        return new DumpedKey(
+                Key.inDatabase(key.database(), renamed),
+                dumpedKey.expiresAt(),
+                dumpedKey.payload(),
+                dumpedKey.siblings());
     }
 
     /// Returns the namespace that the cluster must have for the keys from the given namespace of the backup.
-    /// Returns [#DEFAULT_NAMESPACE] if a new prefix moves the keys out of their namespace. Such keys go to whichever
-    /// namespace their new names select.
+    /// Returns [#DEFAULT_NAMESPACE] if a new prefix moves the keys out of their namespace. Such keys go to
+    /// whichever namespace their new names select.
     String expectedNamespaceFor(String namespace) {
         if (oldPrefix.equals(newPrefix)) {
             return namespace;

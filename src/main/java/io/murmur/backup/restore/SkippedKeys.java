@@ -44,8 +44,8 @@ final class SkippedKeys {
 
     synchronized void print() {
         if (unfinishedCount > 0) {
-            out.accept("Left unfinished by an interrupted run, and would be completed: " + KeyNames.count(unfinishedCount)
-                    + ".");
+            out.accept("Left unfinished by an interrupted run, and would be completed: "
+                    + KeyNames.count(unfinishedCount) + ".");
         }
         String countPhrase = existingCount == 1 ? "1 key exists" : existingCount + " keys exist";
         if (settings.isDryRun()) {
@@ -57,7 +57,8 @@ final class SkippedKeys {
             out.accept("None of them differs from the backup.");
         }
         Findings.print("These differ from the backup:", differing.all(), out);
-        if (!settings.fit().listsAllNames() && differing.all().stream().anyMatch(Findings.Finding::hasOmittedExamples)) {
+        if (!settings.fit().listsAllNames()
+                && differing.all().stream().anyMatch(Findings.Finding::hasOmittedExamples)) {
             out.accept("Add --all-names to list every key.");
         }
     }

@@ -83,7 +83,8 @@ final class Survey {
     /// Returns whether any selected key or fence comes from this namespace.
     boolean hasKeysOf(ClusterState.Namespace source) {
         return namespacesWithFences.contains(source)
-                || keyCountByRoute.keySet().stream().anyMatch(route -> route.from().equals(source));
+                || keyCountByRoute.keySet().stream()
+                        .anyMatch(route -> route.from().equals(source));
     }
 
     void print(PrintWriter out) {

@@ -35,15 +35,16 @@ final class UserRestore {
     UserRestore(List<String> lines, TargetSession session, boolean replaces)
             throws CommandFailed, InterruptedException {
         this.session = session;
-        Map<String, List<String>> currentRules = rulesByName(Resp.elements(session.sendOrThrow(0, "ACL", "LIST")).stream()
-                .map(Resp::text)
-                .toList());
+        Map<String, List<String>> currentRules =
+                rulesByName(Resp.elements(session.sendOrThrow(0, "ACL", "LIST")).stream()
+                        .map(Resp::text)
+                        .toList());
         rulesByName(lines).forEach((name, rules) -> {
             if (rules.equals(currentRules.get(name))) {
                 return;
             } else if (currentRules.containsKey(name) && !replaces) {
                 keptWithoutReplace.add(name);
-            // For a user that the cluster lacks, both sides test the same rules, so the user is created.
+                // For a user that the cluster lacks, both sides test the same rules, so the user is created.
             } else if (needsNoPassword(rules) && !needsNoPassword(currentRules.getOrDefault(name, rules))) {
                 keptToProtectPassword.add(name);
             } else {

@@ -49,7 +49,8 @@ record BackupActions(CommandLine command) {
     ///
     /// @param requiresExisting whether to fail instead of starting a new target
     /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
-    void create(ReadOptions readOptions, ArchiveOpener opener, String target, boolean requiresExisting, boolean isTerminal)
+    void create(
+            ReadOptions readOptions, ArchiveOpener opener, String target, boolean requiresExisting, boolean isTerminal)
             throws IOException, CommandFailed, InterruptedException {
         PrintWriter out = command.getOut();
         ProgressLine progress = new ProgressLine(out, isTerminal);

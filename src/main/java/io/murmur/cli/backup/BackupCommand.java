@@ -104,7 +104,10 @@ public final class BackupCommand implements Callable<Integer> {
         BackupActions actions = new BackupActions(spec.commandLine());
         if (keep != null && pruneTarget == null) {
             throw new CommandFailed(ExitCode.USAGE, "--keep needs a command of its own: backup prune TARGET --keep N");
-        } else if (Stream.of(createTarget, listTarget, verifyTarget, pruneTarget).filter(Objects::nonNull).count() != 1
+        } else if (Stream.of(createTarget, listTarget, verifyTarget, pruneTarget)
+                                .filter(Objects::nonNull)
+                                .count()
+                        != 1
                 || (backupName != null && verifyTarget == null)) {
             throw usageError();
         }

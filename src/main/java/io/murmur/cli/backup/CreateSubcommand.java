@@ -51,7 +51,8 @@ final class CreateSubcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, CommandFailed, InterruptedException {
-        BackupActions.forSubcommand(spec).create(readOptions, archiveOptions.opener(), target, requiresExisting, isTerminal);
+        BackupActions.forSubcommand(spec)
+                .create(readOptions, archiveOptions.opener(), target, requiresExisting, isTerminal);
         return ExitCode.OK;
     }
 }

@@ -36,7 +36,9 @@ public final class ReadOptions {
         }
         // The HTTP client is needed only to discover the cluster. The reader has its own connections.
         try (NodeClient node = nodeOptions.connect()) {
-            return new ClusterReader(TargetCluster.discover(node, progress::printLine), new ReadThrottle(maxMebibytesPerSecond, progress));
+            return new ClusterReader(
+                    TargetCluster.discover(node, progress::printLine),
+                    new ReadThrottle(maxMebibytesPerSecond, progress));
         }
     }
 }

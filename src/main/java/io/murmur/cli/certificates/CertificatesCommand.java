@@ -89,7 +89,11 @@ public final class CertificatesCommand implements Callable<Integer> {
         for (Map.Entry<String, List<String>> entry : hosts.entrySet()) {
             String name = entry.getKey();
             if (certificateDirectory.hasPair(name)) {
-                print(certificateDirectory, name, " exists and was not changed" + describeMissingHosts(certificateDirectory, name, entry.getValue()));
+                print(
+                        certificateDirectory,
+                        name,
+                        " exists and was not changed"
+                                + describeMissingHosts(certificateDirectory, name, entry.getValue()));
             } else {
                 OwnKey own = authority.issue(name, entry.getValue(), VALIDITY);
                 certificateDirectory.write(name, own);
@@ -111,16 +115,16 @@ public final class CertificatesCommand implements Callable<Integer> {
 
     /// Describes the requested hosts that an existing certificate does not cover. Returns the end of a message, or
     /// an empty string if the certificate covers all hosts.
-    private static String describeMissingHosts(CertificateDirectory certificateDirectory, String name, List<String> hosts)
-            throws IOException {
+    private static String describeMissingHosts(
+            CertificateDirectory certificateDirectory, String name, List<String> hosts) throws IOException {
         X509Certificate certificate = OwnKey.readCertificate(certificateDirectory.certificate(name));
         List<String> missingHosts = hosts.stream()
                 .filter(host -> new NodeHosts(List.of(host)).rejectionReason(certificate, host) != null)
                 .toList();
         return missingHosts.isEmpty()
                 ? ""
-                : ", without " + String.join(", ", missingHosts) + ". For a new one move it and " + certificateDirectory.keyFile(name)
-                        + " away first";
+                : ", without " + String.join(", ", missingHosts) + ". For a new one move it and "
+                        + certificateDirectory.keyFile(name) + " away first";
     }
 
     private void renew(CertificateDirectory certificateDirectory) throws CommandFailed, IOException {
@@ -134,8 +138,9 @@ public final class CertificatesCommand implements Callable<Integer> {
                     "there is no " + certificateDirectory.certificate(AUTHORITY_NAME)
                             + "; set --folder to the directory in which this command created the certificates");
         }
-        List<String> names =
-                certificateDirectory.names().stream().filter(name -> !name.equals(AUTHORITY_NAME)).toList();
+        List<String> names = certificateDirectory.names().stream()
+                .filter(name -> !name.equals(AUTHORITY_NAME))
+                .toList();
         CertificateAuthority authority = new CertificateAuthority(certificateDirectory.read(AUTHORITY_NAME));
         X509Certificate oldCertificate = authority.authorityKey().certificate();
         // The authority must outlast the certificates that it is about to sign.
@@ -148,7 +153,8 @@ public final class CertificatesCommand implements Callable<Integer> {
         }
         if (isAuthorityExpiring) {
             authority = authority.renewed();
-            certificateDirectory.replace(AUTHORITY_NAME, authority.authorityKey().certificate());
+            certificateDirectory.replace(
+                    AUTHORITY_NAME, authority.authorityKey().certificate());
             print(
                     certificateDirectory,
                     AUTHORITY_NAME,
@@ -165,7 +171,8 @@ public final class CertificatesCommand implements Callable<Integer> {
         }
     }
 
-    private void renew(String name, CertificateAuthority authority, CertificateDirectory certificateDirectory) throws IOException {
+    private void renew(String name, CertificateAuthority authority, CertificateDirectory certificateDirectory)
+            throws IOException {
         X509Certificate oldCertificate = OwnKey.readCertificate(certificateDirectory.certificate(name));
         if (authority.hasSigned(oldCertificate)) {
             X509Certificate renewed = authority.renew(oldCertificate, VALIDITY);

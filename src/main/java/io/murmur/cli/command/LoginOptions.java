@@ -86,7 +86,8 @@ public final class LoginOptions {
     /// @throws CommandFailed if the configuration, the password or the certificates cannot be read
     public Target resolveTarget(List<Address> explicitAddresses) throws CommandFailed {
         NodeSettings node = node(explicitAddresses.isEmpty());
-        return new Target(http(node), explicitAddresses.isEmpty() ? defaultAddresses(node) : List.of(explicitAddresses));
+        return new Target(
+                http(node), explicitAddresses.isEmpty() ? defaultAddresses(node) : List.of(explicitAddresses));
     }
 
     private NodeHttp http(@Nullable NodeSettings node) throws CommandFailed {

@@ -42,7 +42,9 @@ public final class NodeAddressOptions {
     public NodeClient connect() throws CommandFailed, InterruptedException {
         LoginOptions.Target target = login.resolveTarget(addresses);
         return NodeClient.connectToFirst(
-                target.http(), target.addressGroups().stream().flatMap(List::stream).toList(), timeout);
+                target.http(),
+                target.addressGroups().stream().flatMap(List::stream).toList(),
+                timeout);
     }
 
     /// Connects to the node at `address`, with the same credentials.

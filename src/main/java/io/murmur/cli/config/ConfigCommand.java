@@ -76,7 +76,8 @@ public final class ConfigCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void checkPermissions(NodeFiles files, Path dataDirectory, List<String> warnings) throws BadSettings, IOException {
+    private void checkPermissions(NodeFiles files, Path dataDirectory, List<String> warnings)
+            throws BadSettings, IOException {
         ServiceUser user = serviceUserFinder.find(files.configuration(), dataDirectory);
         if (user == null) {
             // The node runs as the current user, so there is no other account to check.

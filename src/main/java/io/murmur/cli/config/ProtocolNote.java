@@ -25,7 +25,8 @@ final class ProtocolNote {
         }
         ReplicationProtocol protocol = settings.namespaces().defaultNamespace().protocol();
         boolean isSetExplicitly = values.stream()
-                .anyMatch(value -> value.key().equals(PROTOCOL_KEY) && !value.source().equals("default"));
+                .anyMatch(value ->
+                        value.key().equals(PROTOCOL_KEY) && !value.source().equals("default"));
         return List.of(
                 PROTOCOL_KEY + (isSetExplicitly ? " is " : " is not set, so it is ")
                         + protocol.name().toLowerCase(Locale.ROOT) + ": " + describe(protocol),

@@ -52,7 +52,10 @@ final class ServicePermissions {
         if (unit != null && !unit.mayWriteBelow(dataDirectory)) {
             problems.add("murmur.node.data is " + dataDirectory + ", but the systemd unit lets the node write in "
                     + String.join(
-                            ", ", unit.writableDirectories().stream().map(Path::toString).toList())
+                            ", ",
+                            unit.writableDirectories().stream()
+                                    .map(Path::toString)
+                                    .toList())
                     + " only; name a directory there, or add ReadWritePaths=" + dataDirectory + " to the unit");
             return;
         }
@@ -61,8 +64,8 @@ final class ServicePermissions {
             List<Permission> permissions = new ArrayList<>(List.of(new Permission('w', dataDirectory)));
             Directories.listEntries(dataDirectory).forEach(entry -> permissions.add(new Permission('w', entry)));
             if (firstMissing(dataDirectory, permissions) != null) {
-                problems.add("the user " + user.name() + " cannot write everything in the data directory " + dataDirectory
-                        + "; run: chown -R " + user.name() + " " + dataDirectory);
+                problems.add("the user " + user.name() + " cannot write everything in the data directory "
+                        + dataDirectory + "; run: chown -R " + user.name() + " " + dataDirectory);
             }
         } else if ((unit == null || !unit.createsStateDirectory(dataDirectory, nearestExistingPath))
                 // The directory does not exist, and neither systemd nor the user can create it.

@@ -59,7 +59,9 @@ record ServiceUnit(@Nullable String user, List<Path> writableDirectories) {
                 case "User" -> user = value.isEmpty() ? null : value;
                 case "ProtectSystem" -> isStrict = value.equals("strict");
                 case "StateDirectory" ->
-                    splitOnWhitespace(value).map(name -> STATE_ROOT.resolve(name)).forEach(directories::add);
+                    splitOnWhitespace(value)
+                            .map(name -> STATE_ROOT.resolve(name))
+                            .forEach(directories::add);
                 case "ReadWritePaths" ->
                     splitOnWhitespace(value)
                             // systemd allows the prefixes `-` and `+`, which are not part of the path.
@@ -88,7 +90,8 @@ record ServiceUnit(@Nullable String user, List<Path> writableDirectories) {
     /// @param existing the nearest parent directory of `dataDirectory` that exists
     boolean createsStateDirectory(Path dataDirectory, Path existing) {
         return writableDirectories.stream()
-                .filter(stateDirectory -> stateDirectory.startsWith(STATE_ROOT) && dataDirectory.startsWith(stateDirectory))
+                .filter(stateDirectory ->
+                        stateDirectory.startsWith(STATE_ROOT) && dataDirectory.startsWith(stateDirectory))
                 .anyMatch(stateDirectory -> !existing.startsWith(stateDirectory));
     }
 }

@@ -111,7 +111,8 @@ public final class DatabasesCommand implements Callable<Integer> {
             try {
                 // Leave out the node that was queried first. Its status in `firstStatus` is from before the change.
                 List<NodeStatus> others = fetchStatuses(firstStatus, true);
-                others.removeIf(node -> node.node().id().equals(firstStatus.node().id()));
+                others.removeIf(
+                        node -> node.node().id().equals(firstStatus.node().id()));
                 if (isEnabledEverywhere(others)) {
                     return true;
                 }

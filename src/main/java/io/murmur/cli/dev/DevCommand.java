@@ -202,7 +202,9 @@ public final class DevCommand implements Callable<Integer> {
 
     private int chooseNodeCount(DevDirectory directory) throws CommandFailed {
         int existingCount = directory.nodeCount();
-        int nodeCount = requestedNodeCount != null ? requestedNodeCount : existingCount == 0 ? DEFAULT_NODE_COUNT : existingCount;
+        int nodeCount = requestedNodeCount != null
+                ? requestedNodeCount
+                : existingCount == 0 ? DEFAULT_NODE_COUNT : existingCount;
         if (nodeCount < 1 || nodeCount > DevDirectory.NODES_MAX) {
             throw usageError("--nodes is " + nodeCount + "; it must be from 1 to " + DevDirectory.NODES_MAX);
         }
@@ -234,7 +236,8 @@ public final class DevCommand implements Callable<Integer> {
                 settings.place().internalPort());
         DevNode node = directory.node(again, ports);
         PortCheck.requireFree(List.of(node), "Is " + node.name() + " running already?");
-        String readyMessage = node.name() + " is ready.\n" + connectionHints(List.of(node), directory, dashboardOf(node));
+        String readyMessage =
+                node.name() + " is ready.\n" + connectionHints(List.of(node), directory, dashboardOf(node));
         return supervise(directory, clusterOf(List.of(node), false), readyMessage);
     }
 
@@ -278,7 +281,8 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private NodeHttp httpOf(DevNode node) throws IOException, BadSettings {
-        return NodeHttp.anonymous(Certificates.readForLocalClient(loadSettings(node).tls()));
+        return NodeHttp.anonymous(
+                Certificates.readForLocalClient(loadSettings(node).tls()));
     }
 
     private static String addresses(List<DevNode> nodes, ToIntFunction<DevNode.Ports> port) {

@@ -57,7 +57,8 @@ final class ConsensusExplanationText {
 
     private static String describeReadOutcome(Explanation explanation) {
         // The silent replicas are those that did not reply. Reads work if they are a minority.
-        boolean hasMajority = 2 * explanation.silent().size() < explanation.owners().size();
+        boolean hasMajority =
+                2 * explanation.silent().size() < explanation.owners().size();
         String noMajorityMessage = "Reads fail because too few replicas are reachable";
         if (Explanation.UNDECIDED.equals(explanation.type())) {
             return hasMajority ? "The next read decides the value" : noMajorityMessage;

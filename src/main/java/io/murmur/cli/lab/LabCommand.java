@@ -84,7 +84,8 @@ public final class LabCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.USAGE, "--report would overwrite the file of --round-trips");
         }
         // On Ctrl-C, interrupt this thread, so that the lab stops its nodes and deletes their directory.
-        return new GracefulExit(context.process()).run(() -> run(lab), Thread.currentThread()::interrupt, STOP_TIMEOUT_MILLIS);
+        return new GracefulExit(context.process())
+                .run(() -> run(lab), Thread.currentThread()::interrupt, STOP_TIMEOUT_MILLIS);
     }
 
     private static void requireWritable(Path directory, String option) throws CommandFailed {

@@ -160,7 +160,8 @@ final class LabOptions {
                 connections >= 1 && connections <= CONNECTIONS_MAX,
                 "--connections must be from 1 to " + CONNECTIONS_MAX);
         require(key.length() <= KEY_CHARS_MAX, "--key must have at most " + KEY_CHARS_MAX + " characters");
-        Set<Protocol> selectedProtocols = protocols.isEmpty() ? EnumSet.allOf(Protocol.class) : EnumSet.noneOf(Protocol.class);
+        Set<Protocol> selectedProtocols =
+                protocols.isEmpty() ? EnumSet.allOf(Protocol.class) : EnumSet.noneOf(Protocol.class);
         for (String word : protocols) {
             selectedProtocols.add(parseChoice("--protocols", word, Protocol.values(), Protocol::displayName));
         }
@@ -180,7 +181,10 @@ final class LabOptions {
 
     private Network network() throws CommandFailed {
         require(
-                Stream.of(profile, latencyMillis, roundTripFile).filter(Objects::nonNull).count() <= 1,
+                Stream.of(profile, latencyMillis, roundTripFile)
+                                .filter(Objects::nonNull)
+                                .count()
+                        <= 1,
                 "give only one of --profile, --latency and --round-trips");
         if (latencyMillis != null) {
             return Network.uniform(latencyMillis);
@@ -195,7 +199,8 @@ final class LabOptions {
         return profileNetwork;
     }
 
-    private static <T> T parseChoice(String option, String given, T[] choices, Function<T, String> word) throws CommandFailed {
+    private static <T> T parseChoice(String option, String given, T[] choices, Function<T, String> word)
+            throws CommandFailed {
         return Stream.of(choices)
                 .filter(candidate -> word.apply(candidate).equalsIgnoreCase(given.strip()))
                 .findFirst()

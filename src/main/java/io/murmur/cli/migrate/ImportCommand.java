@@ -76,7 +76,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailed, InterruptedException, IOException {
         CommandLine commandLine = Objects.requireNonNull(spec).commandLine();
-        ImportOutput output = new ImportOutput(options.isJson() ? commandLine.getErr() : commandLine.getOut(), isTerminal);
+        ImportOutput output =
+                new ImportOutput(options.isJson() ? commandLine.getErr() : commandLine.getOut(), isTerminal);
         // The JSON document reports this text if an unexpected exception escapes.
         String error = "the import has failed; see standard error";
         try {

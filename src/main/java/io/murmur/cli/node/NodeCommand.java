@@ -66,7 +66,10 @@ public final class NodeCommand implements Callable<Integer> {
     /// @param environment the environment variables, which can override settings
     /// @param logConfigurer applies the log settings before anything is logged
     public NodeCommand(
-            NodeLauncher launcher, Map<String, String> environment, ProcessControl process, Consumer<LogSettings> logConfigurer) {
+            NodeLauncher launcher,
+            Map<String, String> environment,
+            ProcessControl process,
+            Consumer<LogSettings> logConfigurer) {
         this.launcher = launcher;
         this.environment = environment;
         this.process = process;
@@ -128,8 +131,9 @@ public final class NodeCommand implements Callable<Integer> {
         if (bindError != null) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    settingKey + " is " + port + ", but this node cannot listen there on " + host + " (murmur.node.bind): "
-                            + bindError + ". Stop the process that uses the port, or choose another one.");
+                    settingKey + " is " + port + ", but this node cannot listen there on " + host
+                            + " (murmur.node.bind): " + bindError
+                            + ". Stop the process that uses the port, or choose another one.");
         }
     }
 

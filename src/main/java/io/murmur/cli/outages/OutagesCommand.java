@@ -131,8 +131,8 @@ public final class OutagesCommand implements Callable<Integer> {
 
     private String text(List<OutageDocument> histories, List<String> silent, NodeStatus status) {
         StringBuilder text = new StringBuilder();
-        List<SharedOutage> outages =
-                SharedOutage.groupByTime(histories.stream().map(this::withoutUneventfulStarts).toList());
+        List<SharedOutage> outages = SharedOutage.groupByTime(
+                histories.stream().map(this::withoutUneventfulStarts).toList());
         text.append(SharedOutageText.text(outages));
         if (!outages.isEmpty()) {
             text.append(notCountedNote("namespaces with a leader", namespacesWith("raft", status)))
@@ -143,7 +143,9 @@ public final class OutagesCommand implements Callable<Integer> {
         text.append(
                 outages.isEmpty() && haveAllConverged
                         ? "No node remembers a network partition.\n"
-                        : haveAllConverged ? "All nodes have converged again.\n" : "Not all nodes have converged again.\n");
+                        : haveAllConverged
+                                ? "All nodes have converged again.\n"
+                                : "Not all nodes have converged again.\n");
         return text.toString();
     }
 

@@ -42,7 +42,8 @@ record SharedOutage(List<Observation> observations) {
     /// Groups the observations of all nodes into outages, newest first.
     static List<SharedOutage> groupByTime(List<OutageDocument> histories) {
         List<Observation> allObservations = new ArrayList<>();
-        histories.forEach(history -> history.cuts().forEach(peerOutage -> allObservations.add(new Observation(history.node(), peerOutage))));
+        histories.forEach(history ->
+                history.cuts().forEach(peerOutage -> allObservations.add(new Observation(history.node(), peerOutage))));
         allObservations.sort(Comparator.comparing(Observation::from));
         List<SharedOutage> outages = new ArrayList<>();
         List<Observation> currentGroup = new ArrayList<>();
@@ -88,7 +89,7 @@ record SharedOutage(List<Observation> observations) {
     /// Returns whether more keys were written on both sides than are listed.
     boolean hasMoreConflicts() {
         return observations.stream()
-                .anyMatch(observation ->
-                        observation.peerOutage().conflicts() > observation.peerOutage().keys().size());
+                .anyMatch(observation -> observation.peerOutage().conflicts()
+                        > observation.peerOutage().keys().size());
     }
 }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /// Formats outages as human-readable text.
 final class SharedOutageText {
 
-    private static final DateTimeFormatter DATE_TIME_FORMAT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+    private static final DateTimeFormatter DATE_TIME_FORMAT = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -75,7 +76,8 @@ final class SharedOutageText {
         Map<String, Integer> countByOutcome = new TreeMap<>();
         outcomes.values().forEach(outcome -> countByOutcome.merge(outcome, 1, Integer::sum));
         String qualifier = outage.hasMoreConflicts() ? " at least" : "";
-        line("  written on both sides:" + qualifier + " " + outcomes.size() + (outcomes.size() == 1 ? " key" : " keys"));
+        line("  written on both sides:" + qualifier + " " + outcomes.size()
+                + (outcomes.size() == 1 ? " key" : " keys"));
         countByOutcome.forEach((outcome, count) -> line("    " + count + " " + outcome));
         outcomes.entrySet().stream()
                 .limit(LISTED_KEYS_MAX)

@@ -111,9 +111,11 @@ public final class PlanCommand implements Callable<Integer> {
             } else if (!action.isEmpty() && !action.equals(WATCH)) {
                 plan = client.post(actionPath(plan), StatusJson::readPlan);
             }
-            boolean shouldWatch = plan.running() != null && (action.equals(WATCH) || (action.equals(COMMIT) && !noWatch));
+            boolean shouldWatch =
+                    plan.running() != null && (action.equals(WATCH) || (action.equals(COMMIT) && !noWatch));
             plan = shouldWatch ? watch(client, plan, out) : plan;
-            out.print(isJson ? new String(StatusJson.write(plan), StandardCharsets.UTF_8) + "\n" : PlanText.format(plan));
+            out.print(
+                    isJson ? new String(StatusJson.write(plan), StandardCharsets.UTF_8) + "\n" : PlanText.format(plan));
             return shouldWatch && plan.running() == null && !plan.succeeded() ? ExitCode.FAILURE : ExitCode.OK;
         } finally {
             out.flush();
@@ -145,7 +147,8 @@ public final class PlanCommand implements Callable<Integer> {
         StringBuilder path =
                 // The HTTP API calls `leave --lost` the action `lose`.
                 new StringBuilder(PATH + "?cluster=" + plan.cluster() + "&action=" + (isLost ? "lose" : action));
-        arguments.forEach(argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
+        arguments.forEach(
+                argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
         return path.toString();
     }
 

@@ -82,16 +82,16 @@ final class PlanText {
     static String formatProgress(PlanDocument.Progress progress) {
         int completedMoves = progress.moves() - progress.movesLeft();
         int filledWidth = progress.moves() == 0 ? 0 : BAR_WIDTH * completedMoves / progress.moves();
-        StringBuilder line = new StringBuilder("[" + "#".repeat(filledWidth) + "-".repeat(BAR_WIDTH - filledWidth) + "] " + completedMoves
-                + " of " + progress.moves() + " moves");
+        StringBuilder line = new StringBuilder("[" + "#".repeat(filledWidth) + "-".repeat(BAR_WIDTH - filledWidth)
+                + "] " + completedMoves + " of " + progress.moves() + " moves");
         Double secondsLeft = progress.secondsLeft();
         if (progress.paused()) {
             line.append(", paused");
         } else if (!progress.waitsFor().isEmpty()) {
             line.append(", waits for " + String.join("; ", progress.waitsFor()));
         } else if (secondsLeft != null && progress.movesLeft() > 0) {
-            line.append(", " + Texts.bytes((long) progress.bytesPerSecond()) + "/s, about " + Texts.duration(secondsLeft)
-                    + " left");
+            line.append(", " + Texts.bytes((long) progress.bytesPerSecond()) + "/s, about "
+                    + Texts.duration(secondsLeft) + " left");
         }
         return line.toString();
     }

@@ -100,7 +100,8 @@ public final class RecoverCommand implements Callable<Integer> {
             if (supersededReason != null && !keepNewer) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        "Not done: " + supersededReason + " To continue with the newer data instead, add --keep-newer.");
+                        "Not done: " + supersededReason
+                                + " To continue with the newer data instead, add --keep-newer.");
             }
             out.print(LossWarning.text(reports, lostNodes(client.status())));
             out.print(SupersededBackups.note(reports));
@@ -131,7 +132,8 @@ public final class RecoverCommand implements Callable<Integer> {
         try {
             List<RecoveryDocument> reports = fetchReports(addressesOf(status));
             String supersededReason = SupersededBackups.refusal(reports);
-            String note = supersededReason == null ? SupersededBackups.note(reports).strip() : "But " + supersededReason;
+            String note =
+                    supersededReason == null ? SupersededBackups.note(reports).strip() : "But " + supersededReason;
             return new CommandFailed(refused.exitCode(), (refused.getMessage() + " " + note).strip());
         } catch (CommandFailed unanswered) {
             return refused;
@@ -158,7 +160,8 @@ public final class RecoverCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private List<RecoveryDocument> fetchReports(List<Address> remainingAddresses) throws CommandFailed, InterruptedException {
+    private List<RecoveryDocument> fetchReports(List<Address> remainingAddresses)
+            throws CommandFailed, InterruptedException {
         List<RecoveryDocument> reports = new ArrayList<>();
         for (Address address : remainingAddresses) {
             try (NodeClient client = nodeOptions.connect(address, REQUEST_TIMEOUT)) {

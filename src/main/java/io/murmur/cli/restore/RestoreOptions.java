@@ -39,6 +39,12 @@ final class RestoreOptions {
 
     RestoreSettings settings() {
         return new RestoreSettings(
-                replaces, isDryRun, forcesUsers, skipsUsers, fitOptions.settings(), allowsDefaultNamespace, allowsLowerTokens);
+                replaces,
+                isDryRun,
+                forcesUsers,
+                skipsUsers,
+                fitOptions.settings(),
+                allowsDefaultNamespace,
+                allowsLowerTokens);
     }
 }

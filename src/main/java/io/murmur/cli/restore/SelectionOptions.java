@@ -46,7 +46,8 @@ final class SelectionOptions {
 
     /// Rejects invalid values and combinations of these options.
     void validate(CommandLine command) {
-        long selectorCount = Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
+        long selectorCount =
+                Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
         if (selectorCount > 1) {
             throw new ParameterException(command, "Give only one of --namespace, --prefix and --key.");
         } else if (selectorCount == 0 && newName != null) {
@@ -54,7 +55,7 @@ final class SelectionOptions {
         } else if (namespace != null && newName != null && (newName.isEmpty() || newName.contains(":"))) {
             throw new ParameterException(
                     command, "With --namespace, --as takes the name of a namespace, without a colon.");
-        // An empty prefix is useful only with `--as`, which then adds a prefix to every key.
+            // An empty prefix is useful only with `--as`, which then adds a prefix to every key.
         } else if ("".equals(prefix) && (newName == null || newName.isEmpty())) {
             throw new ParameterException(command, "--prefix is empty. Leave it out to restore all keys.");
         } else if (key != null && "".equals(newName)) {

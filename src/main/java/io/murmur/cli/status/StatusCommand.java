@@ -78,7 +78,9 @@ public final class StatusCommand implements Callable<Integer> {
                 target.http(),
                 Objects.requireNonNullElse(timeout, FIRST_ROUND_TIMEOUT),
                 Objects.requireNonNullElse(timeout, LATER_ROUND_TIMEOUT))) {
-            overview = usesDefaults ? query.queryFirstRespondingGroup(target.addressGroups()) : ClusterOverview.of(query.queryAll(addresses), List.of());
+            overview = usesDefaults
+                    ? query.queryFirstRespondingGroup(target.addressGroups())
+                    : ClusterOverview.of(query.queryAll(addresses), List.of());
         }
         if (usesDefaults && !overview.hasAnyResponse()) {
             PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();

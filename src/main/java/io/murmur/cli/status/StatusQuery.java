@@ -57,7 +57,9 @@ final class StatusQuery implements AutoCloseable {
                 return overview;
             }
             boolean isFirstGroup = silent.isEmpty();
-            results.stream().filter(result -> isFirstGroup || !isRefused(result)).forEach(silent::add);
+            results.stream()
+                    .filter(result -> isFirstGroup || !isRefused(result))
+                    .forEach(silent::add);
         }
         return ClusterOverview.of(silent, List.of());
     }

@@ -89,8 +89,8 @@ final class StatusText {
         // node.
         keys = Math.max(keys, maxKeysOnOneNode);
         boolean haveAllReplied = overview.statuses().size() == overview.rows().size();
-        table.row(
-                List.of("all", "", "", "", (haveAllReplied ? "" : ">= ") + keys, Texts.rate(reads), Texts.rate(writes), ""));
+        table.row(List.of(
+                "all", "", "", "", (haveAllReplied ? "" : ">= ") + keys, Texts.rate(reads), Texts.rate(writes), ""));
         return table.text();
     }
 

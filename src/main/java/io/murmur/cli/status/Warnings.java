@@ -38,8 +38,9 @@ final class Warnings {
                 NodeStatus.Self node = row.status().node();
                 messages.add(row.name() + " is not ready, it is " + node.state() + ": " + node.detail());
             } else if (row.status().members().stream().anyMatch(member -> member.self() && !member.answers())) {
-                messages.add(row.name() + " applies writes, but neither acknowledges them nor answers reads from its own"
-                        + " disk: " + row.status().node().detail());
+                messages.add(
+                        row.name() + " applies writes, but neither acknowledges them nor answers reads from its own"
+                                + " disk: " + row.status().node().detail());
             }
         }
         if (overview.partitionsWithLostReplica() > 0) {
@@ -93,8 +94,8 @@ final class Warnings {
         }
         if (nodesByValue.size() > 1) {
             List<String> opinions = new ArrayList<>();
-            nodesByValue.forEach(
-                    (reportedValue, names) -> opinions.add(Texts.joinWithAnd(names) + (names.size() == 1 ? " says " : " say ") + reportedValue));
+            nodesByValue.forEach((reportedValue, names) ->
+                    opinions.add(Texts.joinWithAnd(names) + (names.size() == 1 ? " says " : " say ") + reportedValue));
             messages.add("the nodes disagree about " + what + ": " + String.join(", ", opinions));
         }
     }
@@ -140,6 +141,7 @@ final class Warnings {
         messages.add(
                 memberView == null
                         ? name + " does not know " + subject.name()
-                        : name + " has not reached " + subject.name() + " for " + Texts.duration(memberView.forSeconds()));
+                        : name + " has not reached " + subject.name() + " for "
+                                + Texts.duration(memberView.forSeconds()));
     }
 }

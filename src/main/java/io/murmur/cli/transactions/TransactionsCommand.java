@@ -84,7 +84,8 @@ public final class TransactionsCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.FAILURE, "this node belongs to no cluster yet");
         }
         return client.post(
-                PATH + "?cluster=" + cluster.id() + "&resolve=" + URLEncoder.encode(coordinatorName, StandardCharsets.UTF_8),
+                PATH + "?cluster=" + cluster.id() + "&resolve="
+                        + URLEncoder.encode(coordinatorName, StandardCharsets.UTF_8),
                 StatusJson::readTransactions);
     }
 

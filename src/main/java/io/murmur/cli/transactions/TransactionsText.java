@@ -29,7 +29,12 @@ final class TransactionsText {
         table.row(List.of("transaction", "coordinator", "namespace", "blocked for", "groups"));
         for (TransactionsDocument.Transaction transaction : blocked.transactions()) {
             String groups = transaction.groups().stream().map(String::valueOf).collect(Collectors.joining(","));
-            table.row(List.of(transaction.id(), transaction.coordinator(), transaction.namespace(), Texts.duration(transaction.ageSeconds()), groups));
+            table.row(List.of(
+                    transaction.id(),
+                    transaction.coordinator(),
+                    transaction.namespace(),
+                    Texts.duration(transaction.ageSeconds()),
+                    groups));
         }
         return table.text() + RESOLVE_ADVICE;
     }
@@ -40,7 +45,8 @@ final class TransactionsText {
         }
         TextTable table = new TextTable();
         table.row(List.of("transaction", "outcome"));
-        resolved.transactions().forEach(transaction -> table.row(List.of(transaction.id(), String.valueOf(transaction.outcome()))));
+        resolved.transactions()
+                .forEach(transaction -> table.row(List.of(transaction.id(), String.valueOf(transaction.outcome()))));
         // The outcome "ended" means that the transaction had already finished before this command.
         long endedCount = resolved.count("ended");
         return table.text()

@@ -37,7 +37,8 @@ record ConsensusVerificationText(ConsensusVerification result, boolean isPaxos) 
         result.byVerdict().forEach((verdict, count) -> counts.add(verdict + " " + count));
         int partitions =
                 result.byVerdict().values().stream().mapToInt(Integer::intValue).sum();
-        String quickModeNote = isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
+        String quickModeNote =
+                isPaxos ? "only checked whether replicas vote, no rows" : "only log positions compared, no rows";
         String compared = hasReadRows ? result.rows() + " rows compared" : quickModeNote;
         StringBuilder text = new StringBuilder((isPaxos ? "paxos namespaces: " : "namespaces with a leader: ")
                 + partitions
@@ -101,7 +102,8 @@ record ConsensusVerificationText(ConsensusVerification result, boolean isPaxos) 
             for (ConsensusVerification.Replica replica : partition.replicas()) {
                 ConsensusVerification.Row row = key.held().get(replica.name());
                 if (replica.state().equals(COMPARED)) {
-                    digests.add(replica.name() + (row == null ? " -" : " " + row.digest() + versionLabel + row.entry()));
+                    digests.add(
+                            replica.name() + (row == null ? " -" : " " + row.digest() + versionLabel + row.entry()));
                 }
             }
             text.append("  key \"")

@@ -77,8 +77,9 @@ final class VerificationText {
         if (outage.until() == null) {
             return "until now";
         }
-        String agreement =
-                convergenceSeconds == null ? "has not agreed with it since" : "agreed with it " + Texts.seconds(convergenceSeconds) + " later";
+        String agreement = convergenceSeconds == null
+                ? "has not agreed with it since"
+                : "agreed with it " + Texts.seconds(convergenceSeconds) + " later";
         return "to " + outage.until() + " and " + agreement + ", " + pluralize((int) outage.conflicts(), "conflict");
     }
 

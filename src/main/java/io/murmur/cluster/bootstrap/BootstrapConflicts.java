@@ -93,9 +93,17 @@ final class BootstrapConflicts {
         switch (heard.phase()) {
             case BootstrapPhase.Blank _ -> addIfPresent(difference);
             case BootstrapPhase.Proposed(var proposal, var agreedTerms) ->
-                checkVote(name, proposal, isFounder, difference != null ? difference : differenceToVotedTerms(name, agreedTerms));
+                checkVote(
+                        name,
+                        proposal,
+                        isFounder,
+                        difference != null ? difference : differenceToVotedTerms(name, agreedTerms));
             case BootstrapPhase.Voted(var proposal, var agreedTerms) ->
-                checkVote(name, proposal, isFounder, difference != null ? difference : differenceToVotedTerms(name, agreedTerms));
+                checkVote(
+                        name,
+                        proposal,
+                        isFounder,
+                        difference != null ? difference : differenceToVotedTerms(name, agreedTerms));
             case BootstrapPhase.Barred(var cluster, var missing) -> checkBarred(name, cluster, missing);
             case BootstrapPhase.Member(var formed) -> checkCluster(name, formed);
         }
@@ -124,7 +132,8 @@ final class BootstrapConflicts {
     /// Checks that the data directory that proposed the cluster still exists.
     private void checkProposerExists(String voter, Proposal proposal) {
         // Null if the proposer has not replied recently, so that nothing can be said about it.
-        NodeId currentProposerId = proposal.proposer().equals(self.name()) ? self.node() : reportedIdOf(proposal.proposer());
+        NodeId currentProposerId =
+                proposal.proposer().equals(self.name()) ? self.node() : reportedIdOf(proposal.proposer());
         if (currentProposerId != null && !currentProposerId.equals(proposal.proposerId())) {
             reasons.add(voter + " has voted for " + proposal + ", but the data directory of " + proposal.proposer()
                     + " now has the id " + currentProposerId + ". Restore the data directory " + proposal.proposerId()
@@ -145,7 +154,9 @@ final class BootstrapConflicts {
         // data directory was replaced by an older copy.
         if (ownProposal == null && proposal.proposerId().equals(self.node())) {
             reasons.add(oldCopyMessage(name, proposal, "nothing"));
-        } else if (ownProposal != null && ownProposal.proposerId().equals(proposal.proposerId()) && !ownProposal.equals(proposal)) {
+        } else if (ownProposal != null
+                && ownProposal.proposerId().equals(proposal.proposerId())
+                && !ownProposal.equals(proposal)) {
             reasons.add(oldCopyMessage(name, proposal, "only cluster " + ownProposal.cluster()));
         }
     }

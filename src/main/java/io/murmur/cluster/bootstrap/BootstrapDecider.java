@@ -165,10 +165,13 @@ public final class BootstrapDecider
         if (!isForming(draft.state())) {
             return;
         }
-        long roundMillis = Math.max(limits.roundMillisMin(), draft.state().answers().nextMillis());
+        long roundMillis =
+                Math.max(limits.roundMillisMin(), draft.state().answers().nextMillis());
         // The lowest bit is set because round 0 means that no round has begun.
         draft.record(new BootstrapEvent.RoundBegun(
-                random.nextLong() | 1, now.nanosAfterMillis(roundMillis), Math.min(limits.roundMillisMax(), 2 * roundMillis)));
+                random.nextLong() | 1,
+                now.nanosAfterMillis(roundMillis),
+                Math.min(limits.roundMillisMax(), 2 * roundMillis)));
         sendRequestToAll(draft, hasNews);
     }
 
@@ -251,7 +254,8 @@ public final class BootstrapDecider
             awaitCallers(draft, now);
             draft.publishAfterDurable(new CallBack(
                     address,
-                    new BootstrapMessage.Request(UNKNOWN_CALLER_NAME, self, state.answers().round(), false, replyTo)));
+                    new BootstrapMessage.Request(
+                            UNKNOWN_CALLER_NAME, self, state.answers().round(), false, replyTo)));
         }
     }
 
@@ -261,7 +265,8 @@ public final class BootstrapDecider
             return;
         }
         String caller = answer.from().name();
-        boolean expectsThisNode = !terms.nodes().contains(caller) && Founders.memberOrLostNamed(callerCluster, self.name()) != null;
+        boolean expectsThisNode =
+                !terms.nodes().contains(caller) && Founders.memberOrLostNamed(callerCluster, self.name()) != null;
         if (state.phase() instanceof BootstrapPhase.Member(var ownCluster)) {
             expectsThisNode &= !ownCluster.cluster().equals(callerCluster.cluster())
                     && Founders.hasOnlyFounders(ownCluster)
@@ -305,7 +310,8 @@ public final class BootstrapDecider
             return new BootstrapEvent.ClusterJoined(cluster);
         }
         return switch (state.phase()) {
-            case BootstrapPhase.Blank _ -> firstNonNull(barIfNameIsTaken(view), view.isFreeOfConflicts() ? proposeOrVote(state) : null);
+            case BootstrapPhase.Blank _ ->
+                firstNonNull(barIfNameIsTaken(view), view.isFreeOfConflicts() ? proposeOrVote(state) : null);
             case BootstrapPhase.Proposed(var proposal, _) ->
                 firstNonNull(barIfNameIsTaken(view), view.isFreeOfConflicts() ? formIfAllVoted(state, proposal) : null);
             case BootstrapPhase.Voted(var proposal, _) ->
@@ -356,7 +362,9 @@ public final class BootstrapDecider
 
     private BootstrapEvent.@Nullable Persistent voteForAnother(BootstrapState state, Proposal votedProposal) {
         BootstrapEvent.Persistent vote = vote(state);
-        return vote instanceof BootstrapEvent.VoteCast(var proposal, _) && !proposal.equals(votedProposal) ? vote : null;
+        return vote instanceof BootstrapEvent.VoteCast(var proposal, _) && !proposal.equals(votedProposal)
+                ? vote
+                : null;
     }
 
     private BootstrapEvent.@Nullable Persistent formIfAllVoted(BootstrapState state, Proposal proposal) {

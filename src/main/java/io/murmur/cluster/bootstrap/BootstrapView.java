@@ -196,7 +196,9 @@ final class BootstrapView {
         List<String> awaitedNames = otherMembers().stream()
                 .filter(name -> !state.answers().heard().containsKey(name))
                 .toList();
-        return !awaitedNames.isEmpty() || terms.proposer().equals(self.name()) ? awaitedNames : List.of(terms.proposer());
+        return !awaitedNames.isEmpty() || terms.proposer().equals(self.name())
+                ? awaitedNames
+                : List.of(terms.proposer());
     }
 
     private List<String> otherMembers() {

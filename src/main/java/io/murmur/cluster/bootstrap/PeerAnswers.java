@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 /// @param heard the replies, by the node name to which the request was addressed
 /// @param rivals by node name, a data directory that claims the name although another one replies under it
 public record PeerAnswers(
-        long round, long endsNanos, long nextMillis, SortedMap<String, PeerReply> heard, SortedMap<String, Rival> rivals) {
+        long round,
+        long endsNanos,
+        long nextMillis,
+        SortedMap<String, PeerReply> heard,
+        SortedMap<String, Rival> rivals) {
 
     /// One reply, with the round in which it arrived.
     public record PeerReply(long round, Introduction peer, ClusterTerms terms, BootstrapPhase phase) {}

@@ -44,8 +44,11 @@ final class OwnReports {
     Report tick(NodeCondition condition, RoundTrips roundTrips, int memberCount) {
         roundsSinceReport++;
         Report previous = lastReport;
-        NodeCondition steadyCondition = previous == null ? condition : condition.ignoringSmallChangesSince(previous.condition());
-        return previous == null || isDue(previous, steadyCondition, memberCount) ? createReport(steadyCondition, roundTrips.delays()) : null;
+        NodeCondition steadyCondition =
+                previous == null ? condition : condition.ignoringSmallChangesSince(previous.condition());
+        return previous == null || isDue(previous, steadyCondition, memberCount)
+                ? createReport(steadyCondition, roundTrips.delays())
+                : null;
     }
 
     /// Returns whether a new report is due. Round trip times change all the time, so they never trigger a report.

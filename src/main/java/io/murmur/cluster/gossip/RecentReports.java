@@ -40,8 +40,8 @@ final class RecentReports {
     /// other node has just sent them.
     List<AgedReport> selectToSend(GossipTable table, List<AgedReport> receivedReports, Now now) {
         TreeMap<NodeId, Version> receivedVersions = new TreeMap<>();
-        receivedReports.forEach(received ->
-                receivedVersions.put(received.report().origin(), received.report().version()));
+        receivedReports.forEach(received -> receivedVersions.put(
+                received.report().origin(), received.report().version()));
         List<AgedReport> selected = new ArrayList<>();
         int bytes = 0;
         for (Map.Entry<NodeId, Long> entry : arrivalRounds.sequencedEntrySet().reversed()) {

@@ -45,7 +45,10 @@ final class RoundTrips {
         long micros = (now.nanos() - exchange.nanos) / NANOS_PER_MICRO;
         Long previousMicros = smoothedMicros.get(from);
         if (previousMicros != null) {
-            smoothedMicros.put(from, previousMicros + (micros - previousMicros) / (micros < previousMicros ? FALLING_DIVISOR : RISING_DIVISOR));
+            smoothedMicros.put(
+                    from,
+                    previousMicros
+                            + (micros - previousMicros) / (micros < previousMicros ? FALLING_DIVISOR : RISING_DIVISOR));
         } else if (smoothedMicros.size() < Report.DELAYS_MAX) {
             smoothedMicros.put(from, micros);
         }

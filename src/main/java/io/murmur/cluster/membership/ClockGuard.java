@@ -48,7 +48,8 @@ final class ClockGuard {
         long trail = leads.size() < majority ? 0 : Math.min(0, leads.get(majority - 1));
         long newLeadMillis = lead + trail;
         // Ignore small changes, because each change publishes a new membership view.
-        if (isSkewed(newLeadMillis) != isSkewed(leadMillis) || Math.abs(newLeadMillis - leadMillis) >= MembershipView.LEAD_STEP_MILLIS) {
+        if (isSkewed(newLeadMillis) != isSkewed(leadMillis)
+                || Math.abs(newLeadMillis - leadMillis) >= MembershipView.LEAD_STEP_MILLIS) {
             leadMillis = newLeadMillis;
         }
     }

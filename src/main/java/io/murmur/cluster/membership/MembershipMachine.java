@@ -99,7 +99,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         this.confirmation = new StartConfirmation(safeguards);
         for (FormedCluster.Member member : formed.members()) {
             if (!member.node().equals(self.node())) {
-                peers.put(member.node(), new PeerState(member, self.boot(), progressTable.progressOf(member.node()), limits));
+                peers.put(
+                        member.node(),
+                        new PeerState(member, self.boot(), progressTable.progressOf(member.node()), limits));
             }
         }
     }
@@ -273,7 +275,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         Predicate<PeerState> confirms = peer -> peer.hasHeardUs() && peer.epoch() <= formed.epoch();
         boolean isConfirmedByAll = peers.values().stream().allMatch(confirms);
         isConfirmedByAny |= peers.values().stream().anyMatch(confirms);
-        if (confirmation.isConfirmed(isConfirmedByAll, isConfirmedByAny, now.hasReached(confirmableFromNanos), mayBeAlone)) {
+        if (confirmation.isConfirmed(
+                isConfirmedByAll, isConfirmedByAny, now.hasReached(confirmableFromNanos), mayBeAlone)) {
             isConfirmed = true;
             // Send heartbeats at once, so that the other members start to count this node's replicas.
             sendHeartbeats(now, out);
@@ -286,7 +289,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     }
 
     private void sendHeartbeat(PeerState peer, Now now, Outputs<Void> out) {
-        Contact contact = new Contact(!peer.isKnown(), isInPekkoCluster, peer.heardBoot(now), peer.rememberedProgress());
+        Contact contact =
+                new Contact(!peer.isKnown(), isInPekkoCluster, peer.heardBoot(now), peer.rememberedProgress());
         OwnProgress report = dataDirectory.servingOnlyIf(isConfirmed);
         out.send(
                 peer.member().node(),
@@ -297,7 +301,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     /// and only while no other member is in a Pekko cluster. This rules out a second Pekko cluster.
     private void checkMayFoundPekkoCluster(Now now, Outputs<Void> out) {
         boolean hasLowestName = formed.members().getFirst().node().equals(self.node());
-        boolean mayFoundNow = hasLowestName && !isInPekkoCluster && peers.values().stream().allMatch(peer -> peer.isOutsidePekkoCluster(now));
+        boolean mayFoundNow = hasLowestName
+                && !isInPekkoCluster
+                && peers.values().stream().allMatch(peer -> peer.isOutsidePekkoCluster(now));
         if (mayFoundNow && !mayFoundPekkoCluster) {
             out.publish(new TransportNotice.MayFormTransport());
         }
@@ -323,7 +329,11 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         }
         MembershipView previousView = publishedView;
         MembershipView view = new MembershipView(
-                previousView == null ? 1 : previousView.version() + 1, members, clockGuard.verdict(), medianClock.time(), isConfirmed);
+                previousView == null ? 1 : previousView.version() + 1,
+                members,
+                clockGuard.verdict(),
+                medianClock.time(),
+                isConfirmed);
         if (previousView == null || !previousView.hasSameContentAs(view)) {
             publishedView = view;
             out.publish(view);

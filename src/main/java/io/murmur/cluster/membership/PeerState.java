@@ -75,15 +75,17 @@ final class PeerState {
     /// Only heartbeats prove that a particular process is alive. Other frames are recorded here without a boot
     /// number, so the frames of a restarted process would make its predecessor seem alive forever.
     HeartbeatCheck.@Nullable KnownProcess knownProcess(Now now) {
-        return lastHeartbeat == null ? null : new HeartbeatCheck.KnownProcess(lastHeartbeat.self(), hasRecentHeartbeat(now));
+        return lastHeartbeat == null
+                ? null
+                : new HeartbeatCheck.KnownProcess(lastHeartbeat.self(), hasRecentHeartbeat(now));
     }
 
     /// Records an accepted heartbeat.
     ///
     /// @return whether it is the first heartbeat, or comes from another process than the previous one
     boolean accept(Heartbeat heartbeat, long senderWallMillis, Now now) {
-        boolean isNewProcess =
-                lastHeartbeat == null || lastHeartbeat.self().boot() != heartbeat.self().boot();
+        boolean isNewProcess = lastHeartbeat == null
+                || lastHeartbeat.self().boot() != heartbeat.self().boot();
         if (isNewProcess) {
             clock.clear();
             suspicion = null;
@@ -136,7 +138,9 @@ final class PeerState {
     /// Returns the value of [Contact#heardBoot] for the next heartbeat to this member: the member's boot number if a
     /// message from it arrived recently, and otherwise [Contact#NO_BOOT].
     long heardBoot(Now now) {
-        return lastHeartbeat != null && hasRecentMessage(now) ? lastHeartbeat.self().boot() : Contact.NO_BOOT;
+        return lastHeartbeat != null && hasRecentMessage(now)
+                ? lastHeartbeat.self().boot()
+                : Contact.NO_BOOT;
     }
 
     /// Returns whether the member is certainly in no Pekko cluster. It must have reported so recently, and after

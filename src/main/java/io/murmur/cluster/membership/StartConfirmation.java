@@ -12,8 +12,8 @@ record StartConfirmation(Safeguards safeguards) {
 
     /// Returns whether the start is confirmed.
     ///
-    /// @param isAcceptedByAll whether all other members have accepted a heartbeat of this process; true if there are no
-    ///     others
+    /// @param isAcceptedByAll whether all other members have accepted a heartbeat of this process; true if there
+    ///     are no others
     /// @param isAcceptedByAny whether at least one member has accepted a heartbeat of this process
     /// @param hasWaited whether the other members have had enough time to object
     /// @param mayBeAlone whether an operator has allowed this node to serve without a confirmation

@@ -39,7 +39,8 @@ public record TimeOfDay(long baseMillis, long leadMillis, long latestLeadMillis)
     /// @param ownMillis this node's wall time
     public long latestMillis(long nanos, long ownMillis) {
         long monotonicEstimate = ClockOffsetWindow.monotonicMillis(nanos) + baseMillis - latestLeadMillis;
-        boolean wasCorrected = latestLeadMillis < -2 * TOLERANCE_MILLIS && Math.abs(ownMillis - monotonicEstimate) <= TOLERANCE_MILLIS;
+        boolean wasCorrected =
+                latestLeadMillis < -2 * TOLERANCE_MILLIS && Math.abs(ownMillis - monotonicEstimate) <= TOLERANCE_MILLIS;
         return Math.max(monotonicEstimate, wasCorrected ? ownMillis : ownMillis - latestLeadMillis);
     }
 

@@ -30,7 +30,12 @@ public final class Namespaces implements NamespaceSource {
     /// @param defaultNamespace the default namespace
     /// @param named the other namespaces, with distinct names
     public Namespaces(Namespace defaultNamespace, List<Namespace> named) {
-        this(defaultNamespace, named, IntStream.rangeClosed(0, named.size()).boxed().toList(), false, null);
+        this(
+                defaultNamespace,
+                named,
+                IntStream.rangeClosed(0, named.size()).boxed().toList(),
+                false,
+                null);
     }
 
     private Namespaces(
@@ -44,7 +49,8 @@ public final class Namespaces implements NamespaceSource {
         this.reserved = reserved == null ? "" : reserved;
         this.defaultNamespace = defaultNamespace;
         this.named = List.copyOf(named);
-        this.all = Stream.concat(Stream.of(defaultNamespace), this.named.stream()).toList();
+        this.all =
+                Stream.concat(Stream.of(defaultNamespace), this.named.stream()).toList();
         // A reserved namespace that exists is found by its index. One that is being added is found by its prefix.
         this.reservedIndex = all.stream().map(Namespace::name).toList().indexOf(reserved);
         this.reservedPrefix = reserved == null || reservedIndex >= 0 ? null : prefixOf(reserved);

@@ -43,7 +43,8 @@ final class Changes {
         if (runningPlan == null && !targetRules.equals(nextEpoch.rules)) {
             // Raise the epoch of every partition, so that no operation that began with only the old quorums can
             // succeed.
-            nextEpoch.replicaSets.replaceAll(replicaSet -> new PartitionMap.ReplicaSet(nextEpoch.lastEpoch.epoch() + 1, replicaSet.nodes(), replicaSet.move()));
+            nextEpoch.replicaSets.replaceAll(replicaSet -> new PartitionMap.ReplicaSet(
+                    nextEpoch.lastEpoch.epoch() + 1, replicaSet.nodes(), replicaSet.move()));
         }
         nextEpoch.planTowards(nextEpoch.draft, targetRules);
         nextEpoch.draft.clear();
@@ -56,10 +57,16 @@ final class Changes {
             case LEAVE -> leave(nextEpoch.member(name));
             case LOSE -> declareLost(name, "");
             case REPLACE -> replace(name, change.value().isEmpty() ? name : change.value());
-            case WEIGHT -> nextEpoch.put(nextEpoch.member(name).withPlacement(nextEpoch.member(name).zone(), parseWeight(change.value())));
+            case WEIGHT ->
+                nextEpoch.put(nextEpoch
+                        .member(name)
+                        .withPlacement(nextEpoch.member(name).zone(), parseWeight(change.value())));
             case ZONE ->
-                nextEpoch.put(nextEpoch.member(name)
-                        .withPlacement(parseZone(change.value()), nextEpoch.member(name).weight()));
+                nextEpoch.put(nextEpoch
+                        .member(name)
+                        .withPlacement(
+                                parseZone(change.value()),
+                                nextEpoch.member(name).weight()));
             case ADDRESS -> {
                 Orders.requireUnusedAddress(change.value(), name, nextEpoch);
                 nextEpoch.put(nextEpoch.member(name).at(change.value(), true));
@@ -101,8 +108,8 @@ final class Changes {
 
     private void leave(Member member) {
         // After an abort, a node may be waiting and still have rows to hand over.
-        boolean holdsNothing =
-                member.state() == State.WAITING && !nextEpoch.lastEpoch.partitionMap().involves(member.node());
+        boolean holdsNothing = member.state() == State.WAITING
+                && !nextEpoch.lastEpoch.partitionMap().involves(member.node());
         if (holdsNothing && !isReachable(member)) {
             nextEpoch.remove(member.name());
         } else if (isReachable(member)) {
@@ -118,7 +125,9 @@ final class Changes {
         Member lostMember = declareLost(name, replacementName);
         // If the replacement has not asked to join yet, it gets the zone and the weight when it is admitted.
         if (nextEpoch.members.containsKey(replacementName)) {
-            nextEpoch.put(requireJoinable(replacementName).withPlacement(lostMember.zone(), lostMember.weight()).withState(State.ACTIVE));
+            nextEpoch.put(requireJoinable(replacementName)
+                    .withPlacement(lostMember.zone(), lostMember.weight())
+                    .withState(State.ACTIVE));
         }
     }
 
@@ -148,8 +157,9 @@ final class Changes {
         Set<NodeId> lostIds = new TreeSet<>();
         nextEpoch.lost.forEach(lostNode -> lostIds.add(lostNode.member().node()));
         for (PartitionMap.ReplicaSet replicaSet : nextEpoch.replicaSets) {
-            long survivorCount =
-                    replicaSet.nodes().stream().filter(node -> !lostIds.contains(node)).count();
+            long survivorCount = replicaSet.nodes().stream()
+                    .filter(node -> !lostIds.contains(node))
+                    .count();
             if (survivorCount < replicaSet.nodes().size()
                     && survivorCount < Quorums.majorityOf(replicaSet.nodes().size())) {
                 throw new PlanRefused("without " + name + " some partitions have " + survivorCount + " of "

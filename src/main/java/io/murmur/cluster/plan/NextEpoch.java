@@ -50,7 +50,8 @@ final class NextEpoch {
         List<List<NodeId>> contacts = ContactOrder.of(lastEpoch.partitionMap());
         this.replicaSets = new ArrayList<>();
         for (PartitionMap.ReplicaSet replicaSet : lastEpoch.partitionMap().replicaSets()) {
-            replicaSets.add(new PartitionMap.ReplicaSet(replicaSet.epoch(), contacts.get(replicaSets.size()), replicaSet.move()));
+            replicaSets.add(new PartitionMap.ReplicaSet(
+                    replicaSet.epoch(), contacts.get(replicaSets.size()), replicaSet.move()));
         }
     }
 
@@ -62,7 +63,8 @@ final class NextEpoch {
     /// name.
     void remove(String name) {
         if (members.remove(name) != null) {
-            lost.replaceAll(lostNode -> lostNode.replacement().equals(name) ? new Lost(lostNode.member(), "") : lostNode);
+            lost.replaceAll(
+                    lostNode -> lostNode.replacement().equals(name) ? new Lost(lostNode.member(), "") : lostNode);
         }
     }
 
@@ -99,21 +101,23 @@ final class NextEpoch {
                 .map(member -> new Placement.Member(member.node(), member.zone(), member.weight()))
                 .toList();
         if (dataNodes.size() < targetRules.replicas()) {
-            throw new PlanRefused("each partition needs " + targetRules.replicas() + " replicas, and " + dataNodes.size()
-                    + " nodes would hold data; let another node join first, or plan fewer replicas");
+            throw new PlanRefused("each partition needs " + targetRules.replicas() + " replicas, and "
+                    + dataNodes.size() + " nodes would hold data; let another node join first, or plan fewer replicas");
         }
         // Plan from the map as it will be once the moves in progress have ended.
         PartitionMap base = new PartitionMap(
                 lastEpoch.epoch() + 1,
                 lastEpoch.partitionMap().partitions(),
                 replicaSets.stream()
-                        .map(replicaSet -> new PartitionMap.ReplicaSet(1, withReplacements(replicaSet.nodesAfterMove())))
+                        .map(replicaSet ->
+                                new PartitionMap.ReplicaSet(1, withReplacements(replicaSet.nodesAfterMove())))
                         .toList());
         PartitionMap target = Placement.nextMap(base, dataNodes, targetRules.replicas());
         Planning.Plan previous = plan;
         List<Planning.Change> allChanges = new ArrayList<>(previous == null ? List.of() : previous.changes());
         allChanges.addAll(changes);
-        int movesDone = previous == null ? 0 : Math.max(0, previous.moves() - Moves.remainingMoves(map(), previous.target()));
+        int movesDone =
+                previous == null ? 0 : Math.max(0, previous.moves() - Moves.remainingMoves(map(), previous.target()));
         plan = new Planning.Plan(
                 allChanges,
                 target,
@@ -141,7 +145,8 @@ final class NextEpoch {
     /// Ends the plan with the outcome `outcomeMessage`. A lost node that the map no longer lists needs no replacement.
     void endPlan(String outcomeMessage) {
         PartitionMap map = map();
-        lost.replaceAll(lostNode -> map.involves(lostNode.member().node()) ? lostNode : new Lost(lostNode.member(), ""));
+        lost.replaceAll(
+                lostNode -> map.involves(lostNode.member().node()) ? lostNode : new Lost(lostNode.member(), ""));
         plan = null;
         outcome = outcomeMessage;
     }

@@ -135,7 +135,10 @@ public final class Orders {
             // start a plan back to the old ones.
             nextEpoch.rules = plan.rules();
             nextEpoch.plan = null;
-            nextEpoch.planTowards(List.of(new Planning.Change(Planning.Kind.REPLICAS, "", "" + currentRules.replicas(), currentRules)), currentRules);
+            nextEpoch.planTowards(
+                    List.of(new Planning.Change(
+                            Planning.Kind.REPLICAS, "", "" + currentRules.replicas(), currentRules)),
+                    currentRules);
         }
         return nextEpoch.build();
     }
@@ -159,7 +162,8 @@ public final class Orders {
         boolean isFixed = !applicant.address().equals(viewpoint.addresses().get(name));
         Member member = new Member(name, applicant.node()).at(applicant.address(), isFixed);
         if (predecessor != null) {
-            nextEpoch.put(member.withPlacement(predecessor.member().zone(), predecessor.member().weight()));
+            nextEpoch.put(member.withPlacement(
+                    predecessor.member().zone(), predecessor.member().weight()));
             nextEpoch.planTowards(List.of(), Objects.requireNonNullElse(lastEpoch.nextRules(), nextEpoch.rules));
         } else if (applicant.joinsAtOnce() && lastEpoch.nextRules() == null) {
             nextEpoch.put(member);
@@ -207,7 +211,9 @@ public final class Orders {
     /// as nodes remained.
     public static boolean lacksStewards(FormedCluster lastEpoch, Viewpoint viewpoint) {
         int stewardCount = lastEpoch.stewards().nodes().size();
-        return stewardCount < FormedCluster.Stewards.countFor(lastEpoch.members().size())
-                && stewardCount < renewStewards(lastEpoch, viewpoint).stewards().nodes().size();
+        return stewardCount
+                        < FormedCluster.Stewards.countFor(lastEpoch.members().size())
+                && stewardCount
+                        < renewStewards(lastEpoch, viewpoint).stewards().nodes().size();
     }
 }

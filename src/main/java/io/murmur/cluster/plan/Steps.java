@@ -47,7 +47,9 @@ public final class Steps {
     /// Returns whether a node has to catch up in all its partitions now.
     public static boolean mustCatchUpAll(FormedCluster formed, NodeId node) {
         Planning.Plan plan = formed.planning().plan();
-        return plan != null && plan.awaited().contains(node) && Moves.remainingMoves(formed.partitionMap(), plan.target()) == 0;
+        return plan != null
+                && plan.awaited().contains(node)
+                && Moves.remainingMoves(formed.partitionMap(), plan.target()) == 0;
     }
 
     /// Returns whether a node has to search for keys of the reserved namespace. At this point all members reject
@@ -86,7 +88,8 @@ public final class Steps {
     }
 
     /// Returns the next epoch, or null if `self` has nothing to propose.
-    public static @Nullable FormedCluster next(FormedCluster lastEpoch, Viewpoint viewpoint, NodeId self, NodeProgress progress) {
+    public static @Nullable FormedCluster next(
+            FormedCluster lastEpoch, Viewpoint viewpoint, NodeId self, NodeProgress progress) {
         Planning.Plan plan = lastEpoch.planning().plan();
         PartitionMap map = lastEpoch.partitionMap();
         if (!hasWork(lastEpoch)) {

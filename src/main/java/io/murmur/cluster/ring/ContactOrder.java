@@ -86,7 +86,9 @@ public final class ContactOrder {
             for (int node : replicas[partition]) {
                 long runLength = Math.min(remainingShare[node], runLengths[i][node]);
                 // If ranges are equally long, the node with the most partitions left to take wins.
-                long rank = node == neighbour && runLength > 0 ? Long.MAX_VALUE : runLength * firstContact.length + remainingShare[node];
+                long rank = node == neighbour && runLength > 0
+                        ? Long.MAX_VALUE
+                        : runLength * firstContact.length + remainingShare[node];
                 if (node != unreachable && rank > bestRank) {
                     bestRank = rank;
                     chosen[partition] = node;

@@ -76,8 +76,8 @@ public final class Moves {
         }
         Long partitionEpoch = replicaSet.epoch();
         if (move.stage() == Move.Stage.LEAVING) {
-            boolean isEmpty =
-                    self.equals(move.leaving()) && partitionEpoch.equals(done.emptied().get(partition));
+            boolean isEmpty = self.equals(move.leaving())
+                    && partitionEpoch.equals(done.emptied().get(partition));
             // If a replica is lost, too few may remain to take the rows, and the next move must not wait for that.
             boolean cannotWait = isLost(move.leaving()) || !Collections.disjoint(replicaSet.nodes(), lost);
             return isEmpty || cannotWait ? new PartitionMap.ReplicaSet(nextEpoch, replicaSet.nodes()) : replicaSet;
@@ -110,12 +110,16 @@ public final class Moves {
                 nextEpoch, nodes, new Move(Move.Stage.JOINT, move.startEpoch(), move.joining(), leaving));
     }
 
-    private PartitionMap.ReplicaSet switchToNewList(PartitionMap.ReplicaSet replicaSet, Move move, List<NodeId> targetReplicas) {
+    private PartitionMap.ReplicaSet switchToNewList(
+            PartitionMap.ReplicaSet replicaSet, Move move, List<NodeId> targetReplicas) {
         List<NodeId> nodes = replicaSet.nodesAfterMove();
-        nodes.sort(Comparator.comparingInt(node -> targetReplicas.contains(node) ? targetReplicas.indexOf(node) : targetReplicas.size()));
+        nodes.sort(Comparator.comparingInt(
+                node -> targetReplicas.contains(node) ? targetReplicas.indexOf(node) : targetReplicas.size()));
         boolean hasRows = move.leaving() != null && !isLost(move.leaving());
         return new PartitionMap.ReplicaSet(
-                nextEpoch, nodes, hasRows ? new Move(Move.Stage.LEAVING, move.startEpoch(), null, move.leaving()) : null);
+                nextEpoch,
+                nodes,
+                hasRows ? new Move(Move.Stage.LEAVING, move.startEpoch(), null, move.leaving()) : null);
     }
 
     /// Returns the first stage of the next move. Lost nodes are replaced first. If only the order of the replicas
@@ -146,7 +150,9 @@ public final class Moves {
     /// whose old list still counts.
     public static List<PartitionMap.ReplicaSet> withoutCancellableMoves(PartitionMap map) {
         return map.replicaSets().stream()
-                .map(replicaSet -> replicaSet.nodeToCatchUp() == null ? replicaSet : new PartitionMap.ReplicaSet(map.epoch() + 1, replicaSet.nodes()))
+                .map(replicaSet -> replicaSet.nodeToCatchUp() == null
+                        ? replicaSet
+                        : new PartitionMap.ReplicaSet(map.epoch() + 1, replicaSet.nodes()))
                 .toList();
     }
 
@@ -160,7 +166,8 @@ public final class Moves {
             long stayingCount = after.equals(targetReplicas)
                     ? after.size()
                     : after.stream().filter(targetReplicas::contains).count();
-            remainingMoves += (replicaSet.move() == null ? 0 : 1) + (int) (Math.max(after.size(), targetReplicas.size()) - stayingCount);
+            remainingMoves += (replicaSet.move() == null ? 0 : 1)
+                    + (int) (Math.max(after.size(), targetReplicas.size()) - stayingCount);
         }
         return remainingMoves;
     }

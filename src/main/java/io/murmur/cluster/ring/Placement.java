@@ -99,7 +99,9 @@ public final class Placement {
         // divide each zone's amount among its nodes in the same way.
         double level = findLevel(
                 (double) partitionCount * replicas,
-                trialLevel -> zones.stream().mapToDouble(zone -> replicasAtLevel(zone, trialLevel)).sum());
+                trialLevel -> zones.stream()
+                        .mapToDouble(zone -> replicasAtLevel(zone, trialLevel))
+                        .sum());
         double[] shares = new double[members.size()];
         for (List<Integer> zone : zones) {
             double own = findLevel(replicasAtLevel(zone, level), trialLevel -> replicasAtLevel(zone, trialLevel));
@@ -144,7 +146,8 @@ public final class Placement {
         // A zone needs a vertex of its own only if it has more nodes than it may have replicas.
         int limitedZoneCount =
                 (int) zones.stream().filter(zone -> zone.size() > perZoneMax).count();
-        MinCostFlow flow = buildNetwork(shares(), partitionCount * (1 + limitedZoneCount), partitionCount * (1 + limitedZoneCount + count));
+        MinCostFlow flow = buildNetwork(
+                shares(), partitionCount * (1 + limitedZoneCount), partitionCount * (1 + limitedZoneCount + count));
         int vertex = vertexOf(count);
         int[][] edges = new int[partitionCount][count];
         // The flow prefers later edges, so the partitions are added in reverse order.
@@ -164,7 +167,8 @@ public final class Placement {
             }
         }
         Invariant.check(
-                flow.computeMaxFlow(SOURCE, SINK) == partitionCount * replicas, "the shares must have capacity for all replicas");
+                flow.computeMaxFlow(SOURCE, SINK) == partitionCount * replicas,
+                "the shares must have capacity for all replicas");
         return Arrays.stream(edges)
                 .map(row -> IntStream.range(0, count)
                         .filter(memberIndex -> flow.hasFlow(row[memberIndex]))
@@ -184,7 +188,11 @@ public final class Placement {
             int wholeShare = (int) (shares[memberIndex] + TOLERANCE);
             flow.addEdge(vertexOf(memberIndex), SINK, wholeShare, 0);
             // This costs more than any chain of copies, because a chain passes each node at most once.
-            flow.addEdge(vertexOf(memberIndex), SINK, shares[memberIndex] - wholeShare > TOLERANCE ? 1 : 0, shares.length + 1);
+            flow.addEdge(
+                    vertexOf(memberIndex),
+                    SINK,
+                    shares[memberIndex] - wholeShare > TOLERANCE ? 1 : 0,
+                    shares.length + 1);
         }
         return flow;
     }
@@ -203,7 +211,8 @@ public final class Placement {
             flow.addEdge(SOURCE, own, 1, 0);
             for (int i = 0; i < replicas; i++) {
                 int memberIndex = chosenReplicas.get(partition).get(i);
-                boolean wasFirst = previousMap.replicasOf(partition)
+                boolean wasFirst = previousMap
+                        .replicasOf(partition)
                         .getFirst()
                         .equals(members.get(memberIndex).node());
                 edges[partition][i] = flow.addEdge(own, vertexOf(memberIndex), 1, wasFirst ? 0 : 1);

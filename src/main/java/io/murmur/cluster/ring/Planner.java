@@ -58,7 +58,8 @@ public final class Planner {
         return quota;
     }
 
-    private static void assignReplicas(boolean[][] isReplica, int[] load, int[] quota, List<NodeId> nodes, int replicas) {
+    private static void assignReplicas(
+            boolean[][] isReplica, int[] load, int[] quota, List<NodeId> nodes, int replicas) {
         for (int partition = 0; partition < isReplica.length; partition++) {
             for (int held = 0; held < replicas; held++) {
                 int chosen = furthestBelowQuota(partition, isReplica[partition], new Loads(load, quota), nodes);

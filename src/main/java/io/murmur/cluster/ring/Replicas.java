@@ -35,7 +35,12 @@ public record Replicas(
     /// @param preferenceOrder the partition's complete replicas, in order of preference for leadership
     public static Replicas of(PartitionMap.ReplicaSet replicaSet, List<NodeId> preferenceOrder) {
         boolean isJoint = replicaSet.isInStage(Move.Stage.JOINT);
-        return new Replicas(replicaSet.epoch(), preferenceOrder, replicaSet.joining(), isJoint ? replicaSet.leaving() : null, isJoint);
+        return new Replicas(
+                replicaSet.epoch(),
+                preferenceOrder,
+                replicaSet.joining(),
+                isJoint ? replicaSet.leaving() : null,
+                isJoint);
     }
 
     /// Returns whether a node has a replica, including one that is still joining.
@@ -61,7 +66,8 @@ public record Replicas(
         }
         // The old list has a majority. In the joint stage, the new list needs one too.
         int newListSize = voters.size() + (joining == null ? 0 : 1) - (leaving == null ? 0 : 1);
-        return oldListCount + countOf(joining, isCounted) - countOf(leaving, isCounted) >= Quorums.majorityOf(newListSize);
+        return oldListCount + countOf(joining, isCounted) - countOf(leaving, isCounted)
+                >= Quorums.majorityOf(newListSize);
     }
 
     private static int countOf(@Nullable NodeId node, Predicate<NodeId> isCounted) {

@@ -113,7 +113,8 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
         long applied = 0;
         for (var entry : currentRequest.answers().entrySet()) {
             if (entry.getValue() instanceof Held held) {
-                observations.add(entry.getKey(), held.status().applied(), held.rows().getFirst());
+                observations.add(
+                        entry.getKey(), held.status().applied(), held.rows().getFirst());
                 applied = Math.max(applied, held.status().applied());
             }
         }
@@ -133,6 +134,7 @@ public final class KeyInquiry implements Inquiry<ShownKey> {
     @Override
     public ShownKey report() {
         // Only log positions can prove a contradiction, so Paxos replicas never report one.
-        return new ShownKey(key, group, leader, replicas, observations.latestRows(), hasLog && observations.isContradictory());
+        return new ShownKey(
+                key, group, leader, replicas, observations.latestRows(), hasLog && observations.isContradictory());
     }
 }

@@ -40,8 +40,8 @@ final class Observations {
     /// reported the same row at some time, or if the row has changed at every replica.
     boolean isKeepingUp() {
         return observations.stream()
-                        .anyMatch(item ->
-                                latestRows.keySet().stream().allMatch(replica -> hasReported(replica, item.row()::isSame)))
+                        .anyMatch(item -> latestRows.keySet().stream()
+                                .allMatch(replica -> hasReported(replica, item.row()::isSame)))
                 || latestRows.entrySet().stream()
                         .allMatch(item -> hasReported(item.getKey(), row -> !row.isSame(item.getValue())));
     }

@@ -131,7 +131,8 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
         long requestId = correlations.next();
         sendRequest(
                 Phase.PAGE,
-                new AuditRequest(requestId, new AskDigests(requestId, pageStartExclusive), 0, hasLog, remaining, responsive),
+                new AuditRequest(
+                        requestId, new AskDigests(requestId, pageStartExclusive), 0, hasLog, remaining, responsive),
                 now,
                 out);
     }
@@ -279,7 +280,8 @@ public final class ReplicaComparison implements Inquiry<ComparedReplicas> {
             Observations observations = one.getValue();
             for (var answer : held.entrySet()) {
                 Held reply = answer.getValue();
-                observations.add(answer.getKey(), reply.status().applied(), reply.rows().get(rowIndex));
+                observations.add(
+                        answer.getKey(), reply.status().applied(), reply.rows().get(rowIndex));
             }
             if (hasLog ? observations.isContradictory() : checkCount >= CHECKS_MAX && !observations.isKeepingUp()) {
                 differing.put(one.getKey(), new DifferingKey(one.getKey(), observations.latestRows()));

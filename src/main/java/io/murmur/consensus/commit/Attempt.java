@@ -127,7 +127,8 @@ final class Attempt {
                 group -> voteOf.apply(group).isPrepared() ? voteOf.apply(group).results() : replyOf(group)));
         if (unpreparedGroups.isEmpty()) {
             decide.run();
-        } else if (firstVotes.values().stream().anyMatch(vote -> vote.isPrepared() && vote.validUntilMillis() <= transactionMillis)) {
+        } else if (firstVotes.values().stream()
+                .anyMatch(vote -> vote.isPrepared() && vote.validUntilMillis() <= transactionMillis)) {
             // A key expires by the chosen time, so the results that its group has prepared are out of date.
             releaseLocks();
             request.retryAfterDeadline(header.groups(), parts);
@@ -136,7 +137,9 @@ final class Attempt {
                     unpreparedGroups,
                     Stage.PREPARE,
                     group -> new TransactionStep.PrepareAt(
-                            header.id(), voteOf.apply(group).locked().withWallMillis(transactionMillis), parts.partOf(group)),
+                            header.id(),
+                            voteOf.apply(group).locked().withWallMillis(transactionMillis),
+                            parts.partOf(group)),
                     decide);
         }
     }
@@ -150,7 +153,8 @@ final class Attempt {
     }
 
     /// Takes the locks in the groups from index `from` onwards.
-    private void acquireLocks(int from, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
+    private void acquireLocks(
+            int from, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
         int count = header.groups().size();
         int to = locksSequentially ? from + 1 : count;
         runRound(
@@ -161,7 +165,8 @@ final class Attempt {
     }
 
     /// Runs one round. Continues with `onSuccess` if all groups agree, and otherwise aborts the attempt.
-    private void runRound(List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
+    private void runRound(
+            List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
         Invariant.check(intent == Intent.NONE, "no round may follow the decision of an attempt");
         request.send(groups, stage, stepForGroup, round -> {
             votes.putAll(round.votes());

@@ -163,7 +163,8 @@ final class ClientTransaction {
                             groups,
                             split,
                             group -> new TransactionStep.Read(
-                                    Moment.of(round.replyOf(group)).withWallMillis(transactionMillis), split.partOf(group)));
+                                    Moment.of(round.replyOf(group)).withWallMillis(transactionMillis),
+                                    split.partOf(group)));
                 });
     }
 

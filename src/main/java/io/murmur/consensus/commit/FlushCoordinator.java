@@ -116,7 +116,9 @@ public final class FlushCoordinator {
     /// after a failure.
     private void sendPendingTasks() {
         boolean isSlow = kind == FlushStep.Kind.BEGIN || kind == FlushStep.Kind.PAGE;
-        while (!hasFailed && !tasks.isEmpty() && inFlight < (isSlow ? SLOW_STEPS_IN_FLIGHT_MAX : QUICK_STEPS_IN_FLIGHT_MAX)) {
+        while (!hasFailed
+                && !tasks.isEmpty()
+                && inFlight < (isSlow ? SLOW_STEPS_IN_FLIGHT_MAX : QUICK_STEPS_IN_FLIGHT_MAX)) {
             Task task = tasks.remove();
             inFlight++;
             host.send(

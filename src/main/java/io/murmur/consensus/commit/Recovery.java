@@ -94,11 +94,14 @@ final class Recovery {
         TransactionHeader header = doubt.header();
         BlockedReport previousReport = blocked.get(header.id());
         if (doubt.isBlocked()) {
-            var transaction =
-                    previousReport == null ? new BlockedTransaction(header, host.now().wallMillis()) : previousReport.transaction();
+            var transaction = previousReport == null
+                    ? new BlockedTransaction(header, host.now().wallMillis())
+                    : previousReport.transaction();
             blocked.put(header.id(), new BlockedReport(transaction, host.now().nanos()));
         } else if (!inProgress.contains(header.id())
-                && (previousReport == null || header.id().coordinator().equals(self) || isOlderThan(previousReport, RETRY_MILLIS))) {
+                && (previousReport == null
+                        || header.id().coordinator().equals(self)
+                        || isOlderThan(previousReport, RETRY_MILLIS))) {
             recover(header);
         }
     }
@@ -132,8 +135,8 @@ final class Recovery {
 
     /// Proposes an outcome to the home group, and ends the transaction as that group decides.
     ///
-    /// @param onResolved receives the outcome. It also receives `UNDECIDED` if any participant has not confirmed the
-    ///     outcome
+    /// @param onResolved receives the outcome. It also receives `UNDECIDED` if any participant has not confirmed
+    ///     the outcome
     private void decide(TransactionHeader header, boolean commits, Consumer<Resolution> onResolved) {
         termination.decide(header, commits, new Termination.Listener() {
             private Resolution outcome = Resolution.UNDECIDED;
@@ -199,7 +202,9 @@ final class Recovery {
     }
 
     boolean needsTicks() {
-        return !blocked.isEmpty() || hasPublishedBlocked || !decisions.get().openCommits().isEmpty();
+        return !blocked.isEmpty()
+                || hasPublishedBlocked
+                || !decisions.get().openCommits().isEmpty();
     }
 
     void tick() {
@@ -221,6 +226,7 @@ final class Recovery {
 
     private void publishBlocked() {
         hasPublishedBlocked = !blocked.isEmpty();
-        meter.publishBlocked(blocked.values().stream().map(BlockedReport::transaction).toList());
+        meter.publishBlocked(
+                blocked.values().stream().map(BlockedReport::transaction).toList());
     }
 }

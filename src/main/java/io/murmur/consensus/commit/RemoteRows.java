@@ -199,7 +199,8 @@ final class RemoteRows implements StoredKeys {
             } else if (location == null || HiddenKeys.isPage(location.row())) {
                 changes.computeIfAbsent(group, _ -> new LinkedHashMap<>())
                         .put(location == null ? key : location.row(), item);
-            } else if (Pages.decodeCounter(item) - lastPageNumbers.getOrDefault(group, 0L) > TransactionStep.PAGE_NUMBERS) {
+            } else if (Pages.decodeCounter(item) - lastPageNumbers.getOrDefault(group, 0L)
+                    > TransactionStep.PAGE_NUMBERS) {
                 // The row is the group's page counter, and the run has used more page numbers than a transaction may
                 // use.
                 throw tooLarge();

@@ -89,10 +89,14 @@ final class Split {
         SortedMap<GroupId, List<byte[]>> argumentsByGroup = new TreeMap<>();
         for (int position = 1; position < command.size(); position++) {
             // Argument 0 is the command's name, which begins each copy.
-            argumentsByGroup.computeIfAbsent(groups.get((position - 1) / argumentsPerKey), _ -> new ArrayList<>(List.of(command.bytesAt(0))))
+            argumentsByGroup
+                    .computeIfAbsent(
+                            groups.get((position - 1) / argumentsPerKey),
+                            _ -> new ArrayList<>(List.of(command.bytesAt(0))))
                     .add(command.bytesAt(position));
         }
-        argumentsByGroup.forEach((group, arguments) -> indexes.put(group, append(group, Request.ofBytes(arguments.toArray(byte[][]::new)))));
+        argumentsByGroup.forEach((group, arguments) ->
+                indexes.put(group, append(group, Request.ofBytes(arguments.toArray(byte[][]::new)))));
     }
 
     /// Appends a command to a group's part, and returns its index in that part.
@@ -137,8 +141,8 @@ final class Split {
                         .sum());
             case ELEMENTS -> {
                 SortedMap<GroupId, Iterator<Reply>> elements = new TreeMap<>();
-                repliesByGroup.forEach((group, groupReply) ->
-                        elements.put(group, ((Reply.Array) groupReply).elements().iterator()));
+                repliesByGroup.forEach((group, groupReply) -> elements.put(
+                        group, ((Reply.Array) groupReply).elements().iterator()));
                 List<Reply> orderedElements = new ArrayList<>();
                 command.groups()
                         .forEach(group -> orderedElements.add(

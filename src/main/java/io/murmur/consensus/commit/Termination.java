@@ -56,7 +56,8 @@ final class Termination {
     /// Proposes an outcome to the home group, and then sends that group's decision to the other groups.
     void decide(TransactionHeader header, boolean isCommit, Listener listener) {
         Forgettable forgettableAtHome = forgettable.remove(header.home());
-        var step = new TransactionStep.Decide(header.id(), isCommit, forgettableAtHome == null ? List.of() : forgettableAtHome.ids());
+        var step = new TransactionStep.Decide(
+                header.id(), isCommit, forgettableAtHome == null ? List.of() : forgettableAtHome.ids());
         send(List.of(header.home()), step, round -> {
             Resolution resolution = resolutionOf(round);
             // Send the decision to the other groups first, so that it precedes any step that the listener sends.
@@ -94,7 +95,8 @@ final class Termination {
                 forgettable
                         .computeIfAbsent(
                                 header.home(),
-                                _ -> new Forgettable(host.now().nanosAfterMillis(FORGET_DELAY_MILLIS), new ArrayList<>()))
+                                _ -> new Forgettable(
+                                        host.now().nanosAfterMillis(FORGET_DELAY_MILLIS), new ArrayList<>()))
                         .ids()
                         .add(header.id());
             }

@@ -109,7 +109,8 @@ final class Cleanup {
         Proposal accepted = acceptor.held(key);
         if (accepted.exists() && accepted.ballot().equals(ballot)) {
             long nowMillis = context.step.now().wallMillis();
-            registers.postpone(key, nowMillis + Math.max(context.settings.purgeMillis(), nowMillis - accepted.dueMillis()));
+            registers.postpone(
+                    key, nowMillis + Math.max(context.settings.purgeMillis(), nowMillis - accepted.dueMillis()));
         }
     }
 
@@ -127,7 +128,8 @@ final class Cleanup {
             candidates.remove(answer.requestId());
             pendingDecisions++;
             proposer.rewrite(purge.key(), answer.accepted(), _ -> pendingDecisions--);
-        } else if (candidate.unconfirmedReplicas().remove(from) && candidate.unconfirmedReplicas().isEmpty()) {
+        } else if (candidate.unconfirmedReplicas().remove(from)
+                && candidate.unconfirmedReplicas().isEmpty()) {
             candidates.remove(answer.requestId());
             acceptor.purge(purge);
             context.allNodes().stream()

@@ -62,7 +62,8 @@ final class Commands {
         batch.clear();
         execution.expire(register, effects);
         int nextIndex = 0;
-        while (nextIndex < commands.size() && (nextIndex == 0 || context.step.runningNanos() - startNanos < BATCH_NANOS_MAX)) {
+        while (nextIndex < commands.size()
+                && (nextIndex == 0 || context.step.runningNanos() - startNanos < BATCH_NANOS_MAX)) {
             Command command = commands.get(nextIndex++);
             if (execute(command, register, purgeHistory, effects)) {
                 batch.add(command);
@@ -85,10 +86,12 @@ final class Commands {
         } else if (isCovered(command, register.markOf(command.callerNode()))
                 || (command.use != Target.Use.READ && isCovered(command, purgeHistory.markOf(command.callerNode())))) {
             return false;
-        } else if (attemptId.number() != submit.floor() && seenCommands.unconfirmedBytes(attemptId.caller()) > UNCONFIRMED_BYTES_MAX) {
+        } else if (attemptId.number() != submit.floor()
+                && seenCommands.unconfirmedBytes(attemptId.caller()) > UNCONFIRMED_BYTES_MAX) {
             // Flow control. The caller's oldest open command (its floor) is exempt, because only that one lets the
             // caller confirm replies.
-            context.step.send(command.callerNode(), new GroupMessage.Declined(attemptId, command.isProposed, context.self));
+            context.step.send(
+                    command.callerNode(), new GroupMessage.Declined(attemptId, command.isProposed, context.self));
             return false;
         }
         long startNanos = context.step.runningNanos();
@@ -132,10 +135,13 @@ final class Commands {
         for (Command command : batch) {
             Reply refusal =
                     command.isProposed || command.submit.mayHaveRun() ? NAMESPACE_CHANGING_UNKNOWN : NAMESPACE_CHANGING;
-            context.step.send(command.callerNode(), command.toReplyMessage(isKeyUsable ? command.outcome.reply() : refusal, nanos));
+            context.step.send(
+                    command.callerNode(),
+                    command.toReplyMessage(isKeyUsable ? command.outcome.reply() : refusal, nanos));
             GroupMessage.Waiter waiter = command.submit.waiter();
             if (waiter != null) {
-                waitQueues.recordAttempt(command.callerNode(), waiter, command.outcome.blocked(), command.submit.client(), now);
+                waitQueues.recordAttempt(
+                        command.callerNode(), waiter, command.outcome.blocked(), command.submit.client(), now);
                 // Check the key again, because another proposer may have changed it since the command ran.
                 waitQueues.onKeyChanged(key);
             }

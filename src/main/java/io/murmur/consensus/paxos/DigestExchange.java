@@ -44,7 +44,9 @@ final class DigestExchange {
     void sendDigests(boolean isSweeping) {
         List<Long> ownDigests = ledger.digests();
         for (NodeId node : context.allNodes()) {
-            if (!node.equals(context.self) && context.isReachable(node) && !ownDigests.equals(digestsByNode.get(node))) {
+            if (!node.equals(context.self)
+                    && context.isReachable(node)
+                    && !ownDigests.equals(digestsByNode.get(node))) {
                 context.step.send(node, new PaxosMessage.Summary(context.epoch(), true, isSweeping, ownDigests));
             }
         }
@@ -56,7 +58,8 @@ final class DigestExchange {
         digestsByNode.put(from, summary.digests());
         // A replica that is repairing itself is expected to differ, so its digests do not trigger a repair here.
         if (!summary.isSweeping()) {
-            differingRangesByNode.merge(from, rangesThatDiffer(ownDigests, summary.digests()), (left, right) -> left & right);
+            differingRangesByNode.merge(
+                    from, rangesThatDiffer(ownDigests, summary.digests()), (left, right) -> left & right);
         }
         if (summary.isRequest()) {
             context.step.send(from, new PaxosMessage.Summary(context.epoch(), false, isSweeping, ownDigests));

@@ -123,7 +123,8 @@ final class Execution {
         Register scratchRegister = register.copyOfRows();
         changes.forEach(scratchRegister::put);
         expire(scratchRegister, new Effects());
-        boolean storesSequencedError = operation instanceof GroupOperation.Command(var command) && command.is(0, Sequenced.SETTLE);
+        boolean storesSequencedError =
+                operation instanceof GroupOperation.Command(var command) && command.is(0, Sequenced.SETTLE);
         return scratchRegister.bytes() <= (storesSequencedError ? Register.SETTLED_BYTES_MAX : Register.BYTES_MAX);
     }
 

@@ -44,7 +44,9 @@ final class GroupTask {
     /// Returns whether this task is still working on the given request. The attempt number is ignored.
     boolean isFor(GroupMessage.AttemptId attemptId) {
         GroupMessage.AttemptId taskAttemptId = command.submit.attemptId();
-        return !isDone && taskAttemptId.caller().equals(attemptId.caller()) && taskAttemptId.number() == attemptId.number();
+        return !isDone
+                && taskAttemptId.caller().equals(attemptId.caller())
+                && taskAttemptId.number() == attemptId.number();
     }
 
     void receive(NodeId from, PaxosMessage.Page page) {

@@ -50,7 +50,11 @@ public final class Ledger {
         /// values.
         AcceptorState atLeast(Ballot ballot, long era, PurgeHistory otherHistory) {
             return new AcceptorState(
-                    memory, filledEpoch, ceiling.max(ballot), Math.max(reservedEra, era), purgeHistory.merge(otherHistory));
+                    memory,
+                    filledEpoch,
+                    ceiling.max(ballot),
+                    Math.max(reservedEra, era),
+                    purgeHistory.merge(otherHistory));
         }
     }
 

@@ -71,7 +71,8 @@ final class Listing implements GroupTask.Work {
             task.survey = null;
             survey.registers()
                     .forEach((key, copies) -> addOrRead(
-                            key, needsMajority ? copies.agreedBy(context.replicas()) : copies.proposalAt(context.self)));
+                            key,
+                            needsMajority ? copies.agreedBy(context.replicas()) : copies.proposalAt(context.self)));
             if (keyExistence.isEmpty()) {
                 // No replica has further registers, so this is the last page.
                 sendReply(0, true);

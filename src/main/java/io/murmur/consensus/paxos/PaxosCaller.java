@@ -276,7 +276,8 @@ public final class PaxosCaller implements Requester {
                         avoid(from, step);
                     }
                 });
-            case GroupMessage.Outdated(var attemptId, _, var start) -> ifLastAttempt(attemptId, _ -> raiseStartNumber(start, step));
+            case GroupMessage.Outdated(var attemptId, _, var start) ->
+                ifLastAttempt(attemptId, _ -> raiseStartNumber(start, step));
             case GroupMessage.Woken(var waiter) -> blockedCalls.wake(waiter, step);
             case GroupMessage.Announced notices -> deliver(notices, step);
             case GroupMessage.KnownLeader _, GroupMessage.Answered _ -> {}
@@ -398,7 +399,8 @@ public final class PaxosCaller implements Requester {
             suspects.add(proposer, step.now());
         }
         command.wasSilent = isSilent;
-        boolean needsTakeover = !(isAlive(proposer, step) && voters.contains(proposer)) && preferredProposer(step) != null;
+        boolean needsTakeover =
+                !(isAlive(proposer, step) && voters.contains(proposer)) && preferredProposer(step) != null;
         if (needsTakeover) {
             meter.count(PaxosMeter.Event.TAKEOVER);
         }
@@ -441,7 +443,11 @@ public final class PaxosCaller implements Requester {
             barriers.put(key, lastNumber + 1);
             var barrierOperation = new GroupOperation.Command(
                     Request.ofBytes(Value.of("EXISTS").bytes(), key.name()));
-            begin(new GroupRequest(BARRIER_ID, BARRIER_ID, key.database(), barrierOperation), null, BARRIER_TIMEOUT_MILLIS, step);
+            begin(
+                    new GroupRequest(BARRIER_ID, BARRIER_ID, key.database(), barrierOperation),
+                    null,
+                    BARRIER_TIMEOUT_MILLIS,
+                    step);
         }
     }
 }

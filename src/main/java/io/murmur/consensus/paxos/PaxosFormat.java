@@ -85,7 +85,8 @@ public final class PaxosFormat {
                         .varint(page.era()));
         StepFormat.writeList(
                 page.registers(),
-                (element, writer) -> element.proposal().writeTo(writer.bytes(element.key().bytes())),
+                (element, writer) ->
+                        element.proposal().writeTo(writer.bytes(element.key().bytes())),
                 out);
     }
 
@@ -122,7 +123,9 @@ public final class PaxosFormat {
                         in.varint(),
                         PurgeHistory.readFrom(in),
                         StepFormat.readList(
-                                in, element -> new PaxosMessage.Listed(Key.ofOwned(element.bytes()), Proposal.readFrom(element))));
+                                in,
+                                element -> new PaxosMessage.Listed(
+                                        Key.ofOwned(element.bytes()), Proposal.readFrom(element))));
             case SUMMARY ->
                 new PaxosMessage.Summary(
                         in.varint(),

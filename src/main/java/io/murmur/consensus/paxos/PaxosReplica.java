@@ -69,7 +69,8 @@ public final class PaxosReplica {
         this.execution = new Execution(dependencies, registers, step);
         this.commands = new Commands(context, execution, dependencies.engine());
         this.proposer = new Proposer(context, acceptor, ask -> answer(context.self, ask), commands, dependencies);
-        this.sweeps = new SweepScheduler(new Sweep.Dependencies(context, acceptor, proposer, dependencies.node()), ledger);
+        this.sweeps =
+                new SweepScheduler(new Sweep.Dependencies(context, acceptor, proposer, dependencies.node()), ledger);
         this.cleanup = new Cleanup(context, registers, acceptor, proposer);
     }
 
@@ -274,7 +275,8 @@ public final class PaxosReplica {
 
     /// Applies a new partition map in which this node still has a replica of the group.
     public void updateReplicas(Replicas newReplicas) {
-        boolean hasChanged = newReplicas.epoch() != context.epoch() || !newReplicas.all().equals(context.allNodes());
+        boolean hasChanged =
+                newReplicas.epoch() != context.epoch() || !newReplicas.all().equals(context.allNodes());
         context.updateReplicas(newReplicas);
         if (hasChanged) {
             proposer.restart();

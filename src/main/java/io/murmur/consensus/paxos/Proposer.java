@@ -166,7 +166,9 @@ final class Proposer {
 
     /// Begins the rounds that are due, until the shard's batch is full.
     void endBatch() {
-        while (!largeQueues.isEmpty() && context.step.hasBatchCapacity() && node.mayBeginLargeRound(context.step.now())) {
+        while (!largeQueues.isEmpty()
+                && context.step.hasBatchCapacity()
+                && node.mayBeginLargeRound(context.step.now())) {
             beginBatch(largeQueues.remove());
         }
         while (!readyQueues.isEmpty() && context.step.hasBatchCapacity()) {
@@ -240,7 +242,8 @@ final class Proposer {
         queue.batch.forEach(command -> command.isProposed |= command.outcome.hasEffect());
         Invariant.check(ballot.proposer() == proposerId, "a proposer must use only its own ballots of this epoch");
         Invariant.check(
-                queue.lastProposedBallot == null || ballot.isAfter(queue.lastProposedBallot), "a retried batch must use a later ballot");
+                queue.lastProposedBallot == null || ballot.isAfter(queue.lastProposedBallot),
+                "a retried batch must use a later ballot");
         queue.lastProposedBallot = ballot;
         long purgeMillis = context.step.now().wallMillis() + context.settings.purgeMillis();
         Proposal proposal = register.toProposal(ballot, base.version() + 1, purgeMillis);

@@ -47,7 +47,10 @@ record PurgeHistory(List<Mark> marks, long token) {
         Map<NodeId, Mark> marksByNode = new TreeMap<>();
         for (List<Mark> markList : List.of(marks, other.marks)) {
             markList.forEach(mark -> marksByNode.merge(
-                    mark.caller().node(), mark, (existing, candidate) -> existing.covers(candidate.caller(), candidate.below()) ? existing : candidate));
+                    mark.caller().node(),
+                    mark,
+                    (existing, candidate) ->
+                            existing.covers(candidate.caller(), candidate.below()) ? existing : candidate));
         }
         return new PurgeHistory(List.copyOf(marksByNode.values()), Math.max(token, other.token));
     }

@@ -88,7 +88,8 @@ final class Register {
                 put(in.u8() == 0 ? key : Key.ofOwned(in.bytes()), Item.readFrom(in));
             }
             while (!in.isAtEnd()) {
-                CallerReplies callerReplies = new CallerReplies(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
+                CallerReplies callerReplies =
+                        new CallerReplies(new Caller(new NodeId(in.i64()), in.varint()), in.varint());
                 for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
                     callerReplies.replies.put(callerReplies.floor + in.varint(), ReplyFormat.read(in));
                 }
@@ -166,7 +167,9 @@ final class Register {
     @Nullable
     Reply replyTo(GroupMessage.AttemptId attemptId) {
         CallerReplies callerReplies = callers.get(attemptId.caller().node());
-        return callerReplies != null && callerReplies.caller.equals(attemptId.caller()) ? callerReplies.replies.get(attemptId.number()) : null;
+        return callerReplies != null && callerReplies.caller.equals(attemptId.caller())
+                ? callerReplies.replies.get(attemptId.number())
+                : null;
     }
 
     /// Returns the mark that says which commands of a node must no longer run, or null if the node has not written.
@@ -213,7 +216,8 @@ final class Register {
     PurgeHistory purgeHistory() {
         return new PurgeHistory(
                 callers.values().stream()
-                        .map(callerReplies -> new PurgeHistory.Mark(callerReplies.caller, callerReplies.nextUnusedNumber()))
+                        .map(callerReplies ->
+                                new PurgeHistory.Mark(callerReplies.caller, callerReplies.nextUnusedNumber()))
                         .toList(),
                 Pages.decodeCounter(items.get(HiddenKeys.LAST_TOKEN)));
     }
@@ -231,13 +235,15 @@ final class Register {
                     .varint(callerReplies.caller.start())
                     .varint(callerReplies.floor)
                     .varint(callerReplies.replies.size());
-            callerReplies.replies.forEach((number, reply) -> ReplyFormat.write(reply, out.varint(number - callerReplies.floor)));
+            callerReplies.replies.forEach(
+                    (number, reply) -> ReplyFormat.write(reply, out.varint(number - callerReplies.floor)));
         }
         long dueMillis = isEmpty() ? purgeMillis : Item.NEVER;
         for (Item item : items.values()) {
             dueMillis = Math.min(dueMillis, item.dueAt());
         }
         Item keyItem = items.get(key);
-        return new Proposal(ballot, version, keyItem == null ? 0 : keyItem.endsAt(), dueMillis, Value.ofOwned(out.toByteArray()));
+        return new Proposal(
+                ballot, version, keyItem == null ? 0 : keyItem.endsAt(), dueMillis, Value.ofOwned(out.toByteArray()));
     }
 }

@@ -25,7 +25,8 @@ record Round(Proposal latest, int agreed, State state) {
 
     /// Returns the initial state of a round.
     ///
-    /// @param knownProposal for an accept, the proposal to accept. Otherwise the proposal that the local acceptor holds
+    /// @param knownProposal for an accept, the proposal to accept. Otherwise the proposal that the local acceptor
+    ///     holds
     static Round begin(Proposal knownProposal) {
         return new Round(knownProposal, 0, State.OPEN);
     }

@@ -100,8 +100,10 @@ final class Survey {
     NavigableMap<Key, Copies> registers() {
         NavigableMap<Key, Copies> copiesByKey = new TreeMap<>();
         pages.forEach((node, page) -> page.registers()
-                .forEach(item ->
-                        copiesByKey.computeIfAbsent(item.key(), _ -> new Copies()).proposalsByNode.put(node, item.proposal())));
+                .forEach(item -> copiesByKey
+                        .computeIfAbsent(item.key(), _ -> new Copies())
+                        .proposalsByNode
+                        .put(node, item.proposal())));
         Key lastKey = lastCoveredKey();
         return lastKey == null ? copiesByKey : copiesByKey.headMap(lastKey, true);
     }

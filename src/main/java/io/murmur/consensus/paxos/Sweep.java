@@ -194,7 +194,8 @@ final class Sweep {
         return currentSurvey.hasMajority()
                 && (phase != Phase.PAGES
                         || currentSurvey.wasResent()
-                        || context.allNodes().stream().allMatch(item -> currentSurvey.hasReplied(item) || !context.isReachable(item)));
+                        || context.allNodes().stream()
+                                .allMatch(item -> currentSurvey.hasReplied(item) || !context.isReachable(item)));
     }
 
     private void processSurvey(Survey currentSurvey) {
@@ -225,10 +226,12 @@ final class Sweep {
 
     private void processPage(Survey currentSurvey) {
         if (context.isBeingCopied()) {
-            currentSurvey.pages()
+            currentSurvey
+                    .pages()
                     .forEach(page -> page.registers()
-                            .forEach(item -> context.step.recordCopiedBytes((long) item.key().length()
-                                    + item.proposal().state().length())));
+                            .forEach(item -> context.step.recordCopiedBytes(
+                                    (long) item.key().length()
+                                            + item.proposal().state().length())));
         }
         Invariant.check(purpose == Purpose.REPAIR || era > 0, "only a repair may read pages without a new era");
         NavigableMap<Key, Survey.Copies> registers = currentSurvey.registers();
@@ -255,7 +258,9 @@ final class Sweep {
         if (lastKey == null || remainingRanges == 0) {
             return null;
         }
-        return (remainingRanges & 1) != 0 ? lastKey : Ledger.startOf(Ledger.rangeOf(lastKey) + Integer.numberOfTrailingZeros(remainingRanges));
+        return (remainingRanges & 1) != 0
+                ? lastKey
+                : Ledger.startOf(Ledger.rangeOf(lastKey) + Integer.numberOfTrailingZeros(remainingRanges));
     }
 
     private void updateRegister(Key key, Survey.Copies copies, Survey currentSurvey) {
@@ -268,7 +273,8 @@ final class Sweep {
             case RECOVER -> replace(key, ownBallot, copies.latestAt(survivors::contains));
             case FILL -> chosen != null && replace(key, ownBallot, chosen);
             // Nothing to do if this replica is current, or if copying the chosen value makes it current.
-            case REPAIR -> !latest.ballot().isAfter(ownBallot) || !latest.ballot().isAfter(learn(key, chosen));
+            case REPAIR ->
+                !latest.ballot().isAfter(ownBallot) || !latest.ballot().isAfter(learn(key, chosen));
             case MOVE -> chosen != null && isAtBothMajorities(key, chosen, copies, currentSurvey);
         };
         if (!isSettled) {
@@ -290,7 +296,8 @@ final class Sweep {
     /// @return the ballot that this replica holds afterwards
     private Ballot learn(Key key, @Nullable Proposal chosen) {
         Ballot ownBallot = acceptor.held(key).ballot();
-        boolean mayBePurged = acceptor.purgeCount() != purgeCountAtPageStart && context.safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
+        boolean mayBePurged =
+                acceptor.purgeCount() != purgeCountAtPageStart && context.safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
         if (chosen == null || !chosen.ballot().isAfter(ownBallot) || !chosen.isComplete() || mayBePurged) {
             return ownBallot;
         }

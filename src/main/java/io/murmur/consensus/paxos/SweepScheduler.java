@@ -144,7 +144,8 @@ final class SweepScheduler {
         // A replica that does not vote must be filled first. A move takes precedence over a repair.
         if (sweep == null && !acceptor.isVoter()) {
             acceptor.beginFill();
-            sweep = recoverySurvivors == null || context.self.equals(context.replicas().joining())
+            sweep = recoverySurvivors == null
+                            || context.self.equals(context.replicas().joining())
                     ? Sweep.fill(dependencies)
                     : Sweep.recover(dependencies, survivorsAmong(recoverySurvivors));
         } else if (isMoveWanted && !hasMoved && (sweep == null || sweep.purpose == Sweep.Purpose.REPAIR)) {
@@ -165,7 +166,8 @@ final class SweepScheduler {
     /// voters, and the group restarts with the data that they have now.
     private List<NodeId> survivorsAmong(Set<NodeId> survivingNodes) {
         List<NodeId> voters = context.replicas().voters();
-        List<NodeId> survivors = voters.stream().filter(survivingNodes::contains).toList();
+        List<NodeId> survivors =
+                voters.stream().filter(survivingNodes::contains).toList();
         if (survivors.isEmpty()) {
             return voters;
         }

@@ -43,7 +43,8 @@ record Target(Key key, Use use) {
             return new Target(HiddenKeys.KEYLESS, Use.EITHER);
         }
         // Only a single command without a wrapper counts as a pure read. A wrapper such as `KV.ONCE` may write.
-        boolean isUnwrapped = operation instanceof GroupOperation.Command(var outerCommand) && outerCommand.size() == command.size();
+        boolean isUnwrapped =
+                operation instanceof GroupOperation.Command(var outerCommand) && outerCommand.size() == command.size();
         return new Target(
                 Key.inDatabase(database, command.bytesAt(keyIndexes.getFirst())),
                 facts.flags().contains("write")
@@ -62,7 +63,8 @@ record Target(Key key, Use use) {
     static Request unwrappedCommandOf(GroupOperation operation) {
         List<Request> commands = operation.commands();
         Request command = commands.isEmpty() ? Request.of("PING") : Sequenced.unwrap(commands.getFirst());
-        while ((command.is(0, "KV.ONCE") || command.is(0, LockCommands.FENCE)) && command.size() > INNER_COMMAND_INDEX) {
+        while ((command.is(0, "KV.ONCE") || command.is(0, LockCommands.FENCE))
+                && command.size() > INNER_COMMAND_INDEX) {
             command = command.subRequest(INNER_COMMAND_INDEX);
         }
         return command;

@@ -31,7 +31,9 @@ final class TokenRaise implements GroupTask.Work {
     @Override
     public void proceed() {
         List<NodeId> unconfirmedReplicas = context.safeguards.has(Safeguard.RAISE_AT_ALL_REPLICAS)
-                ? context.allNodes().stream().filter(node -> !survey.hasReplied(node)).toList()
+                ? context.allNodes().stream()
+                        .filter(node -> !survey.hasReplied(node))
+                        .toList()
                 : List.of();
         // Wait for every reachable replica. Unreachable ones are not awaited.
         if (survey.hasMajority() && unconfirmedReplicas.stream().noneMatch(context::isReachable)) {

@@ -285,8 +285,8 @@ public final class RaftReplica {
     }
 
     /// Starts a recovery from the loss of a majority. Too few replicas have intact disks to elect a leader, so an
-    /// operator has declared all disks lost except those of `survivingNodes`. If this replica is suspended, it may now
-    /// help to elect the remaining replica that has the newest log.
+    /// operator has declared all disks lost except those of `survivingNodes`. If this replica is suspended, it may
+    /// now help to elect the remaining replica that has the newest log.
     ///
     /// The new leader needs the votes of all remaining replicas, so none of them has a newer log. Votes that were
     /// stored on a lost disk no longer matter: a candidate that relied on them is gone, and does not return with
@@ -646,7 +646,8 @@ public final class RaftReplica {
         switch (record) {
             case RaftRecord.Ballot _ -> syncMarks.onBallotWritten();
             case RaftRecord.Entries(var added) ->
-                syncMarks.onEntriesWritten(added.getFirst().index(), added.getLast().index());
+                syncMarks.onEntriesWritten(
+                        added.getFirst().index(), added.getLast().index());
             case RaftRecord.SnapshotInstalled(var index, _, _) -> syncMarks.onSnapshotWritten(index);
             case RaftRecord.Reinstated _, RaftRecord.EarlySnapshot _ -> syncMarks.onBallotWritten();
             case RaftRecord.Suspended _ -> throw new InvariantViolation("a replica is suspended only at startup");
@@ -735,7 +736,9 @@ public final class RaftReplica {
             sendTo(step, from, new RaftMessage.Vote(state.term(), false, false));
         } else if (mayVote && role instanceof Role.Follower followerState) {
             grantVote(from, followerState, step);
-        } else if (role instanceof Role.Candidate campaign && !campaign.isPreVote && !(isLogUpToDate && rivalHasPriority(from, request))) {
+        } else if (role instanceof Role.Candidate campaign
+                && !campaign.isPreVote
+                && !(isLogUpToDate && rivalHasPriority(from, request))) {
             // Split vote: both have voted for themselves. One restarts immediately, so that they need not wait for a
             // timeout.
             becomeCandidate(true, step);
@@ -814,7 +817,10 @@ public final class RaftReplica {
     private void sendVote(Role.Follower followerState, RaftStep step) {
         if (followerState.pendingVoteFor != null
                 && (syncMarks.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
-            sendTo(step, followerState.pendingVoteFor, new RaftMessage.Vote(state.term(), true, false, isProvisional()));
+            sendTo(
+                    step,
+                    followerState.pendingVoteFor,
+                    new RaftMessage.Vote(state.term(), true, false, isProvisional()));
             followerState.pendingVoteFor = null;
         }
     }
@@ -853,8 +859,8 @@ public final class RaftReplica {
     private boolean lacksVotes(Role.Candidate campaign) {
         boolean isProven = state.isMember()
                 && !isProvisional()
-                && replicas.isMajority(node ->
-                        node.equals(self) || (campaign.votes.contains(node) && !campaign.provisionalVotes.contains(node)));
+                && replicas.isMajority(node -> node.equals(self)
+                        || (campaign.votes.contains(node) && !campaign.provisionalVotes.contains(node)));
         return !isProven
                 && (survivors.isEmpty()
                         || survivingVoters().stream()
@@ -928,7 +934,8 @@ public final class RaftReplica {
     }
 
     /// Records a follower's acknowledgement, advances the commit index, and sends the follower its next entries.
-    private void advanceFollower(Leader leaderState, Leader.Progress follower, RaftMessage.Appended reply, RaftStep step) {
+    private void advanceFollower(
+            Leader leaderState, Leader.Progress follower, RaftMessage.Appended reply, RaftStep step) {
         // An acknowledgement of new entries ends a pause.
         follower.isPaused &= reply.index() <= follower.matchIndex;
         follower.matchIndex = Math.max(follower.matchIndex, reply.index());
@@ -968,7 +975,8 @@ public final class RaftReplica {
     /// even if a majority has it (section 5.4.2 of the Raft paper).
     private void advanceCommitIndex(Leader leaderState) {
         long durableIndex = leaderState.heldByMajority(syncMarks.durableIndex(), null);
-        boolean isOwnTerm = durableIndex >= leaderState.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
+        boolean isOwnTerm =
+                durableIndex >= leaderState.firstIndex || !settings.safeguards().has(Safeguard.COMMIT_OWN_TERM);
         if (isOwnTerm && durableIndex > commitIndex) {
             commitIndex = durableIndex;
         }
@@ -1037,7 +1045,8 @@ public final class RaftReplica {
         followerState.isLeftBehind = false;
         followerState.heldByAll = append.heldByAll();
         followerState.matchIndex = Math.max(
-                followerState.matchIndex, append.previousIndex() + append.entries().size());
+                followerState.matchIndex,
+                append.previousIndex() + append.entries().size());
         commitIndex = Math.max(commitIndex, Math.min(append.commitIndex(), followerState.matchIndex));
     }
 
@@ -1113,7 +1122,8 @@ public final class RaftReplica {
         if (followerState.leader == null || (requiresSync && !syncMarks.isBallotSynced())) {
             return;
         }
-        long durableIndex = requiresSync ? Math.min(followerState.matchIndex, syncMarks.durableIndex()) : followerState.matchIndex;
+        long durableIndex =
+                requiresSync ? Math.min(followerState.matchIndex, syncMarks.durableIndex()) : followerState.matchIndex;
         boolean isAllSynced = durableIndex == followerState.matchIndex;
         if ((followerState.owesAcknowledgement && isAllSynced) || followerState.round > followerState.confirmedRound) {
             sendTo(

@@ -38,7 +38,8 @@ final class SyncMarks {
     void onEntriesWritten(long firstIndex, long lastIndex) {
         durableIndex = Math.min(durableIndex, firstIndex - 1);
         // When an earlier record is synced, it must not make the replaced entries count as durable.
-        unsynced.replaceAll(record -> record.lastIndex() < firstIndex ? record : new UnsyncedRecord(record.mark(), firstIndex - 1));
+        unsynced.replaceAll(
+                record -> record.lastIndex() < firstIndex ? record : new UnsyncedRecord(record.mark(), firstIndex - 1));
         unsynced.add(new UnsyncedRecord(++writtenCount, lastIndex));
     }
 

@@ -182,7 +182,8 @@ public final class EpochAgreement {
     private void ask(Attempt currentAttempt, EpochStep step) {
         if (currentAttempt.proposer instanceof Proposer.Preempted(var preemptedRound)) {
             round = Math.max(round, preemptedRound) + 1;
-            currentAttempt.proposer = Proposer.begin(new Ballot(round, self.node(), self.boot()), currentAttempt.proposedValue);
+            currentAttempt.proposer =
+                    Proposer.begin(new Ballot(round, self.node(), self.boot()), currentAttempt.proposedValue);
         }
         RegisterMessage.Request request = currentAttempt.proposer instanceof Proposer.Accepting(var accept, _)
                 ? accept
@@ -233,9 +234,11 @@ public final class EpochAgreement {
                 safeguards);
         if (currentAttempt.proposer instanceof Proposer.Chosen(var value)) {
             announce(FormedCluster.decode(value.bytes()), step);
-        } else if (currentAttempt.proposer instanceof Proposer.Accepting && previousState instanceof Proposer.Preparing) {
+        } else if (currentAttempt.proposer instanceof Proposer.Accepting
+                && previousState instanceof Proposer.Preparing) {
             ask(currentAttempt, step);
-        } else if (currentAttempt.proposer instanceof Proposer.Preempted && !(previousState instanceof Proposer.Preempted)) {
+        } else if (currentAttempt.proposer instanceof Proposer.Preempted
+                && !(previousState instanceof Proposer.Preempted)) {
             // Retry after a random pause, so that two proposers do not keep preempting each other.
             currentAttempt.resendNanos = step.now().nanosAfterMillis(random.nextInt(BACK_OFF_MILLIS_MAX));
         }

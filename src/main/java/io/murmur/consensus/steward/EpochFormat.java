@@ -63,7 +63,9 @@ public final class EpochFormat {
             case SAID -> new EpochMessage.Said(in.varint(), read(RegisterMessage.Answer.class, in));
             case DECIDED -> new EpochMessage.Decided(FormedCluster.decode(in.bytes()));
             case KNOWN -> new EpochMessage.Known(in.varint(), readSingleLineText(in), in.varint());
-            case JOIN -> new EpochMessage.Join(readSingleLineText(in), readSingleLineText(in), readSingleLineText(in), in.count(1) == 1);
+            case JOIN ->
+                new EpochMessage.Join(
+                        readSingleLineText(in), readSingleLineText(in), readSingleLineText(in), in.count(1) == 1);
             case REJECTED -> new EpochMessage.Rejected(readSingleLineText(in));
             case NAMES_ONLY_ITSELF -> new EpochMessage.NamesOnlyItself();
             default -> throw new MalformedBytes("a message about epochs has the unknown type " + kind);

@@ -90,7 +90,8 @@ public final class RedisForm {
         return bytes.length >= HEADER_BYTES
                 && Arrays.equals(MAGIC, 0, MAGIC.length, bytes, 0, MAGIC.length)
                 && (bytes[ENCODING_OFFSET] == SPARSE
-                        || (bytes[ENCODING_OFFSET] == DENSE && bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES));
+                        || (bytes[ENCODING_OFFSET] == DENSE
+                                && bytes.length == HEADER_BYTES + HyperLogLog.PACKED_BYTES));
     }
 
     /// Decodes either encoding. Returns null if the bytes are not a HyperLogLog.
@@ -99,7 +100,8 @@ public final class RedisForm {
             return null;
         }
         try {
-            byte[] registers = bytes[ENCODING_OFFSET] == DENSE ? DenseRegisters.unpack(bytes, HEADER_BYTES) : decodeSparse(bytes);
+            byte[] registers =
+                    bytes[ENCODING_OFFSET] == DENSE ? DenseRegisters.unpack(bytes, HEADER_BYTES) : decodeSparse(bytes);
             return registers == null ? null : HyperLogLog.of(registers);
         } catch (MalformedBytes _) {
             return null;

@@ -192,7 +192,8 @@ public final class DumpReader {
         if (namesEncoding != HashTemplates.NAMES_PACKED && namesEncoding != HashTemplates.NAMES_PLAIN) {
             throw new MalformedBytes("the field names have an unknown encoding");
         }
-        PackedEntries names = namesEncoding == HashTemplates.NAMES_PACKED ? new Listpack(in.bytes()) : plainStrings(in.count());
+        PackedEntries names =
+                namesEncoding == HashTemplates.NAMES_PACKED ? new Listpack(in.bytes()) : plainStrings(in.count());
         List<Value> fields = new ArrayList<>();
         for (Value name = names.next(); name != null; name = names.next()) {
             put(name, Value.EMPTY);

@@ -47,7 +47,8 @@ final class HashTemplates {
         if (!copyTexts(fields, names, bytesMax - templateBytes)) {
             throw new MalformedBytes(
                     "it has too many hash templates for the heap of this command; raise MURMUR_HEAP_MAX");
-        } else if (fields == 0 || templatesById.put(id, new Template(fields, Value.ofOwned(names.toByteArray()))) != null) {
+        } else if (fields == 0
+                || templatesById.put(id, new Template(fields, Value.ofOwned(names.toByteArray()))) != null) {
             throw in.damaged("an empty or repeated hash template");
         }
         templateBytes += TEMPLATE_HEAP_BYTES + names.size();

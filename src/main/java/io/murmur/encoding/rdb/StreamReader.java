@@ -166,7 +166,8 @@ final class StreamReader {
         for (long remaining = in.count(); remaining != 0; remaining--) {
             in.countElement();
             StreamId id = new StreamId(in.i64(), in.i64());
-            require(unassignedPending.put(id, new StreamContent.Pending(id, Long.reverseBytes(in.i64()), in.count())) == null);
+            require(unassignedPending.put(id, new StreamContent.Pending(id, Long.reverseBytes(in.i64()), in.count()))
+                    == null);
         }
         List<StreamContent.Consumer> consumers = readNamedItems(consumer -> consumer(consumer, unassignedPending));
         for (long remaining = type >= RdbType.STREAM_5 ? in.count() : 0; remaining != 0; remaining--) {

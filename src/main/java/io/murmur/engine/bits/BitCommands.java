@@ -57,7 +57,9 @@ public final class BitCommands {
     private static Reply get(Invocation call) {
         long offset = parseOffset(call, 2);
         int byteIndex = (int) (offset / Byte.SIZE);
-        return Bits.isSet(call.string(call.key(1)).read(byteIndex, byteIndex + 1), offset % Byte.SIZE) ? ONE : Replies.ZERO;
+        return Bits.isSet(call.string(call.key(1)).read(byteIndex, byteIndex + 1), offset % Byte.SIZE)
+                ? ONE
+                : Replies.ZERO;
     }
 
     private static Reply set(Invocation call) {
@@ -126,7 +128,10 @@ public final class BitCommands {
             result = source.length > result.length ? Arrays.copyOf(result, source.length) : result;
             for (int byteIndex = 0; byteIndex < result.length; byteIndex++) {
                 int sourceByte = byteIndex < source.length ? source[byteIndex] : 0;
-                result[byteIndex] = (byte) (isAnd ? result[byteIndex] & sourceByte : isOr ? result[byteIndex] | sourceByte : result[byteIndex] ^ sourceByte);
+                result[byteIndex] = (byte)
+                        (isAnd
+                                ? result[byteIndex] & sourceByte
+                                : isOr ? result[byteIndex] | sourceByte : result[byteIndex] ^ sourceByte);
             }
         }
         int length = result.length;

@@ -83,13 +83,15 @@ final class BitFieldCommand {
         if (operation.action() == Action.GET) {
             return Reply.number(oldValue.longValue());
         }
-        BigInteger unboundedValue = operation.action() == Action.SET ? operation.operand() : oldValue.add(operation.operand());
+        BigInteger unboundedValue =
+                operation.action() == Action.SET ? operation.operand() : oldValue.add(operation.operand());
         boolean fits = field.canRepresent(unboundedValue);
         if (!fits && operation.overflow() == Overflow.FAIL) {
             return Replies.NULL;
         }
-        BigInteger newValue =
-                fits || operation.overflow() == Overflow.WRAP ? field.wrap(unboundedValue) : field.saturate(unboundedValue);
+        BigInteger newValue = fits || operation.overflow() == Overflow.WRAP
+                ? field.wrap(unboundedValue)
+                : field.saturate(unboundedValue);
         field.write(bytes, offset, newValue);
         // SET replies with the previous value, and INCRBY with the new one.
         return Reply.number((operation.action() == Action.SET ? oldValue : newValue).longValue());
@@ -140,7 +142,8 @@ final class BitFieldCommand {
     private static long parseOffset(Invocation call, int index, BitNumber field) {
         byte[] argument = call.request().bytesAt(index);
         boolean isFieldIndex = argument.length > 0 && argument[0] == '#';
-        Request withoutPrefix = Request.ofBytes(isFieldIndex ? Arrays.copyOfRange(argument, 1, argument.length) : argument);
+        Request withoutPrefix =
+                Request.ofBytes(isFieldIndex ? Arrays.copyOfRange(argument, 1, argument.length) : argument);
         long number = BitCommands.checkedOffset(withoutPrefix.number(0, BitCommands.BAD_OFFSET));
         return isFieldIndex ? BitCommands.checkedOffset(number * field.bits()) : number;
     }

@@ -42,7 +42,8 @@ record BitNumber(boolean isSigned, int bits) {
         for (int i = 0; i < bits; i++) {
             int byteIndex = (int) ((offset + i) / Byte.SIZE);
             int mask = 0x80 >>> ((offset + i) % Byte.SIZE);
-            bytes[byteIndex] = (byte) (number.testBit(bits - 1 - i) ? bytes[byteIndex] | mask : bytes[byteIndex] & ~mask);
+            bytes[byteIndex] =
+                    (byte) (number.testBit(bits - 1 - i) ? bytes[byteIndex] | mask : bytes[byteIndex] & ~mask);
         }
     }
 

@@ -17,7 +17,9 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
         if (argumentCount == 1 || argumentCount > 3) {
             throw Invocation.syntaxError();
         }
-        return argumentCount == 0 ? ALL : new BitRange(request.number(2), request.number(3), isInBits(request, 4), true);
+        return argumentCount == 0
+                ? ALL
+                : new BitRange(request.number(2), request.number(3), isInBits(request, 4), true);
     }
 
     /// Parses `[start [end [BYTE | BIT]]]` of `BITPOS`.
@@ -60,7 +62,9 @@ public record BitRange(long first, long last, boolean isInBits, boolean hasEnd) 
     /// Converts a negative index to one that counts from the start. A positive index is capped, so that it cannot
     /// overflow when it is converted to bits.
     private long resolve(long index, int lengthBytes) {
-        return index < 0 ? (long) lengthBytes * Byte.SIZE / bitsPerUnit() + index : Math.min(index, Integer.MAX_VALUE * 8L);
+        return index < 0
+                ? (long) lengthBytes * Byte.SIZE / bitsPerUnit() + index
+                : Math.min(index, Integer.MAX_VALUE * 8L);
     }
 
     private int bitsPerUnit() {

@@ -46,7 +46,9 @@ public final class Bits {
             matchingBits &= byteIndex == lastByte ? maskBefore(to) : BYTE_MASK;
             if (matchingBits != 0) {
                 // The byte is the lowest of the int's four bytes, so 24 of the leading zeros do not belong to it.
-                return (long) byteIndex * Byte.SIZE + Integer.numberOfLeadingZeros(matchingBits) - (Integer.SIZE - Byte.SIZE);
+                return (long) byteIndex * Byte.SIZE
+                        + Integer.numberOfLeadingZeros(matchingBits)
+                        - (Integer.SIZE - Byte.SIZE);
             }
         }
         return -1;

@@ -87,8 +87,9 @@ public final class HashedNames {
             // scan.
             nextHash = (hashOf(elements.at(fromRank + count - 1)) + 1) % (1L << Integer.SIZE);
         }
-        long toRank =
-                nextHash == 0 ? elements.size() : elements.rankOf(namePrefix((int) nextHash).toByteArray());
+        long toRank = nextHash == 0
+                ? elements.size()
+                : elements.rankOf(namePrefix((int) nextHash).toByteArray());
         List<Element> page = new ArrayList<>();
         for (Element element : elements.slice(fromRank, toRank)) {
             if (pattern == null || pattern.matches(memberOf(element), call.workspace()::spendSteps)) {

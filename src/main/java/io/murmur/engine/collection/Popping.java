@@ -66,7 +66,8 @@ public record Popping(CollectionType type, String firstEndName, String lastEndNa
     /// Pops from the first key that exists.
     ///
     /// @param timeoutMillis how long to wait if no key exists; negative if the command does not block
-    private Reply popFromFirstExisting(Invocation call, List<Key> keys, long timeoutMillis, Function<Elements, Reply> pop) {
+    private Reply popFromFirstExisting(
+            Invocation call, List<Key> keys, long timeoutMillis, Function<Elements, Reply> pop) {
         for (Key key : keys) {
             Elements elements = Elements.of(call.workspace(), key, type);
             if (elements.exists()) {
@@ -83,8 +84,8 @@ public record Popping(CollectionType type, String firstEndName, String lastEndNa
 
     /// Parses the timeout in argument `index`, which is given in seconds. A timeout of 0 means no limit.
     public static long timeoutMillis(Invocation call, int index) {
-        double millis = Math.ceil(
-                Reals.parse(call.request().bytesAt(index), "timeout is not a float or out of range") * MILLIS_PER_SECOND);
+        double millis = Math.ceil(Reals.parse(call.request().bytesAt(index), "timeout is not a float or out of range")
+                * MILLIS_PER_SECOND);
         return checkedTimeout(call, (long) millis);
     }
 

@@ -21,8 +21,10 @@ public final class GeoCommands {
 
     public static void addTo(NameTable<Command> commands) {
         commands.put("GEOADD", GeoCommands::add);
-        commands.put("GEOPOS", call -> replyWithPositions(call, position -> position.toReply(call), Replies.NULL_ARRAY));
-        commands.put("GEOHASH", call -> replyWithPositions(call, position -> Reply.bulk(position.geohash()), Replies.NULL));
+        commands.put(
+                "GEOPOS", call -> replyWithPositions(call, position -> position.toReply(call), Replies.NULL_ARRAY));
+        commands.put(
+                "GEOHASH", call -> replyWithPositions(call, position -> Reply.bulk(position.geohash()), Replies.NULL));
         commands.put("GEODIST", GeoCommands::distance);
         commands.put("GEORADIUS", call -> GeoSearch.aroundPosition(call, true));
         commands.put("GEORADIUS_RO", call -> GeoSearch.aroundPosition(call, false));
@@ -39,7 +41,10 @@ public final class GeoCommands {
         boolean onlyAdds = false;
         boolean onlyUpdates = false;
         int index = 2;
-        for (; index < request.size() && (request.is(index, "NX") || request.is(index, "XX") || request.is(index, "CH")); index++) {
+        for (;
+                index < request.size()
+                        && (request.is(index, "NX") || request.is(index, "XX") || request.is(index, "CH"));
+                index++) {
             onlyAdds |= request.is(index, "NX");
             onlyUpdates |= request.is(index, "XX");
             zaddArguments.add(request.bytesAt(index));
@@ -48,11 +53,14 @@ public final class GeoCommands {
             throw Invocation.syntaxError();
         }
         for (; index < request.size(); index += 3) {
-            zaddArguments.add(Value.of(Long.toString(Position.parse(request, index).score())).bytes());
+            zaddArguments.add(
+                    Value.of(Long.toString(Position.parse(request, index).score()))
+                            .bytes());
             zaddArguments.add(request.bytesAt(index + 2));
         }
         Request zaddRequest = Request.ofBytes(zaddArguments.toArray(byte[][]::new));
-        return AddCommand.run(new Invocation(zaddRequest, call.workspace(), call.client(), call.valueBytesMax()), false);
+        return AddCommand.run(
+                new Invocation(zaddRequest, call.workspace(), call.client(), call.valueBytesMax()), false);
     }
 
     private static Reply replyWithPositions(Invocation call, Function<Position, Reply> toReply, Reply replyIfMissing) {

@@ -182,7 +182,10 @@ final class GeoSearch {
         return destination == null
                 ? new Reply.Array(hits.stream().map(this::toReply).toList())
                 : Ranking.store(
-                        call.workspace(), destination, hits.stream().map(this::toStoredMember).toList(), event);
+                        call.workspace(),
+                        destination,
+                        hits.stream().map(this::toStoredMember).toList(),
+                        event);
     }
 
     /// Finds the matching places. With `COUNT`, only that number of places is kept in memory, even if the area

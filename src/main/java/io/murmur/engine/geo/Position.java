@@ -36,7 +36,8 @@ record Position(double longitude, double latitude) {
         double longitude = Reals.parse(request.bytesAt(index), "value is not a valid float");
         double latitude = Reals.parse(request.bytesAt(index + 1), "value is not a valid float");
         if (Math.abs(longitude) > LONGITUDE_MAX || Math.abs(latitude) > LATITUDE_MAX) {
-            throw new CommandError("invalid longitude,latitude pair " + formatForError(longitude) + "," + formatForError(latitude));
+            throw new CommandError(
+                    "invalid longitude,latitude pair " + formatForError(longitude) + "," + formatForError(latitude));
         }
         return new Position(longitude, latitude);
     }
@@ -105,7 +106,13 @@ record Position(double longitude, double latitude) {
         double sinHalfLatitudeDelta = Math.sin((toLatitude - fromLatitude) / 2);
         return 2
                 * EARTH_RADIUS_METERS
-                * Math.asin(Math.min(1, Math.sqrt(sinHalfLatitudeDelta * sinHalfLatitudeDelta + Math.cos(fromLatitude) * Math.cos(toLatitude) * sinHalfLongitudeDelta * sinHalfLongitudeDelta)));
+                * Math.asin(Math.min(
+                        1,
+                        Math.sqrt(sinHalfLatitudeDelta * sinHalfLatitudeDelta
+                                + Math.cos(fromLatitude)
+                                        * Math.cos(toLatitude)
+                                        * sinHalfLongitudeDelta
+                                        * sinHalfLongitudeDelta)));
     }
 
     Reply toReply(Invocation call) {

@@ -106,7 +106,9 @@ final class FieldExpiryCommands {
             if (field == null) {
                 return ABSENT;
             }
-            return field.expires() ? Reply.number(Math.ceilDiv(field.expiresAt() - originMillis, unitMillis)) : NO_EXPIRY;
+            return field.expires()
+                    ? Reply.number(Math.ceilDiv(field.expiresAt() - originMillis, unitMillis))
+                    : NO_EXPIRY;
         });
     }
 }

@@ -52,8 +52,8 @@ record FieldList(int from, int to) {
 
     /// Parses a command that can have options before and after its fields.
     ///
-    /// @param optionParser parses the option at an index. It returns the number of arguments that it consumed, or 0 if
-    ///     the option is unknown
+    /// @param optionParser parses the option at an index. It returns the number of arguments that it consumed, or 0
+    ///     if the option is unknown
     static FieldList parseWithOptions(Invocation call, Syntax syntax, IntUnaryOperator optionParser) {
         Request request = call.request();
         FieldList fields = null;

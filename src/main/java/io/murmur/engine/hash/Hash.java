@@ -148,7 +148,8 @@ public final class Hash {
     public List<NamedField> all() {
         List<NamedField> all = new ArrayList<>();
         allMatch(entry -> {
-            workspace.reserveMemory((long) entry.name().length() + entry.field().value().length());
+            workspace.reserveMemory(
+                    (long) entry.name().length() + entry.field().value().length());
             return all.add(entry);
         });
         all.sort(INSERTION_ORDER);
@@ -180,7 +181,8 @@ public final class Hash {
         }
         long firstFieldRank = expiryIndex.size();
         if (firstFieldRank + size == elements.size()) {
-            return RandomElements.pick(size, count, workspace.random(), rank -> NamedField.of(elements.at(firstFieldRank + rank)));
+            return RandomElements.pick(
+                    size, count, workspace.random(), rank -> NamedField.of(elements.at(firstFieldRank + rank)));
         }
         // Expired fields are mixed with live ones, so a field cannot be looked up by its rank. Scan the hash instead.
         Map<Long, @Nullable NamedField> drawn = new TreeMap<>();
@@ -193,7 +195,8 @@ public final class Hash {
         long[] nextRank = {0};
         allMatch(entry -> {
             if (drawn.containsKey(nextRank[0])) {
-                workspace.reserveMemory((long) entry.name().length() + entry.field().value().length());
+                workspace.reserveMemory(
+                        (long) entry.name().length() + entry.field().value().length());
                 drawn.put(nextRank[0], entry);
             }
             nextRank[0]++;

@@ -45,7 +45,9 @@ public final class HashCommands {
         commands.put(
                 "HSCAN",
                 call -> HashedNames.scan(
-                        call, CollectionType.HASH, page -> fieldReplies(hash(call).liveFieldsOf(page), true, true)));
+                        call,
+                        CollectionType.HASH,
+                        page -> fieldReplies(hash(call).liveFieldsOf(page), true, true)));
         commands.put("HGETDEL", HashCommands::getAndDelete);
         FieldExpiryCommands.addTo(commands);
     }
@@ -128,7 +130,8 @@ public final class HashCommands {
         byte[] oldValue = hash.get(call.request().bytesAt(2));
         long sum = NumberCommands.sumOf(
                 oldValue == null ? 0 : Request.ofBytes(oldValue).number(0, "hash value is not an integer"), amount);
-        hash.putKeepingExpiry(call.request().bytesAt(2), Value.of(Long.toString(sum)).bytes());
+        hash.putKeepingExpiry(
+                call.request().bytesAt(2), Value.of(Long.toString(sum)).bytes());
         hash.save("hincrby");
         return Reply.number(sum);
     }
@@ -141,7 +144,8 @@ public final class HashCommands {
         Hash hash = hash(call);
         byte[] oldValue = hash.get(call.request().bytesAt(2));
         byte[] sum = NumberCommands.sumOf(
-                oldValue == null ? ExtendedReal.ZERO : ExtendedReal.parse(oldValue, "hash value is not a float"), amount);
+                oldValue == null ? ExtendedReal.ZERO : ExtendedReal.parse(oldValue, "hash value is not a float"),
+                amount);
         hash.putKeepingExpiry(call.request().bytesAt(2), sum);
         hash.save("hincrbyfloat");
         return Reply.bulk(sum);

@@ -46,7 +46,8 @@ public final class ListingCommands {
     static void addTo(NameTable<Command> commands) {
         commands.put("KEYS", ListingCommands::keys);
         commands.put("SCAN", call -> new Scan(call).run());
-        commands.put("DBSIZE", call -> Reply.number(findMatchingKeys(call, MATCH_ALL).size()));
+        commands.put(
+                "DBSIZE", call -> Reply.number(findMatchingKeys(call, MATCH_ALL).size()));
         commands.put("RANDOMKEY", ListingCommands::randomKey);
         commands.put("FLUSHDB", call -> flush(call, false));
         commands.put("FLUSHALL", call -> flush(call, true));
@@ -55,7 +56,8 @@ public final class ListingCommands {
     }
 
     private static Reply keys(Invocation call) {
-        return toNamesReply(findMatchingKeys(call, new GlobPattern(call.request().bytesAt(1))));
+        return toNamesReply(
+                findMatchingKeys(call, new GlobPattern(call.request().bytesAt(1))));
     }
 
     private static Reply toNamesReply(List<Key> keys) {
@@ -78,7 +80,8 @@ public final class ListingCommands {
     private static Reply randomKey(Invocation call) {
         requireAllKeysLocal(call, MATCH_ALL);
         List<Key> found = new ArrayList<>();
-        BiPredicate<Key, Item> untilFound = (key, item) -> !(call.workspace().listedKeyExists(key, item) && found.add(key));
+        BiPredicate<Key, Item> untilFound =
+                (key, item) -> !(call.workspace().listedKeyExists(key, item) && found.add(key));
         // Start at a random hash. If no key follows it, wrap around to the beginning.
         walk(call, call.workspace().random().nextLong(), COUNT_DEFAULT, untilFound);
         if (found.isEmpty()) {
@@ -123,7 +126,9 @@ public final class ListingCommands {
                 break;
             }
         }
-        return nextCursor == 0 ? Reply.array(Reply.number(deleted)) : Reply.array(Reply.number(deleted), Reply.number(nextCursor));
+        return nextCursor == 0
+                ? Reply.array(Reply.number(deleted))
+                : Reply.array(Reply.number(deleted), Reply.number(nextCursor));
     }
 
     /// Aborts the command unless this partition has all keys that can match the pattern. Otherwise the client would

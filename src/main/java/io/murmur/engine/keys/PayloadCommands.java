@@ -113,9 +113,11 @@ final class PayloadCommands {
             when type == KeyType.HASH -> HashPayload.prepare(call, entries, Collections.emptyMap());
             case Content.ExpiringHash(var entries, var expiresAt) -> HashPayload.prepare(call, entries, expiresAt);
             case Content.Elements(var type, var entries) -> buildSetOrSortedSet(call, type, entries)::save;
-            case StreamContent stream -> StreamPayload.prepare(call.workspace(), newCollection(call, CollectionType.STREAM), stream);
+            case StreamContent stream ->
+                StreamPayload.prepare(call.workspace(), newCollection(call, CollectionType.STREAM), stream);
             case Content.Unsupported(var description) ->
-                throw new CommandError("NOTSUPPORTED", "the payload holds " + description + ", which Murmur does not keep");
+                throw new CommandError(
+                        "NOTSUPPORTED", "the payload holds " + description + ", which Murmur does not keep");
         };
     }
 

@@ -27,7 +27,9 @@ record SortPattern(String text, int starIndex, int keyEnd) {
         int arrowIndex = text.indexOf(ARROW, starIndex);
         // An arrow that no field name follows is part of the key name.
         return new SortPattern(
-                text, starIndex, arrowIndex < 0 || arrowIndex + ARROW.length() == text.length() ? text.length() : arrowIndex);
+                text,
+                starIndex,
+                arrowIndex < 0 || arrowIndex + ARROW.length() == text.length() ? text.length() : arrowIndex);
     }
 
     boolean refersToKeys() {

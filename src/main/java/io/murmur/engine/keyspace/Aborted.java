@@ -19,7 +19,8 @@ public final class Aborted extends RuntimeException {
     public static Aborted timeLimitExceeded(int limitMillis) {
         return new Aborted(
                 "TOOLARGE",
-                "the command has exceeded its limit of " + limitMillis + " ms (murmur.commands.time-max); nothing was done");
+                "the command has exceeded its limit of " + limitMillis
+                        + " ms (murmur.commands.time-max); nothing was done");
     }
 
     public Reply reply() {

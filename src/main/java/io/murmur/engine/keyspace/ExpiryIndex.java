@@ -67,7 +67,8 @@ public final class ExpiryIndex {
         elements.setFieldExpiry(
                 size == 0
                         ? FieldExpiry.NONE
-                        : new FieldExpiry(expiryAtRank(0), 2 * size == elements.size() ? expiryAtRank(size - 1) : Item.NEVER));
+                        : new FieldExpiry(
+                                expiryAtRank(0), 2 * size == elements.size() ? expiryAtRank(size - 1) : Item.NEVER));
         elements.save(events);
     }
 

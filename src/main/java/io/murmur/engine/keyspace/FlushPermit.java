@@ -44,7 +44,9 @@ public final class FlushPermit {
     }
 
     private static String describeDatabases(int databaseMask) {
-        return databaseMask == Key.ALL_DATABASES ? "all" : Integer.toString(Integer.numberOfTrailingZeros(databaseMask));
+        return databaseMask == Key.ALL_DATABASES
+                ? "all"
+                : Integer.toString(Integer.numberOfTrailingZeros(databaseMask));
     }
 
     /// Returns the databases for which a leader has rejected a flush because it had no permit. Returns 0 for any

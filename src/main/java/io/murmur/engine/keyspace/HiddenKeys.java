@@ -130,6 +130,7 @@ public final class HiddenKeys {
     }
 
     private static Key numberedKey(int database, long number) {
-        return Key.inDatabase(database, new BytesWriter(Long.BYTES).varint(number).toByteArray());
+        return Key.inDatabase(
+                database, new BytesWriter(Long.BYTES).varint(number).toByteArray());
     }
 }

@@ -47,7 +47,8 @@ public record Invocation(Request request, Workspace workspace, Client client, in
                         "TRYAGAIN",
                         "the namespace of a key is being added or changed; nothing was done, try again in a moment");
             }
-            String reason = "the key '" + Request.ofBytes(name).text(0, QUOTED_KEY_BYTES_MAX) + "' " + describeForeignKey(key);
+            String reason =
+                    "the key '" + Request.ofBytes(name).text(0, QUOTED_KEY_BYTES_MAX) + "' " + describeForeignKey(key);
             // The error below fails only this command. An enclosing transaction must be aborted as a whole.
             workspace.refuseTransaction(new Aborted("CROSSSLOT", reason + "; nothing was done"));
             throw new CommandError("CROSSSLOT", reason);

@@ -212,7 +212,9 @@ public record Pages(Workspace workspace, Key owner) {
             Item row = itemOf(number);
             rows.put(rowOf(number), row);
             remainingBytes -= row.weight();
-            remainingBytes = parent.height > 1 ? collectRowsBelow(Page.of(row.content().value()), remainingBytes, rows) : remainingBytes;
+            remainingBytes = parent.height > 1
+                    ? collectRowsBelow(Page.of(row.content().value()), remainingBytes, rows)
+                    : remainingBytes;
         }
         return remainingBytes;
     }

@@ -123,7 +123,8 @@ public final class StoredString {
             }
             throw new Aborted(
                     "TOOLARGE",
-                    "the command needs " + (to - from) + " bytes of a string at once, and the limit is " + readLimitBytes
+                    "the command needs " + (to - from) + " bytes of a string at once, and the limit is "
+                            + readLimitBytes
                             + " (murmur.redis.value-bytes-max); nothing was done. Read it in parts with GETRANGE");
         }
         byte[] bytes = new byte[to - from];
@@ -171,7 +172,9 @@ public final class StoredString {
         }
         if (chunks == null) {
             // Copy before the first change, because the array of the stored row must not be modified.
-            unsplitBytes = isChanged && newLength == unsplitBytes.length ? unsplitBytes : Arrays.copyOf(unsplitBytes, newLength);
+            unsplitBytes = isChanged && newLength == unsplitBytes.length
+                    ? unsplitBytes
+                    : Arrays.copyOf(unsplitBytes, newLength);
             System.arraycopy(part, 0, unsplitBytes, (int) offset, part.length);
         } else {
             chunks.write((int) offset, part);

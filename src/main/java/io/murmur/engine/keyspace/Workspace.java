@@ -160,8 +160,8 @@ public final class Workspace {
         if (remainingBytes <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
             return item;
         }
-        fieldRemovalBytes +=
-                new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item)).removeExpired(wallMillis, remainingBytes);
+        fieldRemovalBytes += new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item))
+                .removeExpired(wallMillis, remainingBytes);
         lookups.recordExpiredFields();
         return changes.get(key);
     }

@@ -75,11 +75,13 @@ public final class ListCommands {
         return POPPING.popOneBlocking(
                 call,
                 list -> Reply.array(
-                        Reply.bulk(list.key().name()), removeFromEnd(list, isLeft, 1).getFirst()));
+                        Reply.bulk(list.key().name()),
+                        removeFromEnd(list, isLeft, 1).getFirst()));
     }
 
     private static Reply popMany(Invocation call, boolean isBlocking) {
-        return POPPING.popMany(call, isBlocking, (list, isLeft, count) -> new Reply.Array(removeFromEnd(list, isLeft, count)));
+        return POPPING.popMany(
+                call, isBlocking, (list, isLeft, count) -> new Reply.Array(removeFromEnd(list, isLeft, count)));
     }
 
     private static List<Reply> removeFromEnd(Elements list, boolean isLeft, long count) {
@@ -103,7 +105,8 @@ public final class ListCommands {
     }
 
     private static Reply move(Invocation call, boolean fromLeft, boolean toLeft, boolean isBlocking) {
-        long timeoutMillis = isBlocking ? Popping.timeoutMillis(call, call.request().size() - 1) : 0;
+        long timeoutMillis =
+                isBlocking ? Popping.timeoutMillis(call, call.request().size() - 1) : 0;
         Elements source = list(call, 1);
         if (!source.exists()) {
             if (isBlocking) {

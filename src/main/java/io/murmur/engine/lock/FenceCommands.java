@@ -36,8 +36,8 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
             if (highestToken > token && safeguards.has(Safeguard.REFUSE_STALE_TOKEN)) {
                 throw new CommandError(
                         "FENCED",
-                        "the key '" + wrappedCommand.text(position, QUOTED_KEY_BYTES_MAX) + "' has seen the token " + highestToken
-                                + ", which is higher than " + token + "; not executed");
+                        "the key '" + wrappedCommand.text(position, QUOTED_KEY_BYTES_MAX) + "' has seen the token "
+                                + highestToken + ", which is higher than " + token + "; not executed");
             } else if (highestToken < token) {
                 fencesToRaise.add(fence);
             }
@@ -56,7 +56,9 @@ record FenceCommands(CommandTable table, Engine engine, Safeguards safeguards) {
         if (facts != null && table.isContainer(facts)) {
             facts = table.findSubcommand(wrappedCommand);
         }
-        List<Integer> positions = facts == null || !facts.acceptsArgumentCount(wrappedCommand.size()) || !engine.hasCommand(wrappedCommand.bytesAt(0))
+        List<Integer> positions = facts == null
+                        || !facts.acceptsArgumentCount(wrappedCommand.size())
+                        || !engine.hasCommand(wrappedCommand.bytesAt(0))
                 ? List.of()
                 : facts.keys().positionsIn(wrappedCommand);
         if (positions.isEmpty()) {

@@ -59,11 +59,14 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
                 List.of(this::lock, LockCommands::renew, LockCommands::unlock, fences::fence, FenceCommands::unfence);
         for (int i = 0; i < NAMES.size(); i++) {
             Command command = implementations.get(i);
-            commands.put(NAMES.get(i), call -> call.workspace().environment().hasLocks() ? command.run(call) : UPGRADE_REQUIRED);
+            commands.put(
+                    NAMES.get(i),
+                    call -> call.workspace().environment().hasLocks() ? command.run(call) : UPGRADE_REQUIRED);
         }
         commands.put(
                 RAISE_TOKEN,
-                call -> Reply.number(Tokens.raise(call.workspace(), call.request().number(1))));
+                call -> Reply.number(
+                        Tokens.raise(call.workspace(), call.request().number(1))));
     }
 
     /// Executes `KV.LOCK key owner milliseconds`. If the owner already holds the lock, it receives the same token
@@ -121,6 +124,8 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
                 && colon <= TOKEN_DIGITS_MAX
                 && text.charAt(0) != '0'
                 && text.chars().limit(colon).allMatch(digit -> digit >= '0' && digit <= '9');
-        return isLock ? new LockValue(Long.parseLong(text, 0, colon, 10), text.substring(colon + 1)) : new LockValue(0, "");
+        return isLock
+                ? new LockValue(Long.parseLong(text, 0, colon, 10), text.substring(colon + 1))
+                : new LockValue(0, "");
     }
 }

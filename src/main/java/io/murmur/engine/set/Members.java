@@ -49,7 +49,8 @@ public record Members(Elements elements) {
 
     static List<byte[]> membersOf(List<Element> stored) {
         List<byte[]> members = stored.stream().map(HashedNames::memberOf).toList();
-        boolean isSmallIntegerSet = members.size() <= SORTED_SIZE_MAX && members.stream().allMatch(Members::isInteger);
+        boolean isSmallIntegerSet =
+                members.size() <= SORTED_SIZE_MAX && members.stream().allMatch(Members::isInteger);
         return isSmallIntegerSet
                 ? members.stream()
                         .sorted(Comparator.comparingLong(member -> Long.parseLong(textOf(member))))

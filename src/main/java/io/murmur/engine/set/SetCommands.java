@@ -20,7 +20,8 @@ public final class SetCommands {
         commands.put("SREM", SetCommands::remove);
         commands.put("SCARD", call -> Reply.number(set(call).elements().size()));
         commands.put(
-                "SISMEMBER", call -> Reply.number(set(call).contains(call.request().bytesAt(2)) ? 1 : 0));
+                "SISMEMBER",
+                call -> Reply.number(set(call).contains(call.request().bytesAt(2)) ? 1 : 0));
         commands.put("SMISMEMBER", SetCommands::containsEach);
         commands.put("SMEMBERS", call -> new Reply.Set(toReplies(set(call).all())));
         commands.put("SMOVE", SetCommands::move);
@@ -96,7 +97,9 @@ public final class SetCommands {
             drawn.forEach(set::remove);
             set.elements().save("spop");
         }
-        return argumentCount == 3 ? new Reply.Set(toReplies(drawn)) : CollectionReplies.singleOrArray(call, toReplies(drawn));
+        return argumentCount == 3
+                ? new Reply.Set(toReplies(drawn))
+                : CollectionReplies.singleOrArray(call, toReplies(drawn));
     }
 
     private static Reply randomMembers(Invocation call) {

@@ -37,7 +37,8 @@ public final class AddCommand {
         validate(request.size() - index);
         for (; index < request.size(); index += 2) {
             members.add(new Scored(
-                    Value.ofOwned(request.bytesAt(index + 1)), Reals.parse(request.bytesAt(index), "value is not a valid float")));
+                    Value.ofOwned(request.bytesAt(index + 1)),
+                    Reals.parse(request.bytesAt(index), "value is not a valid float")));
         }
     }
 
@@ -89,7 +90,9 @@ public final class AddCommand {
         if (changedCount > 0) {
             set.elements().save(has(Option.INCR) ? "zincr" : "zadd");
         }
-        return has(Option.INCR) ? lastScoreReply : Reply.number(has(Option.CH) ? changedCount : set.size() - sizeBefore);
+        return has(Option.INCR)
+                ? lastScoreReply
+                : Reply.number(has(Option.CH) ? changedCount : set.size() - sizeBefore);
     }
 
     /// Returns whether the options allow this score to be written.

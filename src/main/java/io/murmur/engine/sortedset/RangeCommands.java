@@ -45,7 +45,8 @@ final class RangeCommands {
     }
 
     private static Reply count(Invocation call, RangeBy rangeKind) {
-        return Reply.number(rangeKind.parse(call.request(), 2, false)
+        return Reply.number(rangeKind
+                .parse(call.request(), 2, false)
                 .apply(SortedSetCommands.set(call))
                 .count());
     }

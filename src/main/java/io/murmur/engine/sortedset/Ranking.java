@@ -77,7 +77,8 @@ public record Ranking(Elements elements) {
             elements.remove(ranks.from(), ranks.to());
         } else {
             slice(ranks)
-                    .forEach(entry -> elements.remove(HashedNames.of(entry.member().bytes())));
+                    .forEach(entry ->
+                            elements.remove(HashedNames.of(entry.member().bytes())));
             elements.remove(ranks.from(), ranks.to());
         }
     }

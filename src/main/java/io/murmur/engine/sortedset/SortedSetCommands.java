@@ -39,7 +39,9 @@ public final class SortedSetCommands {
         commands.put("ZMPOP", call -> popMany(call, false));
         commands.put("BZMPOP", call -> popMany(call, true));
         commands.put("ZRANDMEMBER", SortedSetCommands::randomMembers);
-        commands.put("ZSCAN", call -> HashedNames.scan(call, CollectionType.SORTED_SET, SortedSetCommands::scanPageToReplies));
+        commands.put(
+                "ZSCAN",
+                call -> HashedNames.scan(call, CollectionType.SORTED_SET, SortedSetCommands::scanPageToReplies));
         RangeCommands.addTo(commands);
         Combination.addTo(commands);
     }
@@ -114,7 +116,9 @@ public final class SortedSetCommands {
 
     private static Reply popMany(Invocation call, boolean isBlocking) {
         return POPPING.popMany(
-                call, isBlocking, (set, isLowest, count) -> CollectionReplies.pairs(removeFromEnd(set, isLowest, count), true));
+                call,
+                isBlocking,
+                (set, isLowest, count) -> CollectionReplies.pairs(removeFromEnd(set, isLowest, count), true));
     }
 
     private static Reply randomMembers(Invocation call) {

@@ -92,7 +92,8 @@ record EntryId(long millis, long sequence) {
             return text.length() > TEXT_BYTES_MAX
                     ? null
                     : new EntryId(
-                            Long.parseUnsignedLong((dashIndex < 0 ? text : text.substring(0, dashIndex)).stripLeading()),
+                            Long.parseUnsignedLong(
+                                    (dashIndex < 0 ? text : text.substring(0, dashIndex)).stripLeading()),
                             dashIndex < 0
                                     ? defaultSequence
                                     : Long.parseUnsignedLong(

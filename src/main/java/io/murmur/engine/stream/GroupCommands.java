@@ -78,15 +78,17 @@ final class GroupCommands {
         if (request.size() > OPTIONS_INDEX + 2) {
             throw call.subcommandError();
         }
-        EntryId id =
-                request.is(ID_INDEX, "$") ? group.stream.lastId : EntryId.parseBound(EntryId.argumentText(request, ID_INDEX), 0);
+        EntryId id = request.is(ID_INDEX, "$")
+                ? group.stream.lastId
+                : EntryId.parseBound(EntryId.argumentText(request, ID_INDEX), 0);
         group.setPosition(id, options.entriesRead());
         group.stream.save("xgroup-setid");
         return Replies.OK;
     }
 
     private static Reply destroy(Invocation call) {
-        ConsumerGroup group = ConsumerGroup.find(openExistingStream(call), call.request().bytesAt(3));
+        ConsumerGroup group =
+                ConsumerGroup.find(openExistingStream(call), call.request().bytesAt(3));
         if (group == null) {
             return Replies.ZERO;
         }

@@ -18,7 +18,9 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
     /// `previousId`.
     long afterReading(EntryId id, EntryId previousId, long previousCount) {
         // Counting on is valid only if no entry was trimmed or deleted since the previous read.
-        return previousCount == UNKNOWN || previousId.isBefore(firstId) || hasGapFrom(previousId) ? countUpTo(id) : previousCount + 1;
+        return previousCount == UNKNOWN || previousId.isBefore(firstId) || hasGapFrom(previousId)
+                ? countUpTo(id)
+                : previousCount + 1;
     }
 
     /// Returns the number of entries that a group has yet to read, or nil if that number is unknown.
@@ -27,7 +29,8 @@ record ReadCount(StoredStream stream, long length, EntryId firstId) {
             // Entries that were trimmed before the group read them do not count.
             return Reply.number(length);
         }
-        boolean isCounterValid = stream.entriesAdded > 0 && group.entriesRead() != UNKNOWN && !hasGapFrom(group.lastId());
+        boolean isCounterValid =
+                stream.entriesAdded > 0 && group.entriesRead() != UNKNOWN && !hasGapFrom(group.lastId());
         long entriesRead = isCounterValid ? group.entriesRead() : countUpTo(group.lastId());
         return entriesRead == UNKNOWN ? Replies.NULL : Reply.number(stream.entriesAdded - entriesRead);
     }

@@ -47,7 +47,8 @@ final class StoredStream {
 
     /// Opens the stream whose key is in argument `index`. The stream is empty if the key does not exist.
     static StoredStream open(Invocation call, int index) {
-        return new StoredStream(call.workspace(), Elements.of(call.workspace(), call.key(index), CollectionType.STREAM));
+        return new StoredStream(
+                call.workspace(), Elements.of(call.workspace(), call.key(index), CollectionType.STREAM));
     }
 
     static StoredStream openExisting(Invocation call, int index) {

@@ -48,7 +48,8 @@ public final class StreamCommands {
         String idText = index < request.size() ? EntryId.argumentText(request, index) : "*";
         // The id `*` is generated entirely. In `millis-*`, only the sequence number is generated.
         boolean isAutoSequence = idText.endsWith("-*");
-        EntryId requestedId = idText.equals("*") ? null : EntryId.parse(isAutoSequence ? idText.replace("-*", "-0") : idText, 0);
+        EntryId requestedId =
+                idText.equals("*") ? null : EntryId.parse(isAutoSequence ? idText.replace("-*", "-0") : idText, 0);
         trimming.validate(false);
         int fieldArgumentCount = request.size() - index - 1;
         if (fieldArgumentCount < 2 || fieldArgumentCount % 2 != 0) {
@@ -60,12 +61,14 @@ public final class StreamCommands {
         if (!createsIfMissing && !stream.exists()) {
             return Replies.NULL;
         }
-        stream.lastId =
-                nextId(stream.lastId, requestedId, isAutoSequence, call.workspace().wallMillis());
+        stream.lastId = nextId(
+                stream.lastId, requestedId, isAutoSequence, call.workspace().wallMillis());
         stream.entriesAdded++;
         stream.put(
                 stream.lastId,
-                IntStream.range(index + 1, request.size()).mapToObj(request::bytesAt).toList());
+                IntStream.range(index + 1, request.size())
+                        .mapToObj(request::bytesAt)
+                        .toList());
         if (trimming.trim(stream) > 0) {
             stream.save("xadd", "xtrim");
         } else {

@@ -73,7 +73,9 @@ final class StreamDescription {
                         .put("idle", millisSince(consumer.seenMillis()))
                         .put(
                                 "inactive",
-                                consumer.activeMillis() == ConsumerGroup.NEVER_ACTIVE ? -1 : millisSince(consumer.activeMillis()))
+                                consumer.activeMillis() == ConsumerGroup.NEVER_ACTIVE
+                                        ? -1
+                                        : millisSince(consumer.activeMillis()))
                         .built());
     }
 
@@ -83,8 +85,9 @@ final class StreamDescription {
 
     private Reply describeGroups() {
         return describeEach(ConsumerGroup.allOf(stream), group -> {
-            MapBuilder counts =
-                    newMapWithName(group.name).put("consumers", group.consumers.size()).put("pending", group.pending.size());
+            MapBuilder counts = newMapWithName(group.name)
+                    .put("consumers", group.consumers.size())
+                    .put("pending", group.pending.size());
             return withProgress(counts, group).built();
         });
     }
@@ -145,7 +148,9 @@ final class StreamDescription {
         return withProgress(newMapWithName(group.name), group)
                 .put("pel-count", group.pending.size())
                 .put("pending", pending)
-                .put("consumers", describeEach(group.listConsumers(), consumer -> describeInFull(group, consumer, count)))
+                .put(
+                        "consumers",
+                        describeEach(group.listConsumers(), consumer -> describeInFull(group, consumer, count)))
                 .built();
     }
 

@@ -18,7 +18,9 @@ public final class StreamPayload {
         for (Element entry : stream.entries.all()) {
             entries.add(new StreamContent.Entry(
                     dumped(EntryId.of(entry)),
-                    stream.decodeFields(entry.value()).stream().map(Value::ofOwned).toList()));
+                    stream.decodeFields(entry.value()).stream()
+                            .map(Value::ofOwned)
+                            .toList()));
         }
         return new StreamContent(
                 entries,
@@ -33,10 +35,11 @@ public final class StreamPayload {
         for (ConsumerGroup.Consumer storedConsumer : group.listConsumers()) {
             List<StreamContent.Pending> pending = group.pendingOf(storedConsumer.number()).all().stream()
                     .map(group::deliveryOf)
-                    .map(delivery -> new StreamContent.Pending(dumped(delivery.id()), delivery.deliveredMillis(), delivery.count()))
+                    .map(delivery -> new StreamContent.Pending(
+                            dumped(delivery.id()), delivery.deliveredMillis(), delivery.count()))
                     .toList();
-            consumers.add(
-                    new StreamContent.Consumer(storedConsumer.name(), storedConsumer.seenMillis(), storedConsumer.activeMillis(), pending));
+            consumers.add(new StreamContent.Consumer(
+                    storedConsumer.name(), storedConsumer.seenMillis(), storedConsumer.activeMillis(), pending));
         }
         return new StreamContent.Group(
                 Value.ofOwned(group.name), dumped(group.lastId()), group.entriesRead(), consumers);
@@ -58,15 +61,22 @@ public final class StreamPayload {
         stream.entriesAdded = content.entriesAdded();
         for (StreamContent.Entry entry : content.entries()) {
             stream.put(
-                    toEntryId(entry.id()), entry.fieldsAndValues().stream().map(Value::bytes).toList());
+                    toEntryId(entry.id()),
+                    entry.fieldsAndValues().stream().map(Value::bytes).toList());
         }
         for (StreamContent.Group dumped : content.groups()) {
             ConsumerGroup group = ConsumerGroup.create(
                     stream, dumped.name().bytes(), toEntryId(dumped.lastId()), dumped.entriesRead());
             for (StreamContent.Consumer consumer : dumped.consumers()) {
-                ConsumerGroup.Consumer storedConsumer = group.touch(consumer.name().bytes(), consumer.seenMillis());
+                ConsumerGroup.Consumer storedConsumer =
+                        group.touch(consumer.name().bytes(), consumer.seenMillis());
                 group.markActive(storedConsumer, consumer.activeMillis());
-                consumer.pending().forEach(delivery -> group.deliver(toEntryId(delivery.id()), storedConsumer, delivery.deliveredMillis(), delivery.count()));
+                consumer.pending()
+                        .forEach(delivery -> group.deliver(
+                                toEntryId(delivery.id()),
+                                storedConsumer,
+                                delivery.deliveredMillis(),
+                                delivery.count()));
             }
         }
         return stream::save;

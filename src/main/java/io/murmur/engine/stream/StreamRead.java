@@ -52,8 +52,8 @@ final class StreamRead {
     /// Parses one option, and returns the number of arguments that it consumed.
     private int parseOption(int index) {
         if (call.hasOption(index, "BLOCK", 1)) {
-            timeoutMillis =
-                    Popping.checkedTimeout(call, request.number(index + 1, "timeout is not an integer or out of range"));
+            timeoutMillis = Popping.checkedTimeout(
+                    call, request.number(index + 1, "timeout is not an integer or out of range"));
             return 2;
         } else if (call.hasOption(index, "COUNT", 1)) {
             count = request.number(index + 1) > 0 ? request.number(index + 1) : Long.MAX_VALUE;
@@ -102,7 +102,9 @@ final class StreamRead {
         } else if (timeoutMillis >= 0) {
             call.workspace()
                     .block(new Blocked(
-                            call.keysAt(firstKeyIndex, firstKeyIndex + streamCount), timeoutMillis, isGroupRead ? request : requestWithIds(ids)));
+                            call.keysAt(firstKeyIndex, firstKeyIndex + streamCount),
+                            timeoutMillis,
+                            isGroupRead ? request : requestWithIds(ids)));
         }
         return Replies.NULL_ARRAY;
     }
@@ -132,7 +134,9 @@ final class StreamRead {
             throw new CommandError("The > ID can be specified only when calling XREADGROUP using the GROUP"
                     + " <group> <consumer> option.");
         }
-        return request.is(idIndex, "$") ? stream.lastId : request.is(idIndex, ">") ? UNDELIVERED : EntryId.parseArgument(request, idIndex);
+        return request.is(idIndex, "$")
+                ? stream.lastId
+                : request.is(idIndex, ">") ? UNDELIVERED : EntryId.parseArgument(request, idIndex);
     }
 
     private @Nullable Reply read(StoredStream stream, EntryId afterId) {
@@ -187,7 +191,8 @@ final class StreamRead {
             ConsumerGroup.Delivery previousDelivery = group.deliveryOf(element);
             replies.add(group.stream.toReply(previousDelivery.id()));
             if (group.stream.contains(previousDelivery.id())) {
-                group.deliver(previousDelivery.id(), consumer, call.workspace().wallMillis(), previousDelivery.count() + 1);
+                group.deliver(
+                        previousDelivery.id(), consumer, call.workspace().wallMillis(), previousDelivery.count() + 1);
             }
         }
         return new Reply.Array(replies);

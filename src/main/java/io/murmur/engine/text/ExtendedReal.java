@@ -99,7 +99,8 @@ public record ExtendedReal(@Nullable BigDecimal exact) {
         if (exact == null) {
             return "inf";
         }
-        BigDecimal roundedValue = exact.setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
+        BigDecimal roundedValue =
+                exact.setScale(DECIMALS, RoundingMode.HALF_EVEN).stripTrailingZeros();
         return roundedValue.signum() == 0 ? "0" : roundedValue.toPlainString();
     }
 }

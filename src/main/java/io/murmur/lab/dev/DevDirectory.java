@@ -50,7 +50,8 @@ public record DevDirectory(Path root) {
             List<DevNode> nodes, @Nullable Path sharedConfig, Map<String, String> environment, boolean hasPlayground)
             throws IOException, BadSettings {
         // An existing cluster keeps the namespaces that it was formed with.
-        DevNamespaces namespaces = nodeCount() == 0 ? DevNamespaces.forNewCluster(sharedConfig, environment) : namespaces();
+        DevNamespaces namespaces =
+                nodeCount() == 0 ? DevNamespaces.forNewCluster(sharedConfig, environment) : namespaces();
         Files.createDirectories(root);
         String include = sharedConfig == null
                 ? ""

@@ -30,11 +30,12 @@ public enum DevNamespaces {
     /// Chooses the namespaces of a new cluster.
     ///
     /// @param sharedConfig the user's file with settings for all nodes, or null
-    static DevNamespaces forNewCluster(@Nullable Path sharedConfig, Map<String, String> environment) throws BadSettings {
+    static DevNamespaces forNewCluster(@Nullable Path sharedConfig, Map<String, String> environment)
+            throws BadSettings {
         boolean isConfigured = environment.keySet().stream().anyMatch(name -> name.startsWith("MURMUR_NAMESPACES_"))
                 || (sharedConfig != null
-                        && setsNamespaces(
-                                ConfigurationFile.parse(sharedConfig, environment).config()));
+                        && setsNamespaces(ConfigurationFile.parse(sharedConfig, environment)
+                                .config()));
         return isConfigured ? RAFT_BY_PREFIX : RAFT_BY_DEFAULT;
     }
 

@@ -85,8 +85,8 @@ public final class Supervisor {
             DevNode node = cluster.nodes().get(index);
             ChildNode child = cluster.child(index);
             states.add(observe(node, child, probe));
-            lines.add(
-                    states.getLast().formatLine(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
+            lines.add(states.getLast()
+                    .formatLine(node, child != null && child.isAlive() ? Long.toString(child.pid()) : ""));
         }
         cluster.children().stream()
                 .filter(child -> !child.isAlive() && !reportedExits.contains(child))

@@ -35,8 +35,9 @@ public final class FreePorts implements AutoCloseable {
     public int reserveNext(List<DevNode> nodes) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             int port = random.nextInt(FIRST_PORT, END_PORT);
-            boolean isUsedByNode =
-                    nodes.stream().flatMap(node -> node.ports().all().stream()).anyMatch(nodePort -> nodePort.number() == port);
+            boolean isUsedByNode = nodes.stream()
+                    .flatMap(node -> node.ports().all().stream())
+                    .anyMatch(nodePort -> nodePort.number() == port);
             if (!isUsedByNode && reserve(port) && PortProbe.bindError(DevNode.HOST, port) == null) {
                 return port;
             }

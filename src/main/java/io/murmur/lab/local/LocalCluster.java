@@ -38,7 +38,8 @@ public final class LocalCluster implements AutoCloseable {
     private List<FaultProxy.Route> createRoutes(List<DevNode> nodes) throws IOException {
         List<FaultProxy.Route> routes = new ArrayList<>();
         for (DevNode node : nodes) {
-            NodePlace.BehindProxy portsBehindProxy = new NodePlace.BehindProxy(ports.reserveNext(nodes), ports.reserveNext(nodes));
+            NodePlace.BehindProxy portsBehindProxy =
+                    new NodePlace.BehindProxy(ports.reserveNext(nodes), ports.reserveNext(nodes));
             routes.add(new FaultProxy.Route(node.ports().internal(), ports.reserveNext(nodes), portsBehindProxy));
         }
         return routes;

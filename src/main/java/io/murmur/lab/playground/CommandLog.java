@@ -47,7 +47,8 @@ final class CommandLog {
 
     private PlaygroundState.Command toView(Recorded command) {
         Item item = command.item();
-        List<String> arguments = command.isWrite() ? item.writeCommand(command.values().getFirst()) : item.readCommand();
+        List<String> arguments =
+                command.isWrite() ? item.writeCommand(command.values().getFirst()) : item.readCommand();
         String values =
                 command.values().stream().filter(value -> !value.isEmpty()).collect(Collectors.joining(", "));
         String reply = command.isWrite() ? "OK" : values.isEmpty() ? "(nil)" : values;
@@ -72,14 +73,17 @@ final class CommandLog {
     /// @param rows the state of the replicas, in the order of `items`
     /// @param beforeReadNanos a time before the replicas were read. Only writes acknowledged before it must be in
     ///     `rows`
-    synchronized PlaygroundState.Counters counters(List<Item> items, List<PlaygroundState.Row> rows, long beforeReadNanos) {
+    synchronized PlaygroundState.Counters counters(
+            List<Item> items, List<PlaygroundState.Row> rows, long beforeReadNanos) {
         History history = new History(commands);
         Predicate<List<String>> wasWrittenByPlayground =
                 values -> !values.isEmpty() && values.stream().allMatch(history::containsWrite);
         long lost = IntStream.range(0, rows.size())
                 .filter(i -> {
                     List<String> values = rows.get(i).agreed();
-                    return values != null && wasWrittenByPlayground.test(values) && history.lacksWrite(items.get(i), values, beforeReadNanos);
+                    return values != null
+                            && wasWrittenByPlayground.test(values)
+                            && history.lacksWrite(items.get(i), values, beforeReadNanos);
                 })
                 .count();
         return new PlaygroundState.Counters(

@@ -201,9 +201,11 @@ final class Playground {
             }
         }
         if (!killed.isEmpty() || !cutLinks.isEmpty()) {
-            startRecording((from, to) -> killed.contains(from) || killed.contains(to) || cutLinks.contains(List.of(from, to)));
+            startRecording(
+                    (from, to) -> killed.contains(from) || killed.contains(to) || cutLinks.contains(List.of(from, to)));
         }
-        IntStream.range(0, nodeCount * nodeCount).forEach(pair -> proxy.setQuality(pair / nodeCount, pair % nodeCount, LinkQuality.PERFECT));
+        IntStream.range(0, nodeCount * nodeCount)
+                .forEach(pair -> proxy.setQuality(pair / nodeCount, pair % nodeCount, LinkQuality.PERFECT));
         for (int node : killed) {
             cluster.start(node);
         }
@@ -248,7 +250,8 @@ final class Playground {
                 List<PlaygroundState.Row> rows = rows(items);
                 log.record(rows);
                 boolean isAgreed = rows.stream().allMatch(row -> row.agreed() != null);
-                endMillis = isAgreed ? Math.min(endMillis, log.elapsedMillis() + AFTERMATH_MILLIS) : RECORDING_MILLIS_MAX;
+                endMillis =
+                        isAgreed ? Math.min(endMillis, log.elapsedMillis() + AFTERMATH_MILLIS) : RECORDING_MILLIS_MAX;
                 Pause.millis(POLL_MILLIS);
             }
         } catch (IOException | InterruptedException _) {

@@ -51,7 +51,9 @@ final class PlaygroundActions {
             case "cut" -> playground.setLink(node("one"), otherNodeParameter(), LinkQuality.PERFECT.cut(true));
             case "connect" ->
                 playground.setLink(
-                        node("one"), otherNodeParameter(), new LinkQuality(intParameter("delay", DELAY_MILLIS_MAX), 0, 0, false));
+                        node("one"),
+                        otherNodeParameter(),
+                        new LinkQuality(intParameter("delay", DELAY_MILLIS_MAX), 0, 0, false));
             case "isolate" -> playground.isolate(node("node"));
             case "kill" -> playground.kill(node("node"));
             case "start" -> playground.start(node("node"));

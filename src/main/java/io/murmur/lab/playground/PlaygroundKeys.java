@@ -72,7 +72,8 @@ final class PlaygroundKeys {
         NodeStatus.Cluster cluster = inspector.status(node, false).cluster();
         List<NodeStatus.Namespace> present = cluster == null ? List.of() : cluster.namespaces();
         return Stream.of(Protocol.values())
-                .filter(protocol -> present.stream().noneMatch(namespace -> namespace.name().equals(namespaceOf(protocol))))
+                .filter(protocol ->
+                        present.stream().noneMatch(namespace -> namespace.name().equals(namespaceOf(protocol))))
                 .toList();
     }
 
@@ -137,7 +138,8 @@ final class PlaygroundKeys {
         String key = namespaceOf(protocol) + ":" + name;
         int firstPartition = partitions.of(Key.of(key));
         int secondPartition = IntStream.range(0, leaders.size())
-                .filter(partition -> partition != firstPartition && leaders.get(partition).equals(leaders.get(firstPartition)))
+                .filter(partition ->
+                        partition != firstPartition && leaders.get(partition).equals(leaders.get(firstPartition)))
                 .findFirst()
                 .orElse((firstPartition + 1) % leaders.size());
         return new Item(

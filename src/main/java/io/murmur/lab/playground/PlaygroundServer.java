@@ -147,7 +147,8 @@ public final class PlaygroundServer implements AutoCloseable {
             try {
                 HttpResponse<byte[]> nodeResponse = inspector.fetch(node, pathAndQuery);
                 String type = nodeResponse.headers().firstValue("Content-Type").orElse(TEXT);
-                return new Response(nodeResponse.statusCode(), type, new String(nodeResponse.body(), StandardCharsets.UTF_8));
+                return new Response(
+                        nodeResponse.statusCode(), type, new String(nodeResponse.body(), StandardCharsets.UTF_8));
             } catch (IOException _) {
                 // Try the next node.
             }

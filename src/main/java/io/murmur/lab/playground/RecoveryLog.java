@@ -70,7 +70,8 @@ final class RecoveryLog {
             Phase phase = Phase.of(kind);
             if (phase != null && seenPhases.add(phase)) {
                 String phaseName = phase.name().toLowerCase(Locale.ROOT);
-                events.add(new PlaygroundState.Event(elapsedMillis(), phaseName, transit.from(), transit.to(), null, null));
+                events.add(new PlaygroundState.Event(
+                        elapsedMillis(), phaseName, transit.from(), transit.to(), null, null));
                 if (phase == Phase.MERKLE) {
                     // Earlier fetches were for `passive` writes. The fetches that result from the Merkle comparison
                     // are a separate step, so record them too.

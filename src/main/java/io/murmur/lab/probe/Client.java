@@ -127,7 +127,8 @@ public final class Client implements AutoCloseable {
         Reply reply = hasTrace ? fieldOf(rawReply, "reply") : rawReply;
         if (reply instanceof Reply.Failure failure) {
             boolean isUnknown = failure.code().equals("UNKNOWN");
-            return recordFailure(command, isUnknown ? Recorded.Outcome.UNKNOWN : Recorded.Outcome.REFUSED, failure.text());
+            return recordFailure(
+                    command, isUnknown ? Recorded.Outcome.UNKNOWN : Recorded.Outcome.REFUSED, failure.text());
         }
         String writtenValue = command.value();
         return new Recorded(

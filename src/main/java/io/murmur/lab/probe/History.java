@@ -53,7 +53,8 @@ public final class History {
         for (Recorded write : writes) {
             writesByValue.put(write.values().getFirst(), write);
             if (write.isAcknowledged()) {
-                NavigableMap<Long, Long> times = latestSendByAckTime.computeIfAbsent(write.item(), _ -> new TreeMap<>());
+                NavigableMap<Long, Long> times =
+                        latestSendByAckTime.computeIfAbsent(write.item(), _ -> new TreeMap<>());
                 long latestSendNanos =
                         times.isEmpty() ? Long.MIN_VALUE : times.lastEntry().getValue();
                 times.put(write.endNanos(), Math.max(latestSendNanos, write.sentNanos()));
@@ -68,8 +69,9 @@ public final class History {
 
     /// Returns whether some write that was acknowledged before `nanos` is newer than all of `values`.
     public boolean lacksWrite(Item item, List<String> values, long nanos) {
-        Map.Entry<Long, Long> newest =
-                latestSendByAckTime.getOrDefault(item, Collections.emptyNavigableMap()).lowerEntry(nanos);
+        Map.Entry<Long, Long> newest = latestSendByAckTime
+                .getOrDefault(item, Collections.emptyNavigableMap())
+                .lowerEntry(nanos);
         return newest != null && values.stream().allMatch(value -> finishedBefore(value, newest.getValue()));
     }
 
@@ -114,7 +116,8 @@ public final class History {
     private static Operation toOperation(Recorded recorded) {
         Item item = recorded.item();
         List<String> read = item.protocol().isCommitProtocol() ? item.readCommand() : List.of("GET", item.key());
-        List<String> command = recorded.isWrite() ? item.writeCommand(recorded.values().getFirst()) : read;
+        List<String> command =
+                recorded.isWrite() ? item.writeCommand(recorded.values().getFirst()) : read;
         Operation.Outcome outcome = switch (recorded.outcome()) {
             case ACKNOWLEDGED -> new Operation.Outcome.Answered(recorded.endNanos(), replyOf(recorded));
             case REFUSED -> new Operation.Outcome.Refused();

@@ -110,8 +110,9 @@ public final class Inspector implements AutoCloseable {
     /// namespaces.
     public List<Integer> preferredLeaders(int node) throws IOException, InterruptedException {
         Partitions partitions = new Partitions(replicas(node).size());
-        List<Reply> ports =
-                nodes.stream().map(candidate -> Reply.number(candidate.ports().redis())).toList();
+        List<Reply> ports = nodes.stream()
+                .map(candidate -> Reply.number(candidate.ports().redis()))
+                .toList();
         NavigableMap<Long, Integer> byFirstSlot = new TreeMap<>();
         try (RedisConnection connection =
                 new RedisConnection(nodes.get(node).ports().redis())) {
@@ -158,7 +159,8 @@ public final class Inspector implements AutoCloseable {
     public void executePlanAction(int node, String action, List<String> arguments)
             throws IOException, InterruptedException {
         StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
-        arguments.forEach(argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
+        arguments.forEach(
+                argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
         HttpRequest request = newRequest(node, path.toString())
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();

@@ -77,7 +77,8 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    private void bindAndAccept(ServerSocket listener, int port, Framing framing, int node, int behind) throws IOException {
+    private void bindAndAccept(ServerSocket listener, int port, Framing framing, int node, int behind)
+            throws IOException {
         try {
             listener.setReuseAddress(true);
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -131,12 +132,13 @@ public final class FaultProxy implements AutoCloseable {
         List<LinkQuality> previousQualities =
                 IntStream.range(0, size).mapToObj(from -> quality(from, node)).toList();
         IntStream.range(0, size)
-                .forEach(from ->
-                        linkQualities.set(from * size + node, previousQualities.get(from).cut(true)));
+                .forEach(from -> linkQualities.set(
+                        from * size + node, previousQualities.get(from).cut(true)));
         try {
             task.run();
         } finally {
-            IntStream.range(0, size).forEach(from -> linkQualities.set(from * size + node, previousQualities.get(from)));
+            IntStream.range(0, size)
+                    .forEach(from -> linkQualities.set(from * size + node, previousQualities.get(from)));
         }
     }
 

@@ -62,7 +62,8 @@ final class Relay {
         }
     }
 
-    private void forwardMessage(byte[] message, boolean isFromSource, DelayLine delayLine, RandomGenerator random) throws IOException {
+    private void forwardMessage(byte[] message, boolean isFromSource, DelayLine delayLine, RandomGenerator random)
+            throws IOException {
         FrameOutline frame = framing.frameIn(message);
         int sender = isFromSource ? proxy.senders().identify(frame, framing.processIdOf(message)) : Senders.UNKNOWN;
         if (sender != Senders.UNKNOWN) {

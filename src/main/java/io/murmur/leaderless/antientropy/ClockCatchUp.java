@@ -193,8 +193,9 @@ public final class ClockCatchUp implements ExchangePhase {
             requestLocalClocks(List.copyOf(remaining.keySet()), now, out);
         } else {
             phase = Phase.FETCHING;
-            List<ReplicaClock> known =
-                    remaining.values().stream().map(PartitionProgress::toRequestClock).toList();
+            List<ReplicaClock> known = remaining.values().stream()
+                    .map(PartitionProgress::toRequestClock)
+                    .toList();
             int bytes = context.budget().begin(context.settings().pageBytes(), now);
             var request = new SyncRequest.SendMissing(context.requests().nextCorrelation(), known, bytes);
             context.requests().send(context.peer(), request, now, out);
@@ -246,7 +247,8 @@ public final class ClockCatchUp implements ExchangePhase {
         if (copied != null) {
             fetched.addAll(looked.dots());
         }
-        boolean shouldAdopt = looked.complete() || !context.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
+        boolean shouldAdopt =
+                looked.complete() || !context.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
         if (shouldAdopt) {
             queueAdoptions(progress);
         }
@@ -279,7 +281,8 @@ public final class ClockCatchUp implements ExchangePhase {
         progress.looked.minus(progress.merged).byActor().forEach((actor, counters) -> {
             for (int i = 0; i < counters.intervalCount(); i++) {
                 long from = counters.from(i);
-                adoptions.add(new FetchedObjects.Adoption(localClock.partition(), localClock.epoch(), actor, from, counters.to(i)));
+                adoptions.add(new FetchedObjects.Adoption(
+                        localClock.partition(), localClock.epoch(), actor, from, counters.to(i)));
             }
         });
     }

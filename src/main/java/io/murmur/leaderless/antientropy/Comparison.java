@@ -50,8 +50,8 @@ final class Comparison implements ExchangePhase {
     }
 
     private void requestItems(boolean isLocal, int symbolCount, Now now, Outputs<ExchangeNotice> out) {
-        var request =
-                new SyncRequest.DescribeHoldings(context.requests().nextCorrelation(), isLocal ? localScope : peerScope, symbolCount);
+        var request = new SyncRequest.DescribeHoldings(
+                context.requests().nextCorrelation(), isLocal ? localScope : peerScope, symbolCount);
         context.requests().send(isLocal ? context.self() : context.peer(), request, now, out);
     }
 
@@ -92,12 +92,15 @@ final class Comparison implements ExchangePhase {
             context.requests().fail("a sketch has " + peerSketch.symbols() + " symbols, not " + requestedSymbols);
             return;
         }
-        Sketch.Difference decoded = Sketch.of(localItems.toArray(), peerSketch.symbols()).minus(peerSketch);
+        Sketch.Difference decoded =
+                Sketch.of(localItems.toArray(), peerSketch.symbols()).minus(peerSketch);
         if (decoded.complete()) {
             difference = decoded.items();
         } else {
             // Decoding needs 1.4 to 1.7 symbols for each item. Add a few more, because the estimate is not exact.
-            int symbolsNeeded = decoded.estimate() == 0 ? requestedSymbols * GROWTH_FACTOR : decoded.estimate() * 8 / 5 + INITIAL_SYMBOLS;
+            int symbolsNeeded = decoded.estimate() == 0
+                    ? requestedSymbols * GROWTH_FACTOR
+                    : decoded.estimate() * 8 / 5 + INITIAL_SYMBOLS;
             requestPeerItems(Math.max(symbolsNeeded, requestedSymbols + requestedSymbols / 2), now, out);
         }
     }

@@ -113,7 +113,8 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
             isStarted = true;
             // Use a pseudo-random offset, so that nodes that start together do not always announce at the same
             // moments.
-            long offsetMillis = Math.floorMod(MerkleTree.itemOf(self.bits(), dialogues.requester()), settings.intervalMillis());
+            long offsetMillis =
+                    Math.floorMod(MerkleTree.itemOf(self.bits(), dialogues.requester()), settings.intervalMillis());
             pace.begin(offsetMillis, now);
         }
         List<NodeId> peers = cluster.peers();
@@ -151,7 +152,8 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         }
     }
 
-    private void onLocalDigest(DigestRequest request, SyncReply.HoldingsListed holdings, Now now, Outputs<ExchangeNotice> out) {
+    private void onLocalDigest(
+            DigestRequest request, SyncReply.HoldingsListed holdings, Now now, Outputs<ExchangeNotice> out) {
         long sum = Items.sumOf(holdings.items());
         NodeId peer = request.peer();
         SyncMessage.Announced peerAnnouncement = request.announced();

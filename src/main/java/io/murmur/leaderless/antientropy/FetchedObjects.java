@@ -60,7 +60,8 @@ final class FetchedObjects {
         Routing routing = routing(fetched.partition(), epochsAtRequest.epoch(), now);
         out.send(
                 self,
-                new ReplicaRequest.Merge(routing, fetched.key(), fetched.object(), List.of(), epochsAtRequest.purgeEpoch()));
+                new ReplicaRequest.Merge(
+                        routing, fetched.key(), fetched.object(), List.of(), epochsAtRequest.purgeEpoch()));
     }
 
     /// Events of a key that other nodes know to be purged.
@@ -133,6 +134,8 @@ final class FetchedObjects {
         if (refusal != null) {
             return "this node rejected fetched data: " + refusal;
         }
-        return !pendingRequests.isEmpty() && now.hasReached(deadlineNanos) ? "this node did not store the fetched data" : null;
+        return !pendingRequests.isEmpty() && now.hasReached(deadlineNanos)
+                ? "this node did not store the fetched data"
+                : null;
     }
 }

@@ -143,7 +143,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 finishFill(fill, now, out);
             }
         }
-        if (!isPaused && running.size() < Math.min(CONCURRENT_FILLS_MAX, progressByPartition.size() - caughtUp.size())) {
+        if (!isPaused
+                && running.size() < Math.min(CONCURRENT_FILLS_MAX, progressByPartition.size() - caughtUp.size())) {
             startNextFills(cluster, now, out);
         }
     }
@@ -200,7 +201,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         progress.sources.add(fill.peer());
         if (task.needsCleanup()) {
             List<Integer> partitions = List.of(task.partition());
-            out.publish(new ExchangeNotice.PurgedRemoved(fill.peer(), partitions, task.isLast() ? partitions : List.of()));
+            out.publish(
+                    new ExchangeNotice.PurgedRemoved(fill.peer(), partitions, task.isLast() ? partitions : List.of()));
         }
         if (task.isLast()) {
             caughtUp.put(task.partition(), task.epoch());
@@ -210,7 +212,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     /// Starts the next fills. Partitions in the joint stage go first, because their quorums are larger.
     private void startNextFills(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         // Round-robin order: a partition that has just failed comes last.
-        List<Integer> candidates = new ArrayList<>(progressByPartition.tailMap(nextPartition).keySet());
+        List<Integer> candidates =
+                new ArrayList<>(progressByPartition.tailMap(nextPartition).keySet());
         candidates.addAll(progressByPartition.headMap(nextPartition).keySet());
         candidates.removeIf(partition -> caughtUp.containsKey(partition) || running.containsKey(partition));
         candidates.sort(
@@ -223,7 +226,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         }
     }
 
-    private void startFill(int partition, Progress progress, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+    private void startFill(
+            int partition, Progress progress, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         boolean isJoining = cluster.isJoining(partition);
         // Prefer the last replica. It is the leaving node, or otherwise the node with the least client load.
@@ -234,7 +238,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
             caughtUp.put(partition, progress.epoch);
             return;
         }
-        if (progress.sources.size() >= requiredSources || progress.sources.stream().anyMatch(cluster::isLost)) {
+        if (progress.sources.size() >= requiredSources
+                || progress.sources.stream().anyMatch(cluster::isLost)) {
             // A replica was declared lost in the meantime, so start again with the remaining replicas.
             progress.resetSources();
         }

@@ -183,7 +183,8 @@ final class KeyCatchUp implements ExchangePhase {
             }
             bytes += object.object().encoded().length;
             wantedItems.remove(MerkleTree.itemOf(object.key().hash(), ObjectDigest.contentOf(object.object())));
-            context.stores().merge(object, context.hasLostNoData() ? epochs : epochs.withOutdatedPurgeEpoch(), now, out);
+            context.stores()
+                    .merge(object, context.hasLostNoData() ? epochs : epochs.withOutdatedPurgeEpoch(), now, out);
         }
         context.budget().spend(bytes);
         if (!objects.isEmpty()) {

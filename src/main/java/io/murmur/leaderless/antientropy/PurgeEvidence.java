@@ -25,14 +25,16 @@ final class PurgeEvidence {
     }
 
     void recordWitness(NodeId peer, Key key, Dot dot) {
-        witnesses.computeIfAbsent(key, _ -> new TreeMap<>())
+        witnesses
+                .computeIfAbsent(key, _ -> new TreeMap<>())
                 .computeIfAbsent(dot, _ -> new TreeSet<>())
                 .add(peer);
     }
 
     /// Returns the number of peers that know that `dot` was purged.
     int witnessCount(Key key, Dot dot) {
-        return witnesses.getOrDefault(key, new TreeMap<>())
+        return witnesses
+                .getOrDefault(key, new TreeMap<>())
                 .getOrDefault(dot, new TreeSet<>())
                 .size();
     }

@@ -131,7 +131,11 @@ final class PurgedKeyCleanup implements ExchangePhase {
         segments = List.copyOf(batch);
         phase = Phase.LISTING_OWN;
         context.requests()
-                .send(context.self(), new SyncRequest.ListKeys(context.requests().nextCorrelation(), segments), now, out);
+                .send(
+                        context.self(),
+                        new SyncRequest.ListKeys(context.requests().nextCorrelation(), segments),
+                        now,
+                        out);
     }
 
     private void onKeysListed(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {

@@ -41,8 +41,9 @@ final class SyncTimes {
     /// Returns whether this node and `peer` have not agreed on `partition` for too long. If they never agreed, the
     /// time counts from the first call.
     boolean isOverdue(NodeId peer, int partition, Now now) {
-        long lastAgreed =
-                lastAgreedNanos.computeIfAbsent(peer, _ -> new TreeMap<>()).computeIfAbsent(partition, _ -> now.nanos());
+        long lastAgreed = lastAgreedNanos
+                .computeIfAbsent(peer, _ -> new TreeMap<>())
+                .computeIfAbsent(partition, _ -> now.nanos());
         return now.nanos() - lastAgreed >= overdueMillis * 1_000_000;
     }
 }

@@ -24,7 +24,9 @@ public final class Audit implements PeerInquiry<AuditReport> {
         SortedSet<NodeId> nodes = new TreeSet<>();
         plan.partitions().forEach(partition -> nodes.addAll(plan.partitionMap().replicasOf(partition)));
         this.context = new AuditPhase.Context(
-                settings, new AuditRequests(nodes, plan.unreachable(), settings, correlations), new AuditFindings(plan));
+                settings,
+                new AuditRequests(nodes, plan.unreachable(), settings, correlations),
+                new AuditFindings(plan));
         this.phase = new ClockComparison(context);
     }
 

@@ -89,7 +89,8 @@ final class AuditFindings {
 
         /// Records the result of the search for differing keys.
         ///
-        /// @param isPersistent whether the Merkle trees differed, and still differed in the same way after a pause
+        /// @param isPersistent whether the Merkle trees differed, and still differed in the same way after a
+        ///     pause
         void recordDifferingKeys(List<DifferingKey> differing, boolean isPersistent) {
             isSearchDone = true;
             keys = differing;
@@ -148,8 +149,9 @@ final class AuditFindings {
     }
 
     AuditReport report(SortedSet<NodeId> silent, boolean isFinished) {
-        List<AuditReport.Partition> found =
-                partitionFindings.values().stream().map(PartitionFindings::report).toList();
+        List<AuditReport.Partition> found = partitionFindings.values().stream()
+                .map(PartitionFindings::report)
+                .toList();
         return new AuditReport(found, List.copyOf(silent), declined, isFinished);
     }
 }

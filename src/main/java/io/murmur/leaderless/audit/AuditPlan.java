@@ -13,7 +13,8 @@ import java.util.TreeSet;
 /// @param partitions the partitions to verify, sorted
 /// @param readsRows whether each replica also reads all its rows
 /// @param unreachable the nodes that are known to be unreachable. They count as silent without being asked
-public record AuditPlan(PartitionMap partitionMap, List<Integer> partitions, boolean readsRows, Set<NodeId> unreachable) {
+public record AuditPlan(
+        PartitionMap partitionMap, List<Integer> partitions, boolean readsRows, Set<NodeId> unreachable) {
 
     public AuditPlan {
         partitions = List.copyOf(partitions);

@@ -23,7 +23,8 @@ final class AuditRequests {
     private final SortedSet<NodeId> silent = new TreeSet<>();
 
     /// @param unreachable nodes that count as silent from the beginning
-    AuditRequests(Collection<NodeId> nodes, Set<NodeId> unreachable, AuditSettings settings, Correlations correlations) {
+    AuditRequests(
+            Collection<NodeId> nodes, Set<NodeId> unreachable, AuditSettings settings, Correlations correlations) {
         for (NodeId node : nodes) {
             senders.put(node, new RequestSender(settings.retryMillis(), settings.attemptsMax(), correlations));
             if (unreachable.contains(node)) {

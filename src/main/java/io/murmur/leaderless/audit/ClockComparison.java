@@ -48,7 +48,9 @@ final class ClockComparison implements AuditPhase {
         for (Integer partition : remaining) {
             for (NodeId replica : context.findings().replicasOf(partition)) {
                 if (context.isResponsive(replica)) {
-                    partitionsByReplica.computeIfAbsent(replica, _ -> new TreeSet<>()).add(partition);
+                    partitionsByReplica
+                            .computeIfAbsent(replica, _ -> new TreeSet<>())
+                            .add(partition);
                 }
             }
         }
@@ -76,7 +78,9 @@ final class ClockComparison implements AuditPhase {
         if (remaining.contains(clock.partition())) {
             PartitionClock applied = clock.clock();
             var statement = new Statement(from, clock.epoch(), applied.digest(), applied.size(), clock.root());
-            roundStatements.computeIfAbsent(clock.partition(), _ -> new TreeMap<>()).put(from, statement);
+            roundStatements
+                    .computeIfAbsent(clock.partition(), _ -> new TreeMap<>())
+                    .put(from, statement);
             context.findings().forPartition(clock.partition()).recordStatement(statement);
         }
     }

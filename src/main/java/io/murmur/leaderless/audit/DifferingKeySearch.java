@@ -68,7 +68,8 @@ final class DifferingKeySearch implements AuditPhase {
     DifferingKeySearch(Context context) {
         this.context = context;
         for (AuditFindings.PartitionFindings findings : context.findings().partitionFindings()) {
-            if (findings.verdict() == Verdict.DIFFERENT || !findings.flawedSegments().isEmpty()) {
+            if (findings.verdict() == Verdict.DIFFERENT
+                    || !findings.flawedSegments().isEmpty()) {
                 remaining.add(findings);
             }
         }
@@ -115,7 +116,8 @@ final class DifferingKeySearch implements AuditPhase {
                     .filter(location -> isOwnedBy(replica).test(location.partition()))
                     .map(location -> new Scope.Segment(location.partition(), location.item()))
                     .toList();
-            context.requests().send(replica, correlation -> new SyncRequest.ListKeys(correlation, ownedSegments), now, out);
+            context.requests()
+                    .send(replica, correlation -> new SyncRequest.ListKeys(correlation, ownedSegments), now, out);
         }
         advanceWhenComplete(now, out);
     }
@@ -165,7 +167,8 @@ final class DifferingKeySearch implements AuditPhase {
                 startPause(Phase.SEGMENTS_SETTLING, now);
             }
             case SEGMENTS_AGAIN -> {
-                differingSegments = segments.persistentDifferences(previousSegments, location -> isOwnedBy(location.partition()));
+                differingSegments =
+                        segments.persistentDifferences(previousSegments, location -> isOwnedBy(location.partition()));
                 selectedSegments = segmentsToList();
                 if (selectedSegments.isEmpty()) {
                     finishBatch(List.of(), now, out);
@@ -178,7 +181,10 @@ final class DifferingKeySearch implements AuditPhase {
                 startPause(Phase.KEYS_SETTLING, now);
             }
             case KEYS_AGAIN ->
-                finishBatch(List.copyOf(keys.persistentDifferences(previousKeys, key -> isOwnedBy(key.partition()))), now, out);
+                finishBatch(
+                        List.copyOf(keys.persistentDifferences(previousKeys, key -> isOwnedBy(key.partition()))),
+                        now,
+                        out);
             case SEGMENTS_SETTLING, KEYS_SETTLING, DONE -> {}
         }
     }
@@ -201,7 +207,8 @@ final class DifferingKeySearch implements AuditPhase {
                     differing.add(new DifferingKey(key.item(), keys.valuesOf(key, isOwnedBy(key.partition()))));
                 }
             }
-            boolean isPersistent = differingSegments.stream().anyMatch(location -> location.partition() == findings.partition());
+            boolean isPersistent =
+                    differingSegments.stream().anyMatch(location -> location.partition() == findings.partition());
             findings.recordDifferingKeys(differing, isPersistent);
         }
         nextBatch(now, out);

@@ -79,8 +79,8 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     public KeyReport report() {
         // Report the replies in the order of the partition map, not in the order of the node ids.
         List<KeyReport.Shown> orderedReplies = replicas.stream()
-                .flatMap(replica ->
-                        replies.values().stream().filter(reply -> reply.replica().equals(replica)))
+                .flatMap(replica -> replies.values().stream()
+                        .filter(reply -> reply.replica().equals(replica)))
                 .toList();
         return new KeyReport(key, partition, orderedReplies, List.copyOf(requests.silent()), declined);
     }

@@ -27,7 +27,10 @@ final class RowReadCheck implements AuditPhase {
         this.context = context;
         for (AuditFindings.PartitionFindings findings : context.findings().partitionFindings()) {
             for (NodeId replica : context.findings().replicasOf(findings.partition())) {
-                progressByReplica.computeIfAbsent(replica, _ -> new ReplicaProgress()).partitions.add(findings.partition());
+                progressByReplica
+                        .computeIfAbsent(replica, _ -> new ReplicaProgress())
+                        .partitions
+                        .add(findings.partition());
             }
         }
     }
@@ -56,7 +59,8 @@ final class RowReadCheck implements AuditPhase {
     }
 
     private void markUnread(ReplicaProgress progress) {
-        progress.partitions.forEach(partition -> context.findings().forPartition(partition).markUnread());
+        progress.partitions.forEach(
+                partition -> context.findings().forPartition(partition).markUnread());
         progress.partitions.clear();
     }
 

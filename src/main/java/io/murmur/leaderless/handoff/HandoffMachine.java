@@ -102,7 +102,9 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         }
         if (round != null) {
             round.tick(now, out);
-        } else if (mayAct && duePartitions.isEmpty() && isCheckDue(cluster.partitionMap().epoch(), now)) {
+        } else if (mayAct
+                && duePartitions.isEmpty()
+                && isCheckDue(cluster.partitionMap().epoch(), now)) {
             nextCheckNanos = now.nanosAfterMillis(settings.checkIntervalMillis());
             checkedEpoch = cluster.partitionMap().epoch();
             List<Integer> unownedPartitions = cluster.partitionMap().partitionsWithout(self.node());
@@ -113,7 +115,8 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
 
     private boolean isCheckDue(long epoch, Now now) {
         // In the first epoch no replica has moved yet, so only a sloppy quorum can have left data here.
-        boolean mayHoldUnownedData = epoch > 1 || settings.namespaces().current().hasSloppyNamespace();
+        boolean mayHoldUnownedData =
+                epoch > 1 || settings.namespaces().current().hasSloppyNamespace();
         return mayHoldUnownedData && (epoch != checkedEpoch || now.hasReached(nextCheckNanos));
     }
 
@@ -168,7 +171,8 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
             int replicas = cluster.replicasOf(clock.partition()).nodes().size();
             if (owners.size() >= settings.quorumOf(replicas) && clock.epoch() == cluster.epochOf(clock.partition())) {
                 round = new HandoffRound(self, replicas, settings, clock, correlations);
-                round.begin(owners, modeOf(clock.partition(), cluster), confirmedCounters.get(clock.partition()), now, out);
+                round.begin(
+                        owners, modeOf(clock.partition(), cluster), confirmedCounters.get(clock.partition()), now, out);
             }
         }
     }
@@ -178,8 +182,8 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     private static List<NodeId> reachableOwnersOf(int partition, ClusterState cluster) {
         PartitionMap.ReplicaSet replicas = cluster.replicasOf(partition);
         List<NodeId> owners = new ArrayList<>(replicas.nodes());
-        owners.removeIf(owner ->
-                !cluster.isReachable(owner) || (replicas.isInStage(Move.Stage.JOINT) && owner.equals(replicas.leaving())));
+        owners.removeIf(owner -> !cluster.isReachable(owner)
+                || (replicas.isInStage(Move.Stage.JOINT) && owner.equals(replicas.leaving())));
         return owners;
     }
 

@@ -104,7 +104,8 @@ final class HandoffRound {
     /// @param self the writer id under which this node currently creates events
     /// @param replicas the number of replicas, N
     /// @param localClock the state of this node's replica before the round
-    HandoffRound(ActorId self, int replicas, HandoffSettings settings, ReplicaClock localClock, Correlations correlations) {
+    HandoffRound(
+            ActorId self, int replicas, HandoffSettings settings, ReplicaClock localClock, Correlations correlations) {
         this.self = self;
         this.replicas = replicas;
         this.settings = settings;
@@ -119,7 +120,12 @@ final class HandoffRound {
     ///
     /// @param earlierCeiling the ceiling of this process's last round that accounted for all events, or null if
     ///     there was none
-    void begin(List<NodeId> replicas, Mode initialMode, @Nullable Long earlierCeiling, Now now, Outputs<HandoffNotice> out) {
+    void begin(
+            List<NodeId> replicas,
+            Mode initialMode,
+            @Nullable Long earlierCeiling,
+            Now now,
+            Outputs<HandoffNotice> out) {
         // Releasing a key raises the purge epoch.
         boolean hasReleasedNothing = localClock.purgeEpoch() == 0;
         previouslyConfirmed = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
@@ -203,7 +209,8 @@ final class HandoffRound {
         long quorumCounter = sortedCounters.get(sortedCounters.size() - quorum);
         // Knowledge that fewer than a quorum of replicas have is not safe, because they may leave or lose a disk. But
         // those replicas may be the only ones that know which events were already released.
-        boolean waitsForQuorum = previouslyConfirmed == null && mode != Mode.PUSH && quorumCounter < sortedCounters.getLast();
+        boolean waitsForQuorum =
+                previouslyConfirmed == null && mode != Mode.PUSH && quorumCounter < sortedCounters.getLast();
         if (quorumCounter == ceiling || waitsForQuorum) {
             gapFreeCounter = quorumCounter;
         } else {
@@ -281,7 +288,14 @@ final class HandoffRound {
 
     private KeyHandoff.Plan plan() {
         return new KeyHandoff.Plan(
-                self, settings, partition(), localClock.epoch(), quorum, replicas, phase == Phase.RELEASING, gapFreeCounter);
+                self,
+                settings,
+                partition(),
+                localClock.epoch(),
+                quorum,
+                replicas,
+                phase == Phase.RELEASING,
+                gapFreeCounter);
     }
 
     private boolean collectIfDone(KeyHandoff handoff) {

@@ -48,7 +48,8 @@ public final class MerkleTree {
             return;
         }
         // Replace the key's old item with its new item. The sums wrap around modulo 2^64.
-        long change = (newDigest == 0 ? 0 : itemOf(keyHash, newDigest)) - (oldDigest == 0 ? 0 : itemOf(keyHash, oldDigest));
+        long change =
+                (newDigest == 0 ? 0 : itemOf(keyHash, newDigest)) - (oldDigest == 0 ? 0 : itemOf(keyHash, oldDigest));
         if (sums.length == 0) {
             sums = new long[SEGMENTS];
         }

@@ -117,7 +117,9 @@ public final class Sketch {
         }
         int sampleSize = sums.length - from;
         // Solve (share of empty symbols) = (1 - p)^items for the number of items, with the mean of log(1 - p).
-        return emptySymbols == 0 || from == 0 ? 0 : (int) Math.round(Math.log((double) emptySymbols / sampleSize) / (logSum / sampleSize));
+        return emptySymbols == 0 || from == 0
+                ? 0
+                : (int) Math.round(Math.log((double) emptySymbols / sampleSize) / (logSum / sampleSize));
     }
 
     /// Decodes the items by repeatedly removing one that is alone in a symbol. The size limit ends the loop if the
@@ -181,7 +183,9 @@ public final class Sketch {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Sketch that && Arrays.equals(sums, that.sums) && Arrays.equals(checksums, that.checksums);
+        return other instanceof Sketch that
+                && Arrays.equals(sums, that.sums)
+                && Arrays.equals(checksums, that.checksums);
     }
 
     @Override

@@ -224,7 +224,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                     forward(target, ticket, new ForwardMachine.Route(preferredNodes, true), keyOperation, now);
                 }
             }
-            case ClientOperation.OfKey keyOperation -> forward(target, ticket, keyOperation, failureIfNotForwarded(ticket), now);
+            case ClientOperation.OfKey keyOperation ->
+                forward(target, ticket, keyOperation, failureIfNotForwarded(ticket), now);
             case ClientOperation.List list ->
                 scan(target, ticket, new ScanMachine.Parameters(operation, listQuorum(list, target), reachable), now);
             case ClientOperation.Count _ ->
@@ -240,7 +241,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Returns the events of the partition that the operation's session has seen. The result is empty without a
     /// session.
     private VersionVector seenBySession(ClientOperation.OfKey operation) {
-        Safeguard safeguard = operation.isWrite() ? Safeguard.SUPERSEDE_SESSION_READS : Safeguard.MONOTONIC_SESSION_READS;
+        Safeguard safeguard =
+                operation.isWrite() ? Safeguard.SUPERSEDE_SESSION_READS : Safeguard.MONOTONIC_SESSION_READS;
         return operation instanceof ClientOperation.InSession(_, var seen)
                         && settings.safeguards().has(safeguard)
                 ? seen
@@ -304,7 +306,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             }
             Target target = targets.of(targets.cluster().partitionOf(key), scanReads.nextCorrelation());
             Submission submission = new Submission(target, ticket, VersionVector.EMPTY);
-            start(scanReads, target, newReadMachine(submission, key, scanMachine.quorum(), targets.inPreferenceOrder(target), now), now);
+            start(
+                    scanReads,
+                    target,
+                    newReadMachine(submission, key, scanMachine.quorum(), targets.inPreferenceOrder(target), now),
+                    now);
         }
     }
 
@@ -339,7 +345,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// no other replica is reachable.
     ///
     /// @param fallbackFailure the failure to report if the operation cannot be forwarded
-    private void forward(Target target, Ticket ticket, ClientOperation.OfKey operation, Failure fallbackFailure, Now now) {
+    private void forward(
+            Target target, Ticket ticket, ClientOperation.OfKey operation, Failure fallbackFailure, Now now) {
         List<NodeId> otherReplicas = targets.reachableOthers(target);
         if (ticket.isForwarded() || otherReplicas.isEmpty()) {
             ticket.fail(fallbackFailure, out);
@@ -350,8 +357,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     private void forward(
             Target target, Ticket ticket, ForwardMachine.Route route, ClientOperation.OfKey operation, Now now) {
-        var message =
-                forwards.newMessage(target.correlation(), operation, ticket.trace().isDetailed());
+        var message = forwards.newMessage(
+                target.correlation(), operation, ticket.trace().isDetailed());
         start(
                 target,
                 new ForwardMachine(

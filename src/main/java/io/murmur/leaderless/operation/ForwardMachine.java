@@ -49,8 +49,8 @@ final class ForwardMachine implements RequestMachine {
 
     /// Creates the request. Nothing is sent until [#begin] is called.
     ///
-    /// @param processIdOf returns a number that identifies the running process of a node, or [ClusterState#SILENT] if
-    ///     the node is not responding
+    /// @param processIdOf returns a number that identifies the running process of a node, or [ClusterState#SILENT]
+    ///     if the node is not responding
     ForwardMachine(Route route, Ticket ticket, PeerMessage.Forward forward, ToLongFunction<NodeId> processIdOf) {
         this.processIdOf = processIdOf;
         this.route = route;

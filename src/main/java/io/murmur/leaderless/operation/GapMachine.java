@@ -35,7 +35,9 @@ final class GapMachine implements RequestMachine {
         this.notice = new ReplicaRequest.FillVoid(target.routing(0), gap.actor(), gap.from(), gap.to());
         List<NodeId> replicas = target.replicas();
         this.poll = new Poll(
-                replicas, replicas.size(), RetryPolicy.fixedInterval(limits.resendMillis(), limits.gapNoticeAttemptsMax()));
+                replicas,
+                replicas.size(),
+                RetryPolicy.fixedInterval(limits.resendMillis(), limits.gapNoticeAttemptsMax()));
         // The local replica has reported the gap, so it needs no notice.
         poll.agree(target.self());
     }

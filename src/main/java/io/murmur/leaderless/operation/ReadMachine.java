@@ -86,7 +86,8 @@ final class ReadMachine implements RequestMachine {
         this.level = request.level();
         boolean waitsForRepair =
                 request.repair() == ReadRepair.BLOCKING && target.fallbacks().isEmpty();
-        this.requiredHolders = waitsForRepair ? level.requiredHolders(target.voters().size()) : 0;
+        this.requiredHolders =
+                waitsForRepair ? level.requiredHolders(target.voters().size()) : 0;
         this.limits = settings.limits();
         this.safeguards = settings.safeguards();
         this.objectMerge = new ObjectMerge(safeguards);
@@ -227,7 +228,8 @@ final class ReadMachine implements RequestMachine {
     }
 
     private boolean isHeldByQuorum() {
-        return target.fallbacks().isEmpty() && replies.quorumOfHolders() >= Math.max(requiredHolders, level.readQuorum());
+        return target.fallbacks().isEmpty()
+                && replies.quorumOfHolders() >= Math.max(requiredHolders, level.readQuorum());
     }
 
     /// Returns whether the replica may have purged a delete of a merged value. Only the first round checks this (step

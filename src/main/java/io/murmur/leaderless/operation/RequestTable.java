@@ -28,7 +28,8 @@ final class RequestTable {
 
     private static final int INDEX_SHIFT = Target.PHASE_BITS;
     private static final int GENERATION_SHIFT = INDEX_SHIFT + 16;
-    private static final long GENERATION_MASK = (1L << (Long.SIZE - DialogueTable.REQUESTER_BITS - GENERATION_SHIFT)) - 1;
+    private static final long GENERATION_MASK =
+            (1L << (Long.SIZE - DialogueTable.REQUESTER_BITS - GENERATION_SHIFT)) - 1;
 
     private final long requester;
     private final @Nullable RequestMachine[] machines;
@@ -102,8 +103,9 @@ final class RequestTable {
             Outputs<Outcome> out) {
         long bytes = replied.reply().objectBytes();
         boolean isOnlyHolder = heldBytes == machine.heldBytes();
-        boolean fitsInMemory =
-                bytes <= 2L * limits.inlineObjectBytesMax() || isOnlyHolder || heldBytes + bytes <= limits.readBytesMax();
+        boolean fitsInMemory = bytes <= 2L * limits.inlineObjectBytesMax()
+                || isOnlyHolder
+                || heldBytes + bytes <= limits.readBytesMax();
         Ticket ticket = machine.ticket();
         if (machine instanceof ReadMachine && ticket != null && !fitsInMemory) {
             ticket.fail(Failure.OVERLOADED, out);

@@ -35,7 +35,8 @@ final class Ticket {
     /// Creates the ticket of a client's operation.
     ///
     /// @param forwarder the node that forwarded the operation, or null if the client is connected to this node
-    /// @param requestId the number that identifies the client's request, or the correlation id of the forwarding node
+    /// @param requestId the number that identifies the client's request, or the correlation id of the forwarding
+    ///     node
     /// @param deadlineNanos the monotonic time at which the client stops waiting for the outcome
     /// @param trace records how long each step of the request takes
     Ticket(@Nullable NodeId forwarder, long requestId, long deadlineNanos, OperationTrace trace) {

@@ -175,7 +175,8 @@ final class WriteMachine implements RequestMachine {
     }
 
     /// Asks the local replica to create the event that `next` will replicate.
-    private void requestEvent(Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
+    private void requestEvent(
+            Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
         replication = next;
         phase = next;
         boolean isFirst = next.number() == Replication.FIRST;
@@ -289,8 +290,10 @@ final class WriteMachine implements RequestMachine {
     /// Starts to replicate an event that exists at the local replica. Does nothing if the replication has already
     /// started.
     ///
-    /// @param previousContext the context of the key at the local replica before the event, or empty if it is not known
-    private void replicate(ReplicaRequest.Merge wholeObjectMerge, VersionVector previousContext, Now now, Outputs<Outcome> out) {
+    /// @param previousContext the context of the key at the local replica before the event, or empty if it is not
+    ///     known
+    private void replicate(
+            ReplicaRequest.Merge wholeObjectMerge, VersionVector previousContext, Now now, Outputs<Outcome> out) {
         if (!replication.isCreated()) {
             replication.recordCreated(wholeObjectMerge);
             if (level.pushes()) {
@@ -359,8 +362,10 @@ final class WriteMachine implements RequestMachine {
     /// Completes a `SET`, `DEL` or `EXPIRE` that W replicas have stored. Starts a second round instead if a write
     /// without a causal context must still supersede other values.
     private void completeWholeKeyWrite(Now now, Outputs<Outcome> out) {
-        PreviousAttempt previousAttempt = replication.isRepeated() ? new PreviousAttempt(put.operation(), replication.object()) : null;
-        boolean hasOtherSiblings = extraState.isKnown() || (previousAttempt != null && previousAttempt.hasSiblingsToSupersede());
+        PreviousAttempt previousAttempt =
+                replication.isRepeated() ? new PreviousAttempt(put.operation(), replication.object()) : null;
+        boolean hasOtherSiblings =
+                extraState.isKnown() || (previousAttempt != null && previousAttempt.hasSiblingsToSupersede());
         boolean mustSupersede = replication.number() != Replication.SECOND
                 && put.past() == null
                 && hasOtherSiblings
@@ -400,7 +405,8 @@ final class WriteMachine implements RequestMachine {
 
     private void createSecondEvent(Now now, Outputs<Outcome> out) {
         List<Dot> applied = replication.applied();
-        Mutation secondMutation = applied.isEmpty() ? put.mutation() : put.mutation().forSecondRound(applied.getFirst());
+        Mutation secondMutation =
+                applied.isEmpty() ? put.mutation() : put.mutation().forSecondRound(applied.getFirst());
         requestEvent(new Replication(Replication.SECOND, target, requiredAcks()), secondMutation, null, now, out);
     }
 

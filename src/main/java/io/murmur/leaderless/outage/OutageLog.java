@@ -52,7 +52,8 @@ public final class OutageLog {
         private long conflictCount;
         private int conflictBytes;
 
-        OngoingOutage(NodeId peer, boolean sinceStart, long fromMillis, long writesBefore, Set<Integer> unsyncedPartitions) {
+        OngoingOutage(
+                NodeId peer, boolean sinceStart, long fromMillis, long writesBefore, Set<Integer> unsyncedPartitions) {
             this.peer = peer;
             this.sinceStart = sinceStart;
             this.fromMillis = fromMillis;
@@ -111,7 +112,8 @@ public final class OutageLog {
     public void updateMembers(Map<NodeId, Set<Integer>> current, Set<NodeId> joined, long nowMillis) {
         sharedPartitions = Collections.unmodifiableMap(new TreeMap<>(current));
         pastOutages.removeIf(outage -> !current.containsKey(outage.peer()));
-        joined.forEach(peer -> ongoingOutages.put(peer, new OngoingOutage(peer, true, nowMillis, 0, unsyncedPartitions(peer))));
+        joined.forEach(peer ->
+                ongoingOutages.put(peer, new OngoingOutage(peer, true, nowMillis, 0, unsyncedPartitions(peer))));
         for (OngoingOutage ongoing : List.copyOf(ongoingOutages.values())) {
             ongoing.unsyncedPartitions.retainAll(unsyncedPartitions(ongoing.peer));
             if (!current.containsKey(ongoing.peer)) {

@@ -77,9 +77,11 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         switch (input) {
             case PurgeInput.Died(var key) ->
                 tombstonesOf(key.partition())
-                        .ifPresent(tombstones -> tombstones.add(new ListedKey(key.partition(), key.key(), key.digest()), now));
+                        .ifPresent(tombstones ->
+                                tombstones.add(new ListedKey(key.partition(), key.key(), key.digest()), now));
             case PurgeInput.Ends(var key) ->
-                tombstonesOf(key.partition()).ifPresent(tombstones -> tombstones.scheduleScanAtExpiry(key.expiresAt(), now));
+                tombstonesOf(key.partition())
+                        .ifPresent(tombstones -> tombstones.scheduleScanAtExpiry(key.expiresAt(), now));
             case PurgeInput.Missed(var events) ->
                 startVoidVote(events.partition(), events.actor(), events.counters(), now, out);
             case PurgeInput.Replied(var from, var reply) -> onReply(from, reply, now, out);
@@ -89,7 +91,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 }
             }
             case PurgeInput.Agreed(var peer, var agreed) ->
-                agreed.forEach(partition -> tombstonesOf(partition).ifPresent(tombstones -> tombstones.markCaughtUp(peer)));
+                agreed.forEach(
+                        partition -> tombstonesOf(partition).ifPresent(tombstones -> tombstones.markCaughtUp(peer)));
             case PurgeInput.Listed(var reply) -> onKeysListed(reply, now);
             case PurgeInput.Ticked(var mayAct) -> {
                 if (mayAct) {
@@ -175,7 +178,9 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
 
     private void shown(ReplicaClock shown, Now now, Outputs<PurgeNotice> out) {
         PartitionClock clock = shown.clock();
-        clock.byActor().keySet().forEach(actor -> startVoidVote(shown.partition(), actor, clock.missingOf(actor), now, out));
+        clock.byActor()
+                .keySet()
+                .forEach(actor -> startVoidVote(shown.partition(), actor, clock.missingOf(actor), now, out));
     }
 
     /// Starts a vote on declaring missing events void, if their writer seems to have ended. The writer's node also
@@ -213,8 +218,13 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     }
 
     private void startRound(
-            PurgeSubject subject, List<NodeId> voters, Safeguard unanimitySafeguard, Now now, Outputs<PurgeNotice> out) {
-        int requiredVotes = settings.safeguards().has(unanimitySafeguard) ? voters.size() : Quorums.majorityOf(voters.size());
+            PurgeSubject subject,
+            List<NodeId> voters,
+            Safeguard unanimitySafeguard,
+            Now now,
+            Outputs<PurgeNotice> out) {
+        int requiredVotes =
+                settings.safeguards().has(unanimitySafeguard) ? voters.size() : Quorums.majorityOf(voters.size());
         var plan = new PurgeRound.Plan(subject, cluster.replicasOf(subject.partition()), voters, requiredVotes);
         long correlation = correlations.next(PurgeRound.PHASES);
         PurgeRound round = new PurgeRound(plan, settings, correlation);
@@ -286,7 +296,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     }
 
     private void requestDeadKeys(Now now, Outputs<PurgeNotice> out) {
-        var request = new SyncRequest.ListDead(keyLister.nextCorrelation(), scannedPartition, nextSegment, now.wallMillis());
+        var request =
+                new SyncRequest.ListDead(keyLister.nextCorrelation(), scannedPartition, nextSegment, now.wallMillis());
         keyLister.send(cluster.self(), request, now, out);
     }
 

@@ -57,7 +57,10 @@ final class PurgeRound {
     }
 
     private Poll newPoll(List<NodeId> nodes, int requiredVotes) {
-        return new Poll(nodes, requiredVotes, RetryPolicy.fixedInterval(settings.requestTimeoutMillis(), settings.attemptsMax()));
+        return new Poll(
+                nodes,
+                requiredVotes,
+                RetryPolicy.fixedInterval(settings.requestTimeoutMillis(), settings.attemptsMax()));
     }
 
     void send(Now now, Outputs<?> out) {
@@ -94,7 +97,8 @@ final class PurgeRound {
     private void voted(NodeId from, ReplicaReply.PurgeVoted voted, Now now, Outputs<?> out) {
         // The first vote sets the value that all later votes must match.
         incarnationsDigest = poll.agreed() == 0 ? voted.incarnations() : incarnationsDigest;
-        boolean incarnationsMatch = incarnationsDigest == voted.incarnations() && incarnationsDigest != ClusterState.UNKNOWN;
+        boolean incarnationsMatch =
+                incarnationsDigest == voted.incarnations() && incarnationsDigest != ClusterState.UNKNOWN;
         poll.agree(from);
         if (!voted.agrees()) {
             failWithDissenter(from);

@@ -135,7 +135,8 @@ final class Tombstones {
 
     /// Schedules a scan after at least `millis`.
     void scheduleScan(long millis, Now now) {
-        long dueNanos = now.nanosAfterMillis(Math.clamp(millis, settings.rescanDelayMillis(), settings.scanIntervalMillis()));
+        long dueNanos =
+                now.nanosAfterMillis(Math.clamp(millis, settings.rescanDelayMillis(), settings.scanIntervalMillis()));
         nextScanNanos = Math.min(nextScanNanos, dueNanos);
     }
 

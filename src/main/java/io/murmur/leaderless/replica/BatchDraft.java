@@ -110,7 +110,8 @@ final class BatchDraft {
 
     /// Returns whether a coordinator has looked up the operation here, or may have done so.
     boolean wasLookedUp(OperationId operation) {
-        return state.lookedUpOperations().contains(operation) || state.lookedUpOperations().mayHaveForgotten(operation);
+        return state.lookedUpOperations().contains(operation)
+                || state.lookedUpOperations().mayHaveForgotten(operation);
     }
 
     void record(Recorded recorded) {

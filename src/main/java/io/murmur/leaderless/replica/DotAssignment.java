@@ -52,7 +52,9 @@ final class DotAssignment {
         applied.addAll(row.removedDots());
         Namespace namespace = namespaces.of(request.key());
         draft.notifyIfPurgeable(
-                row, draft.recordChange(row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced()));
+                row,
+                draft.recordChange(
+                        row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced()));
         // The namespace does not push a write with W = 1, so the other replicas must be told to fetch it.
         if (!namespace.replicatesBeforeReply(1)) {
             draft.markUnpushed(row.partition());

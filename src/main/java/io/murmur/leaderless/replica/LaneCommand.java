@@ -67,12 +67,13 @@ public sealed interface LaneCommand {
 
     /// Tells the lane that its journal has been replayed and that the node is starting.
     ///
-    /// @param wasCleanShutdown whether the node was shut down cleanly, so that the journal contains every dot that was
-    ///     created
+    /// @param wasCleanShutdown whether the node was shut down cleanly, so that the journal contains every dot that
+    ///     was created
     /// @param hasLostData whether the data directory has lost data, including its record of earlier operations
-    /// @param unownedPartitions the partitions of which this node is not a replica, according to the partition map in
-    ///     its data directory
-    record Start(boolean wasCleanShutdown, boolean hasLostData, List<Integer> unownedPartitions) implements LaneCommand {
+    /// @param unownedPartitions the partitions of which this node is not a replica, according to the partition map
+    ///     in its data directory
+    record Start(boolean wasCleanShutdown, boolean hasLostData, List<Integer> unownedPartitions)
+            implements LaneCommand {
 
         public Start(boolean wasCleanShutdown, boolean hasLostData) {
             this(wasCleanShutdown, hasLostData, List.of());

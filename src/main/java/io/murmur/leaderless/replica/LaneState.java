@@ -35,9 +35,10 @@ public final class LaneState {
 
     /// Creates a lane with empty replicas, in a process that may already have served lookups of operations.
     ///
-    /// @param lookedUpOperations the operations that were looked up since the process started. Neither the journal nor
-    ///     the snapshot contains them
-    public LaneState(ActorId self, Collection<Integer> partitions, ReplicaLimits limits, OperationWindow lookedUpOperations) {
+    /// @param lookedUpOperations the operations that were looked up since the process started. Neither the journal
+    ///     nor the snapshot contains them
+    public LaneState(
+            ActorId self, Collection<Integer> partitions, ReplicaLimits limits, OperationWindow lookedUpOperations) {
         this.self = self;
         this.lookedUpOperations = lookedUpOperations;
         for (Integer partition : partitions) {

@@ -194,7 +194,8 @@ final class MergeStep {
     /// Returns the siblings in the request that this replica once held and has dropped. The list is empty if this
     /// node asked for the object after its last purge, because such an object may bring them back.
     private List<Sibling> seenBefore(ReplicaDraft replica, StoredObject current, ReplicaRequest.Merge request) {
-        boolean mayRestorePurged = request.askedAt() == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
+        boolean mayRestorePurged =
+                request.askedAt() == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
         return mayRestorePurged
                 ? List.of()
                 : PurgeRule.seenBefore(
@@ -249,14 +250,21 @@ final class MergeStep {
         long hybridTime = replica.hybridTime();
         for (Sibling sibling : row.after().siblings()) {
             if (!row.before().holds(sibling.dot())) {
-                hybridTime = HybridTime.observe(hybridTime, sibling.hybridTime(), now.ownMillis(), limits.clockGuardMillis());
+                hybridTime = HybridTime.observe(
+                        hybridTime, sibling.hybridTime(), now.ownMillis(), limits.clockGuardMillis());
             }
         }
         newIds.operations().forEach(replica::markSeen);
         replica.hybridTime(hybridTime);
         DigestChange digest = effects.digest();
         var event = new ReplicaEvent.ObjectChanged(
-                row.partition(), row.key().hash(), newIds.dots(), hybridTime, newIds.operations(), effects.count(), digest);
+                row.partition(),
+                row.key().hash(),
+                newIds.dots(),
+                hybridTime,
+                newIds.operations(),
+                effects.count(),
+                digest);
         boolean writesRow = effects.writesRow();
         draft.record(new Recorded(
                 event, writesRow ? row : null, namespaces.of(row.key()).synced()));

@@ -41,7 +41,9 @@ public record MergedPage(List<Key> keys, List<Key> uncertainKeys, long nextHash,
         for (RowsListed page : pages) {
             for (ListedRow row : page.rows()) {
                 if (shortest == null || Long.compareUnsigned(row.key().hash(), shortest.nextHash()) < 0) {
-                    reportsByKey.computeIfAbsent(row.key(), _ -> new KeyReports(row)).add(row);
+                    reportsByKey
+                            .computeIfAbsent(row.key(), _ -> new KeyReports(row))
+                            .add(row);
                 }
             }
         }

@@ -83,7 +83,10 @@ public final class OperationWindow {
     /// Returns whether `operation`, which is not in the window, may have been seen and evicted.
     public boolean mayHaveForgotten(OperationId operation) {
         int index = Arrays.binarySearch(origins, operation.origin());
-        return Long.compareUnsigned(operation.sequence(), maxUnsigned(globalEvictedSequence, index >= 0 ? evictedSequences[index] : 0)) <= 0;
+        return Long.compareUnsigned(
+                        operation.sequence(),
+                        maxUnsigned(globalEvictedSequence, index >= 0 ? evictedSequences[index] : 0))
+                <= 0;
     }
 
     /// Treats the ids of all origins up to `sequence` as possibly seen.

@@ -96,7 +96,8 @@ final class PurgeStep {
         boolean holdsNoCopy =
                 (loaded.damage() == null && (isReplica || replica.state().tree().root() == 0))
                         || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);
-        boolean hasNoEvents = PurgeRule.hasNoEventsInRange(draft.clockOf(replica), request.actor(), request.from(), request.to());
+        boolean hasNoEvents =
+                PurgeRule.hasNoEventsInRange(draft.clockOf(replica), request.actor(), request.from(), request.to());
         boolean agrees = hasWriterEnded && holdsNoCopy && (!isReplica || hasNoEvents);
         int partition = request.routing().partition();
         draft.replyAfterDurable(
@@ -118,7 +119,8 @@ final class PurgeStep {
     /// deletes, which may still exist on another replica. Under last-writer-wins, those deletes would otherwise
     /// hide the new value.
     private long hybridTimeAfterPurge(StoredObject purged, ReplicaDraft replica, Now now) {
-        return HybridTime.observe(replica.hybridTime(), latestTimestamp(purged), now.wallMillis(), limits.clockGuardMillis());
+        return HybridTime.observe(
+                replica.hybridTime(), latestTimestamp(purged), now.wallMillis(), limits.clockGuardMillis());
     }
 
     private static long latestTimestamp(StoredObject object) {
@@ -183,7 +185,8 @@ final class PurgeStep {
         current.siblings().forEach(sibling -> applied.add(sibling.dot()));
         RowChange row = new RowChange(replica.state().partition(), key, current, after);
         boolean synced = namespaces.of(key).synced();
-        draft.notifyIfPurgeable(row, draft.recordChange(row, applied, replica.hybridTime(), List.of(operation), synced));
+        draft.notifyIfPurgeable(
+                row, draft.recordChange(row, applied, replica.hybridTime(), List.of(operation), synced));
     }
 
     private void purge(ReplicaDraft replica, ReplicaRequest.Purge request, StoredObject current, Now now) {

@@ -41,8 +41,9 @@ public record ElementTotals(List<Entry> entries) {
                     (Entry entry) -> entry.element().type())
             .thenComparing(entry -> nameOf(entry.element()))
             .thenComparing(entry -> entry.event().actor());
-    private static final Comparator<Entry> ORDER =
-            BY_ELEMENT_AND_WRITER.thenComparingLong(entry -> entry.event().counter()).thenComparing(Entry::by);
+    private static final Comparator<Entry> ORDER = BY_ELEMENT_AND_WRITER
+            .thenComparingLong(entry -> entry.event().counter())
+            .thenComparing(Entry::by);
     private static final int ENTRY_BYTES_MIN = 1 + 1 + 2 * (ActorId.BYTES + 1) + Long.BYTES;
 
     public ElementTotals {
@@ -79,7 +80,9 @@ public record ElementTotals(List<Entry> entries) {
         Entry searchKey = new Entry(element, placeholderDot, 0, placeholderDot);
         int index = Collections.binarySearch(entries, searchKey, BY_ELEMENT_AND_WRITER);
         // The search finds any entry of this element and writer. The latest is the last of them.
-        while (index >= 0 && index + 1 < entries.size() && BY_ELEMENT_AND_WRITER.compare(entries.get(index + 1), searchKey) == 0) {
+        while (index >= 0
+                && index + 1 < entries.size()
+                && BY_ELEMENT_AND_WRITER.compare(entries.get(index + 1), searchKey) == 0) {
             index++;
         }
         return index < 0 ? null : entries.get(index);

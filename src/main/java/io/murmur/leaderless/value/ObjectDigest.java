@@ -23,7 +23,8 @@ public record ObjectDigest(long version, long content) {
         for (Sibling sibling : object.siblings()) {
             sibling.dot().writeTo(versionBytes);
         }
-        return new ObjectDigest(XxHash64.hash(versionBytes.buffer(), 0, versionBytes.size(), VERSION_SEED), contentOf(object));
+        return new ObjectDigest(
+                XxHash64.hash(versionBytes.buffer(), 0, versionBytes.size(), VERSION_SEED), contentOf(object));
     }
 
     /// Returns only the content hash of the object.

@@ -72,7 +72,8 @@ public final class ObjectMerge {
 
     /// Adds the surviving siblings of `right` to `kept`. Starts at index `rightIndex` and stops before `dot`, or at
     /// the end if `dot` is null. Returns the index at which it stopped.
-    private int addRightSiblingsBefore(@Nullable Dot dot, StoredObject right, int rightIndex, VersionVector left, List<Sibling> kept) {
+    private int addRightSiblingsBefore(
+            @Nullable Dot dot, StoredObject right, int rightIndex, VersionVector left, List<Sibling> kept) {
         int index = rightIndex;
         while (index < right.siblings().size()
                 && (dot == null || right.siblings().get(index).dot().compareTo(dot) < 0)) {
@@ -165,14 +166,16 @@ public final class ObjectMerge {
         kept.addAll(written);
         kept.sort(BY_DOT);
         Dot last = written.getLast().dot();
-        Totals totals =
-                tracksSupersededTotals ? totalsAfterElementChange(removed, last, kept, current.superseded()) : current.superseded();
+        Totals totals = tracksSupersededTotals
+                ? totalsAfterElementChange(removed, last, kept, current.superseded())
+                : current.superseded();
         return StoredObject.of(current.context().with(last), kept, totals);
     }
 
     /// Returns the totals with the superseded increments of other writers added. A writer that supersedes its own
     /// increment continues the same count, so that increment needs no entry.
-    private static Totals totalsAfterElementChange(List<Sibling> removed, Dot supersedingDot, List<Sibling> kept, Totals before) {
+    private static Totals totalsAfterElementChange(
+            List<Sibling> removed, Dot supersedingDot, List<Sibling> kept, Totals before) {
         List<ElementTotals.Entry> otherWritersEntries = new ArrayList<>(0);
         for (Sibling sibling : removed) {
             RunningTotal added = sibling.elementTotal();

@@ -119,13 +119,15 @@ public final class StoredObject {
                 if (element == null) {
                     totals = totals.with(new Totals.Entry(sibling.dot(), runningTotal.total()));
                 } else {
-                    liveIncrements.add(new ElementTotals.Entry(element, sibling.dot(), runningTotal.total(), sibling.dot()));
+                    liveIncrements.add(
+                            new ElementTotals.Entry(element, sibling.dot(), runningTotal.total(), sibling.dot()));
                 }
             }
         }
         boolean hasElementIncrements = !liveIncrements.isEmpty();
         return new CausalPast(
-                context, hasElementIncrements ? totals.with(totals.ofElements().withLiveIncrements(liveIncrements)) : totals);
+                context,
+                hasElementIncrements ? totals.with(totals.ofElements().withLiveIncrements(liveIncrements)) : totals);
     }
 
     /// Returns whether the key was ever written, as far as this replica knows.
@@ -179,9 +181,13 @@ public final class StoredObject {
                 long nextIssuedMillis = nextIssuedAt(sibling);
                 firstIssuedMillis = Math.min(firstIssuedMillis, issuedAt(sibling));
                 // An expiry that no later event overrides is active. The latest active expiry wins.
-                latestActiveExpiry = nextIssuedMillis == Expiry.NEVER ? Math.max(latestActiveExpiry, expiryMillis) : latestActiveExpiry;
+                latestActiveExpiry = nextIssuedMillis == Expiry.NEVER
+                        ? Math.max(latestActiveExpiry, expiryMillis)
+                        : latestActiveExpiry;
                 // An overridden expiry still counts if it had passed before the overriding event was issued.
-                earliestPassedExpiry = expiryMillis <= nextIssuedMillis && nextIssuedMillis != Expiry.NEVER ? Math.min(earliestPassedExpiry, expiryMillis) : earliestPassedExpiry;
+                earliestPassedExpiry = expiryMillis <= nextIssuedMillis && nextIssuedMillis != Expiry.NEVER
+                        ? Math.min(earliestPassedExpiry, expiryMillis)
+                        : earliestPassedExpiry;
             }
         }
         // The value's own expiry applies if no event sets one, or if it had passed before the first event.
@@ -282,7 +288,8 @@ public final class StoredObject {
             }
         }
         List<Sibling> plainValues = hasNonElements ? visible(rule, wallMillis) : List.of();
-        boolean isPlain = !plainValues.isEmpty() && (last == null || Sibling.compareByWriteOrder(plainValues.getFirst(), last) > 0);
+        boolean isPlain = !plainValues.isEmpty()
+                && (last == null || Sibling.compareByWriteOrder(plainValues.getFirst(), last) > 0);
         Element element = last == null ? null : last.element();
         return isPlain ? KeyType.STRING : element == null ? null : element.type();
     }

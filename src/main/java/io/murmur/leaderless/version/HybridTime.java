@@ -32,6 +32,8 @@ public final class HybridTime {
     /// The clock adopts the timestamp unless it is more than `guardMillis` ahead of the wall clock. So one wrong
     /// clock cannot move the clocks of other nodes ahead. The event itself keeps its timestamp in either case.
     public static long observe(long lastTimestamp, long receivedTimestamp, long wallMillis, long guardMillis) {
-        return millisOf(receivedTimestamp) - wallMillis > guardMillis ? lastTimestamp : Math.max(lastTimestamp, receivedTimestamp);
+        return millisOf(receivedTimestamp) - wallMillis > guardMillis
+                ? lastTimestamp
+                : Math.max(lastTimestamp, receivedTimestamp);
     }
 }

@@ -114,7 +114,8 @@ public final class IntervalSet {
         int thisIndex = 0;
         int otherIndex = 0;
         while (thisIndex < intervalCount() || otherIndex < other.intervalCount()) {
-            boolean takesThis = otherIndex == other.intervalCount() || (thisIndex < intervalCount() && from(thisIndex) <= other.from(otherIndex));
+            boolean takesThis = otherIndex == other.intervalCount()
+                    || (thisIndex < intervalCount() && from(thisIndex) <= other.from(otherIndex));
             long from = takesThis ? from(thisIndex) : other.from(otherIndex);
             long to = takesThis ? to(thisIndex++) : other.to(otherIndex++);
             // Counters are positive, so the subtraction cannot underflow.

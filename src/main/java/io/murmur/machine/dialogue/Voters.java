@@ -37,7 +37,9 @@ public record Voters(
         for (NodeId node : nodes) {
             total += isCounted.test(node) ? 1 : 0;
         }
-        return isJoint() ? Math.min(countWithout(joining, total, isCounted), countWithout(leaving, total, isCounted)) : total;
+        return isJoint()
+                ? Math.min(countWithout(joining, total, isCounted), countWithout(leaving, total, isCounted))
+                : total;
     }
 
     /// Returns the count within one of the two lists, namely the one that lacks `excluded`.

@@ -110,7 +110,9 @@ public final class OperationTrace {
         if (cause != null) {
             return CoordinatorStep.afterReply(cause, currentTurn);
         }
-        return latestStep == null ? CoordinatorStep.first(currentTurn, arrivedNanos) : CoordinatorStep.afterTimeout(latestStep, currentTurn);
+        return latestStep == null
+                ? CoordinatorStep.first(currentTurn, arrivedNanos)
+                : CoordinatorStep.afterTimeout(latestStep, currentTurn);
     }
 
     /// Records that the operation ends in this step. The time of the reply is the start of the step until
@@ -146,7 +148,8 @@ public final class OperationTrace {
             CoordinatorStep timedOutStep = step.timedOutStep();
             // The step was triggered by a reply, by a timeout, or, in the last branch, by the operation's arrival.
             if (answeredCall != null) {
-                Span.addIfNotEmpty(path, Stage.COORDINATOR_QUEUE, self, step.beganNanos() - answeredCall.arrivedNanos());
+                Span.addIfNotEmpty(
+                        path, Stage.COORDINATOR_QUEUE, self, step.beganNanos() - answeredCall.arrivedNanos());
                 answeredCall.appendReversedSpans(path);
                 endNanos = answeredCall.departedNanos();
                 step = answeredCall.sendingStep();

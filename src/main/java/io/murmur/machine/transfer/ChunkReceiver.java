@@ -60,7 +60,8 @@ public final class ChunkReceiver {
         }
     }
 
-    private void onMessageForOpenTransfer(Incoming transfer, ChunkMessage.ToReceiver message, Now now, Outputs<TransferResult> out) {
+    private void onMessageForOpenTransfer(
+            Incoming transfer, ChunkMessage.ToReceiver message, Now now, Outputs<TransferResult> out) {
         switch (message) {
             case Offered _ -> {
                 transfer.markAlive(now);
@@ -119,7 +120,8 @@ public final class ChunkReceiver {
             // Only the oldest waiting offer of each sender is a candidate.
             if (!candidate.isAdmitted() && senders.add(candidate.from())) {
                 var admittedSizes = admittedSizes(transfer -> transfer.from().equals(candidate.from()));
-                if (admittedSizes.getSum() < leastBytes && limits.incoming().fitsForPeer(candidate.bytes(), admittedSizes)) {
+                if (admittedSizes.getSum() < leastBytes
+                        && limits.incoming().fitsForPeer(candidate.bytes(), admittedSizes)) {
                     nextToAdmit = candidate;
                     leastBytes = admittedSizes.getSum();
                 }

@@ -126,7 +126,9 @@ public final class ChunkSender {
     /// is in flight.
     private void sendPieces(NodeId to, Outputs<TransferResult> out) {
         int remainingPieces = limits.credit().inFlightPiecesMax() - inFlightPieces(to);
-        for (Outgoing nextSendable = nextSendable(to); nextSendable != null && remainingPieces > 0; nextSendable = nextSendable(to)) {
+        for (Outgoing nextSendable = nextSendable(to);
+                nextSendable != null && remainingPieces > 0;
+                nextSendable = nextSendable(to)) {
             out.send(to, nextSendable.nextPiece());
             transfers.putLast(nextSendable.id(), nextSendable);
             remainingPieces--;

@@ -74,7 +74,9 @@ final class Incoming {
     Granted grant() {
         int firstMissing = arrivedPieces.nextClearBit(0);
         // A selective acknowledgement: one bit for each of the 64 pieces after the first missing one.
-        long[] laterPieces = arrivedPieces.get(firstMissing + 1, firstMissing + 1 + Long.SIZE).toLongArray();
+        long[] laterPieces = arrivedPieces
+                .get(firstMissing + 1, firstMissing + 1 + Long.SIZE)
+                .toLongArray();
         int upToPiece = admitted ? Math.min(offered.pieceCount(), firstMissing + windowPieces) : 0;
         return new Granted(id(), firstMissing, laterPieces.length == 0 ? 0 : laterPieces[0], upToPiece);
     }
@@ -99,7 +101,9 @@ final class Incoming {
     /// Returns the complete message, or null while pieces are missing.
     @Nullable
     ByteSlice completeMessage() {
-        return message == null || arrivedPieces.cardinality() < offered.pieceCount() ? null : ByteSlice.ofOwned(message);
+        return message == null || arrivedPieces.cardinality() < offered.pieceCount()
+                ? null
+                : ByteSlice.ofOwned(message);
     }
 
     boolean isDamaged(ByteSlice completeMessage) {

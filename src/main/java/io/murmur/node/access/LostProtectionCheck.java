@@ -45,7 +45,9 @@ final class LostProtectionCheck {
     private static Path directoryOf(DataLocation location) {
         // Earlier versions resolved a relative path differently, so the data may be at another location.
         Path legacyPath = location.legacyPath();
-        return legacyPath != null && Files.exists(legacyPath.resolve(ProtectionFile.NAME)) ? legacyPath : location.path();
+        return legacyPath != null && Files.exists(legacyPath.resolve(ProtectionFile.NAME))
+                ? legacyPath
+                : location.path();
     }
 
     private static Set<Protection> findLostProtections(Path directory, ProtectionSettings settings) throws IOException {

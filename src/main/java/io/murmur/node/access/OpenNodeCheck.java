@@ -39,8 +39,8 @@ public final class OpenNodeCheck {
         if (hasData(settings.place().dataLocation())) {
             return List.of(message);
         }
-        throw new BadSettings(
-                List.of(message + "; or, if the network is protected by other means, set " + MAY_BE_OPEN_KEY + " = true"));
+        throw new BadSettings(List.of(
+                message + "; or, if the network is protected by other means, set " + MAY_BE_OPEN_KEY + " = true"));
     }
 
     /// Returns the changes of configuration that would protect the node. The list is empty if the node is
@@ -64,6 +64,7 @@ public final class OpenNodeCheck {
     /// Returns whether a data directory exists at the location.
     public static boolean hasData(DataLocation location) {
         Path legacyPath = location.legacyPath();
-        return DataDirectory.containsNodeData(location.path()) || (legacyPath != null && DataDirectory.containsNodeData(legacyPath));
+        return DataDirectory.containsNodeData(location.path())
+                || (legacyPath != null && DataDirectory.containsNodeData(legacyPath));
     }
 }

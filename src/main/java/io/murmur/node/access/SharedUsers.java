@@ -97,7 +97,8 @@ public final class SharedUsers implements UserStore {
         NodeGuardian.start(
                 guardian,
                 UserActor.create(
-                        new UserActor.Dependencies(userExchange, interval, users::table, this::mergeRemoteUsers, outbox, NodeClock.SYSTEM),
+                        new UserActor.Dependencies(
+                                userExchange, interval, users::table, this::mergeRemoteUsers, outbox, NodeClock.SYSTEM),
                         inbox),
                 "users",
                 DispatcherSelector.fromConfig(PekkoSettings.BACKGROUND_DISPATCHER));
@@ -172,8 +173,9 @@ public final class SharedUsers implements UserStore {
         if (!features.has(Feature.SHARED_USERS)) {
             throw new IOException("not all nodes of the cluster support users yet: upgrade the others first");
         } else if (!isConfirmed.getAsBoolean()) {
-            throw new TemporarilyUnavailable("no other node has confirmed yet that no copy of this node is running; not executed, start"
-                    + " another node, or send the command to a running one");
+            throw new TemporarilyUnavailable(
+                    "no other node has confirmed yet that no copy of this node is running; not executed, start"
+                            + " another node, or send the command to a running one");
         }
     }
 

@@ -125,14 +125,18 @@ public final class ConfigReader {
     public long size(String key, long min, long max) {
         String allowed = "a size from " + Units.size(min) + " to " + Units.size(max) + ", such as 64 KiB";
         return read(
-                key, allowed, (source, at) -> source.getMemorySize(at).toBytes(), value -> value >= min && value <= max);
+                key,
+                allowed,
+                (source, at) -> source.getMemorySize(at).toBytes(),
+                value -> value >= min && value <= max);
     }
 
     /// Reads a duration in milliseconds.
     public long millis(String key, long min, long max) {
         String allowed =
                 "a duration from " + Units.duration(min) + " to " + Units.duration(max) + ", such as 250 ms or 5 s";
-        return read(key, allowed, (source, at) -> source.getDuration(at).toMillis(), value -> value >= min && value <= max);
+        return read(
+                key, allowed, (source, at) -> source.getDuration(at).toMillis(), value -> value >= min && value <= max);
     }
 
     /// Reads one of the keys of `valuesByName`, and returns the value that `valuesByName` has for it.

@@ -67,7 +67,8 @@ public final class ConfigurationFile {
                     resolved,
                     // A missing variable does no harm if an environment variable overrides the whole setting.
                     missing.stream()
-                            .filter(variable -> !environment.containsKey(EnvironmentOverrides.variableNameOf(variable.path())))
+                            .filter(variable ->
+                                    !environment.containsKey(EnvironmentOverrides.variableNameOf(variable.path())))
                             .toList(),
                     isEmpty(file, parsed));
         } catch (ConfigException e) {
@@ -139,7 +140,8 @@ public final class ConfigurationFile {
         Map<String, String> usableVariables = new TreeMap<>(environment);
         // A variable named `murmur` or `pekko` would collide with the section of that name.
         usableVariables.keySet().removeAll(List.of(ROOT, PEKKO));
-        Config variables = ConfigValueFactory.fromMap(usableVariables, "environment").toConfig();
+        Config variables =
+                ConfigValueFactory.fromMap(usableVariables, "environment").toConfig();
         Config resolved = config.withFallback(reference())
                 .withFallback(overrides)
                 .withFallback(variables)
@@ -154,7 +156,8 @@ public final class ConfigurationFile {
     public static Config complete(Config config, Map<String, String> environment, Problems problems)
             throws BadSettings {
         Config reference = reference();
-        Config complete = FormerKeys.replaceFormerNames(config, reference, problems).withFallback(reference);
+        Config complete =
+                FormerKeys.replaceFormerNames(config, reference, problems).withFallback(reference);
         ConfigValue root = complete.root().get(ROOT);
         if (!(root instanceof ConfigObject murmurBlock)) {
             throw new BadSettings(List.of(ROOT + " is not a block; it must be murmur { ... }"));

@@ -55,8 +55,8 @@ final class DependentDefaults {
         fillMillis(
                 "murmur.shutdown.limit",
                 "murmur.shutdown.leave and murmur.shutdown.drain",
-                defaultValue ->
-                        Math.max(defaultValue, millis("shutdown.leave") + millis("shutdown.drain") + SHUTDOWN_MARGIN_MILLIS));
+                defaultValue -> Math.max(
+                        defaultValue, millis("shutdown.leave") + millis("shutdown.drain") + SHUTDOWN_MARGIN_MILLIS));
     }
 
     private long millis(String key) {
@@ -104,7 +104,8 @@ final class DependentDefaults {
             // Skip a namespace that sets its own write quorum, or inherits a suitable one from the default namespace.
             // A passive namespace can inherit an explicit 1. Any other namespace can inherit every write quorum
             // except the implicit 1 of a passive default namespace.
-            if (isSet(pathOf(name, WRITE_QUORUM)) || (isPassive ? defaultWriteQuorumIsOne : defaultSetsWriteQuorum || !passiveByDefault)) {
+            if (isSet(pathOf(name, WRITE_QUORUM))
+                    || (isPassive ? defaultWriteQuorumIsOne : defaultSetsWriteQuorum || !passiveByDefault)) {
                 continue;
             }
             String quorum = isPassive ? "1" : "majority";

@@ -33,7 +33,8 @@ final class FormerKeys {
         return replaceFormerNames("", config.root(), reference, problems).toConfig();
     }
 
-    private static ConfigObject replaceFormerNames(String parent, ConfigObject block, Config reference, Problems problems) {
+    private static ConfigObject replaceFormerNames(
+            String parent, ConfigObject block, Config reference, Problems problems) {
         ConfigObject result = block;
         for (Map.Entry<String, ConfigValue> entry : block.entrySet()) {
             if (entry.getValue() instanceof ConfigObject inner) {

@@ -66,8 +66,8 @@ final class KnownKeys {
             ConfigValue expected = schema.get(model == null ? entry.getKey() : model);
             ConfigValue actual = entry.getValue();
             if (expected == null) {
-                problems.add(keyPath + " is not a Murmur setting (" + actual.origin().description() + "); "
-                        + adviceFor(keyPath, path, schema));
+                problems.add(keyPath + " is not a Murmur setting ("
+                        + actual.origin().description() + "); " + adviceFor(keyPath, path, schema));
             } else if (expected instanceof ConfigObject block && actual instanceof ConfigObject inner) {
                 hasValidStructure &= check(keyPath, inner, block, problems);
             } else if (expected instanceof ConfigObject block) {

@@ -53,7 +53,8 @@ final class MissingVariables {
         List<MissingVariable> found = new ArrayList<>();
         for (String name : namesIn(parsed)) {
             if (environment.getOrDefault(name, "").isEmpty()) {
-                MissingVariables finder = new MissingVariables(unmarked, reference, name, environment.containsKey(name));
+                MissingVariables finder =
+                        new MissingVariables(unmarked, reference, name, environment.containsKey(name));
                 finder.findUses(resolve);
                 found.addAll(finder.found);
             }

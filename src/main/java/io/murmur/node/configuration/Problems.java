@@ -25,7 +25,10 @@ public final class Problems {
 
     /// Returns the missing variable that the value of a key refers to, or null if there is none.
     public @Nullable MissingVariable missingVariableAt(String path) {
-        return missing.stream().filter(candidate -> candidate.affects(path)).findFirst().orElse(null);
+        return missing.stream()
+                .filter(candidate -> candidate.affects(path))
+                .findFirst()
+                .orElse(null);
     }
 
     /// Returns all missing variables that values refer to.
@@ -44,8 +47,8 @@ public final class Problems {
     /// @param allowed a description of the allowed values, which follows "it must be" in the message
     public void add(String path, @Nullable ConfigValue value, String allowed) {
         MissingVariable variable = missingVariableAt(path);
-        messages.add(path + " is " + describeValue(path, value) + (variable == null ? "" : ", since " + variable.reason())
-                + "; it must be " + allowed);
+        messages.add(path + " is " + describeValue(path, value)
+                + (variable == null ? "" : ", since " + variable.reason()) + "; it must be " + allowed);
     }
 
     public boolean isEmpty() {

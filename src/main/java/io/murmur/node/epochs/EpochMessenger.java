@@ -94,8 +94,11 @@ public final class EpochMessenger {
     public void askToJoin() {
         NodeAddress ownAddress = settings.place().address();
         ClusterSettings cluster = settings.cluster();
-        var join = new EpochMessage.Join(ownAddress.name(), ownAddress.target(), cluster.joinToken(), cluster.joinsAtOnce());
-        cluster.addresses().stream().filter(other -> !other.equals(ownAddress)).forEach(other -> send(other.target(), join));
+        var join = new EpochMessage.Join(
+                ownAddress.name(), ownAddress.target(), cluster.joinToken(), cluster.joinsAtOnce());
+        cluster.addresses().stream()
+                .filter(other -> !other.equals(ownAddress))
+                .forEach(other -> send(other.target(), join));
         String address = foreignAddress;
         if (address != null && !cluster.targets().containsValue(address)) {
             // Send no token. A cluster that the configuration does not list may admit this node only as the
@@ -179,7 +182,8 @@ public final class EpochMessenger {
             boolean isRelevant =
                     !(message instanceof EpochMessage.Known known) || known.epoch() != identity.settingsVersion();
             if (isRelevant) {
-                epochActor.tell(new EpochActor.Command.MessageReceived(header.sender().node(), message));
+                epochActor.tell(
+                        new EpochActor.Command.MessageReceived(header.sender().node(), message));
             }
         }
     }

@@ -115,7 +115,8 @@ final class PlanReport {
             for (NodeId node : plan.target().replicasOf(partition)) {
                 // A node must fetch each planned replica that it lacks. A node that will be replaced must fetch all
                 // of them.
-                newReplicasByNode.merge(node, partitionMap.isReplica(node, partition) && !isToBeReplaced(node) ? 0 : 1, Integer::sum);
+                newReplicasByNode.merge(
+                        node, partitionMap.isReplica(node, partition) && !isToBeReplaced(node) ? 0 : 1, Integer::sum);
             }
         }
         int replacedReplicas = plan.target().nodes().stream()
@@ -123,7 +124,9 @@ final class PlanReport {
                 .mapToInt(node -> plan.target().partitionsOf(node).size())
                 .sum();
         long bytes = replicaBytes
-                * newReplicasByNode.values().stream().mapToInt(Integer::intValue).sum();
+                * newReplicasByNode.values().stream()
+                        .mapToInt(Integer::intValue)
+                        .sum();
         double measuredRate = host.moveRate().bytesPerSecond();
         // Without a measured rate, assume that each node that fetches data does so at the maximum rate.
         double bytesPerSecond = measuredRate > 0
@@ -143,7 +146,8 @@ final class PlanReport {
             if (reservedNamespace == null) {
                 notes.add("until the plan ends, reads and writes need the larger of the old and the new quorum");
             } else {
-                notes.add("until the plan ends, commands on keys of the namespace " + reservedNamespace + " get TRYAGAIN");
+                notes.add("until the plan ends, commands on keys of the namespace " + reservedNamespace
+                        + " get TRYAGAIN");
             }
             if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
                 notes.add("with one replica, losing a disk loses its keys");
@@ -171,7 +175,8 @@ final class PlanReport {
 
     private static int minAliveReplicas(PartitionMap partitionMap, Predicate<NodeId> isAlive) {
         return partitionMap.replicaSets().stream()
-                .mapToInt(replicaSet -> (int) replicaSet.nodes().stream().filter(isAlive).count())
+                .mapToInt(replicaSet ->
+                        (int) replicaSet.nodes().stream().filter(isAlive).count())
                 .min()
                 .orElse(0);
     }

@@ -105,7 +105,8 @@ public final class Plans implements PlanService {
 
     /// Returns the rules that result from a change. Refuses the change if a plan is running or if the rules stay the
     /// same.
-    private static FormedCluster.Rules applyRuleChange(FormedCluster current, UnaryOperator<FormedCluster.Rules> change) {
+    private static FormedCluster.Rules applyRuleChange(
+            FormedCluster current, UnaryOperator<FormedCluster.Rules> change) {
         Orders.requireNoPlan(current);
         FormedCluster.Rules rules = change.apply(current.rules());
         if (rules.equals(current.rules())) {
@@ -114,7 +115,8 @@ public final class Plans implements PlanService {
         return rules;
     }
 
-    private static List<Planning.Change> parseChanges(Planning.Kind kind, List<String> arguments, FormedCluster current) {
+    private static List<Planning.Change> parseChanges(
+            Planning.Kind kind, List<String> arguments, FormedCluster current) {
         return switch (kind) {
             case JOIN ->
                 (arguments.isEmpty() ? waitingNodes(current) : arguments)
@@ -143,13 +145,16 @@ public final class Plans implements PlanService {
             case REPLICAS -> {
                 String number = requireCount(arguments, 1, 1).getFirst();
                 yield List.of(new Planning.Change(
-                        kind, "", number, applyRuleChange(current, oldRules -> ClusterRules.withReplicas(oldRules, number))));
+                        kind,
+                        "",
+                        number,
+                        applyRuleChange(current, oldRules -> ClusterRules.withReplicas(oldRules, number))));
             }
             case NAMESPACE -> {
                 List<String> settings =
                         requireCount(arguments, 1, Integer.MAX_VALUE).subList(1, arguments.size());
-                FormedCluster.Rules rules =
-                        applyRuleChange(current, oldRules -> ClusterRules.withNamespace(oldRules, arguments.getFirst(), settings));
+                FormedCluster.Rules rules = applyRuleChange(
+                        current, oldRules -> ClusterRules.withNamespace(oldRules, arguments.getFirst(), settings));
                 yield List.of(new Planning.Change(kind, arguments.getFirst(), String.join(" ", settings), rules));
             }
             case BALANCE -> List.of(new Planning.Change(kind, "", ""));

@@ -58,7 +58,8 @@ public final class PrefixSearch {
             boolean isFirst = search == null || search.planStartMillis() != planStartMillis;
             Executor delayed = CompletableFuture.delayedExecutor(
                     isFirst ? commandMillis : RETRY_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-            search = new Search(planStartMillis, CompletableFuture.supplyAsync(() -> search(name, () -> true), delayed));
+            search =
+                    new Search(planStartMillis, CompletableFuture.supplyAsync(() -> search(name, () -> true), delayed));
             lastSearch = search;
         }
         return search.result().getNow(Steps.KeySearchResult.UNKNOWN);
@@ -73,7 +74,8 @@ public final class PrefixSearch {
             Outcome page = new Outcome.Listed(List.of(), 0, false);
             while (page instanceof Outcome.Listed(_, var cursor, var isLast) && !isLast) {
                 CompletableFuture<Outcome> reply = new CompletableFuture<>();
-                var request = new ClientOperation.List(index % partitionCount, cursor, PAGE_KEYS, index / partitionCount);
+                var request =
+                        new ClientOperation.List(index % partitionCount, cursor, PAGE_KEYS, index / partitionCount);
                 operations.submit(request, PAGE_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
                 page = reply.join();
                 if (!(page instanceof Outcome.Listed(var keys, _, _)) || !shouldContinue.getAsBoolean()) {

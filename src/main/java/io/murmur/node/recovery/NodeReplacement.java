@@ -64,8 +64,8 @@ public final class NodeReplacement {
     }
 
     private void takePlaceOf(NodeId lostNode, Recovery recovery) throws IOException {
-        long incarnation =
-                dataDirectory.takePlaceOf(lostNode, newIncarnation -> new RecoveryFile(newIncarnation, recovery).writeTo(dataDirectory));
+        long incarnation = dataDirectory.takePlaceOf(
+                lostNode, newIncarnation -> new RecoveryFile(newIncarnation, recovery).writeTo(dataDirectory));
         LOG.warn(
                 "The data directory of node {} was declared lost: this empty directory takes its place with the id {}"
                         + " (incarnation {})",

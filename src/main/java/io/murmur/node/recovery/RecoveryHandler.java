@@ -96,7 +96,9 @@ public final class RecoveryHandler implements RecoveryService {
         FormedCluster formed = cluster.get();
         MembershipView view = members.get();
         Recovery lastRecovery = recovery.known();
-        if (view == null || lastRecovery == null || formed.nodes().stream().anyMatch(node -> view.member(node) == null)) {
+        if (view == null
+                || lastRecovery == null
+                || formed.nodes().stream().anyMatch(node -> view.member(node) == null)) {
             return "this node has not contacted the other nodes yet; try again in a moment";
         }
         Peer self = recovery.self();
@@ -130,8 +132,12 @@ public final class RecoveryHandler implements RecoveryService {
         if (obstacle == null && shouldApply) {
             // The new recovery gets the next number, and a random mark that distinguishes it from a concurrent
             // recovery with the same number.
-            recovery.adopt(
-                    new Recovery(formed.cluster(), lastRecovery.number() + 1, random.nextLong(), survivorIncarnations, new TreeMap<>()));
+            recovery.adopt(new Recovery(
+                    formed.cluster(),
+                    lastRecovery.number() + 1,
+                    random.nextLong(),
+                    survivorIncarnations,
+                    new TreeMap<>()));
         }
         return obstacle;
     }
@@ -146,7 +152,9 @@ public final class RecoveryHandler implements RecoveryService {
                         + " is running: name it, too, or stop it if you want to discard its data directory";
             }
         }
-        if (survivorIncarnations.size() == view.members().size() && refillsAutomatically(view) && serviceCheck.canReadAllPartitions()) {
+        if (survivorIncarnations.size() == view.members().size()
+                && refillsAutomatically(view)
+                && serviceCheck.canReadAllPartitions()) {
             return "no recovery is needed: enough nodes hold all data, and they refill the others automatically";
         }
         return null;

@@ -65,7 +65,8 @@ public final class RecoveryState {
     ///
     /// @param onDeclaredLost called with a message if this node's data directory was declared lost
     /// @param replacement replaces a lost data directory while this node is not a member of any cluster
-    public RecoveryState(DataDirectory dataDirectory, Peer self, Consumer<String> onDeclaredLost, NodeReplacement replacement) {
+    public RecoveryState(
+            DataDirectory dataDirectory, Peer self, Consumer<String> onDeclaredLost, NodeReplacement replacement) {
         this.dataDirectory = dataDirectory;
         this.self = self;
         this.onDeclaredLost = onDeclaredLost;
@@ -75,12 +76,13 @@ public final class RecoveryState {
 
     /// Starts to track the recoveries of the cluster of which this node has become a member.
     ///
-    /// @param ownReplicas the replicas of this node. They are notified of the last recovery immediately, and of each
-    ///     later one.
+    /// @param ownReplicas the replicas of this node. They are notified of the last recovery immediately, and of
+    ///     each later one.
     /// @param isEmpty whether this node has no replicas. Such a node joined after the recovery, or has no data to
     ///     discard.
     /// @throws IOException if the stored recovery cannot be read
-    public synchronized void joinCluster(ClusterId cluster, Replicas ownReplicas, BooleanSupplier isEmpty) throws IOException {
+    public synchronized void joinCluster(ClusterId cluster, Replicas ownReplicas, BooleanSupplier isEmpty)
+            throws IOException {
         hasNoReplicas = isEmpty;
         RecoveryFile stored = RecoveryFile.read(dataDirectory, cluster);
         refilledIncarnation = stored.refilledIncarnation();
@@ -167,8 +169,9 @@ public final class RecoveryState {
             case Finding.Nothing _ -> {}
             case Finding.Newer(var recovery) -> adopt(recovery);
             case Finding.Lost _ ->
-                onDeclaredLost.accept("an operator has declared this data directory lost (murmur recover), and the cluster has"
-                        + " continued without it");
+                onDeclaredLost.accept(
+                        "an operator has declared this data directory lost (murmur recover), and the cluster has"
+                                + " continued without it");
         }
     }
 

@@ -30,7 +30,8 @@ public final class AccessReader {
     private static final String CONNECTIONS_MAX_KEY = "connections-max";
     private static final String COMMANDS_MAX_KEY = "commands-max";
     private static final String BYTES_MAX_KEY = "bytes-max";
-    private static final List<String> USER_KEYS = List.of(PASSWORD, PASSWORDS, RULES, CONNECTIONS_MAX_KEY, COMMANDS_MAX_KEY, BYTES_MAX_KEY);
+    private static final List<String> USER_KEYS =
+            List.of(PASSWORD, PASSWORDS, RULES, CONNECTIONS_MAX_KEY, COMMANDS_MAX_KEY, BYTES_MAX_KEY);
     private static final long KIB = 1L << 10;
     private static final long TIB = 1L << 40;
 
@@ -59,7 +60,8 @@ public final class AccessReader {
             } else if (!isDefault && !userConfig.isSet(RULES)) {
                 userConfig.reject(RULES, "what the user may do, such as \"~app:* +@read\"");
             } else if (!isDefault
-                    || USER_KEYS.stream().anyMatch(key -> userConfig.isSet(key) || userConfig.missingVariableAt(key) != null)) {
+                    || USER_KEYS.stream()
+                            .anyMatch(key -> userConfig.isSet(key) || userConfig.missingVariableAt(key) != null)) {
                 configuredUsers.add(readUser(userConfig, name));
             }
         }
@@ -122,8 +124,12 @@ public final class AccessReader {
                 userConfig.isSet(CONNECTIONS_MAX_KEY)
                         ? userConfig.integer(CONNECTIONS_MAX_KEY, 1, 1_000_000)
                         : UserLimits.NONE.connectionsMax(),
-                userConfig.isSet(COMMANDS_MAX_KEY) ? userConfig.integer(COMMANDS_MAX_KEY, 1, 1_000_000) : UserLimits.NONE.commandsMax(),
-                userConfig.isSet(BYTES_MAX_KEY) ? userConfig.size(BYTES_MAX_KEY, KIB, TIB) : UserLimits.NONE.bytesMax());
+                userConfig.isSet(COMMANDS_MAX_KEY)
+                        ? userConfig.integer(COMMANDS_MAX_KEY, 1, 1_000_000)
+                        : UserLimits.NONE.commandsMax(),
+                userConfig.isSet(BYTES_MAX_KEY)
+                        ? userConfig.size(BYTES_MAX_KEY, KIB, TIB)
+                        : UserLimits.NONE.bytesMax());
     }
 
     /// Returns whether a rule makes a separate password setting unnecessary.

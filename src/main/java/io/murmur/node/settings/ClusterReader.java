@@ -101,7 +101,8 @@ final class ClusterReader {
     ClusterSettings cluster(int replicas, String settings) {
         int problemsBefore = cluster.problems().count();
         int partitions = cluster.integer("partitions", 1, PARTITIONS_MAX);
-        List<String> excludedNames = cluster.texts("dangerously-form-without", "a list of names of murmur.cluster.nodes");
+        List<String> excludedNames =
+                cluster.texts("dangerously-form-without", "a list of names of murmur.cluster.nodes");
         boolean joinsAtOnce = cluster.choice("join-at-once", NamespaceReader.SWITCHES);
         if (addresses.isEmpty() || cluster.problems().count() > problemsBefore) {
             return null;
@@ -110,8 +111,8 @@ final class ClusterReader {
             List<String> names = addresses.stream().map(NodeAddress::name).toList();
             // A joining node does not form a cluster, so its file may have more replicas than nodes.
             int effectiveReplicas = joiningAddress == null ? replicas : Math.min(replicas, names.size());
-            ClusterTerms terms =
-                    new ClusterTerms(names, excludedNames, effectiveReplicas, partitions, settings + SettingsText.WITH_DATABASES);
+            ClusterTerms terms = new ClusterTerms(
+                    names, excludedNames, effectiveReplicas, partitions, settings + SettingsText.WITH_DATABASES);
             List<NodeAddress> all = Stream.concat(addresses.stream(), Stream.ofNullable(joiningAddress))
                     .sorted(Comparator.comparing(NodeAddress::name))
                     .toList();
@@ -145,20 +146,24 @@ final class ClusterReader {
                     new NodeAddress("", "", internal), bind, isBindSet, redis, single, http, links, proxyPorts, data);
         }
         if (ownAddress.port() != internal) {
-            ports.reject("internal", ownAddress.port() + ", the port that murmur.cluster.nodes has for " + ownAddress.name());
+            ports.reject(
+                    "internal",
+                    ownAddress.port() + ", the port that murmur.cluster.nodes has for " + ownAddress.name());
         }
         String host = ownAddress.host();
         if (node.valueOf("host") != null
                 && !HostName.canonical(host).equals(HostName.canonical(node.text("host", host)))) {
-            node.reject("host", host + ", the host that murmur.cluster.nodes has for " + ownAddress.name() + ", or left out");
+            node.reject(
+                    "host",
+                    host + ", the host that murmur.cluster.nodes has for " + ownAddress.name() + ", or left out");
         }
         return new NodePlace(ownAddress, bind, isBindSet, redis, single, http, links, proxyPorts, data);
     }
 
     private NodePlace.BehindProxy readProxyPorts(int links) {
         ConfigReader proxyConfig = ports.at("behind-proxy");
-        var proxyPorts =
-                new NodePlace.BehindProxy(proxyConfig.integer("internal", 0, PORT_MAX), proxyConfig.integer("links", 0, PORT_MAX));
+        var proxyPorts = new NodePlace.BehindProxy(
+                proxyConfig.integer("internal", 0, PORT_MAX), proxyConfig.integer("links", 0, PORT_MAX));
         if (proxyPorts.links() != 0 && links == 0) {
             ports.reject("links", "the port of the proxy, since murmur.ports.behind-proxy.links is set");
         }
@@ -202,7 +207,8 @@ final class ClusterReader {
         String hostProblem = ownAddress == null ? null : HostName.findProblem(host, false);
         if (ownAddress == null && !host.isEmpty()) {
             node.problems()
-                    .add("murmur.node.name, murmur.node.host and murmur.ports.internal must fit " + NodeAddress.FORMAT_DESCRIPTION);
+                    .add("murmur.node.name, murmur.node.host and murmur.ports.internal must fit "
+                            + NodeAddress.FORMAT_DESCRIPTION);
         } else if (hostProblem != null) {
             node.problems().add("murmur.node.host is " + host + ", which " + hostProblem);
         } else if (ownAddress != null && addresses.stream().anyMatch(ownAddress::hasSameAddress)) {

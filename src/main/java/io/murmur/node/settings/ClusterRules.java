@@ -152,8 +152,8 @@ public final class ClusterRules {
             var rules = new FormedCluster.Rules(
                     replicas, withGroupRanges(canonical, groupRangesAfter(before, canonical)) + suffix);
             if (rules.settings().length() > ClusterTerms.SETTINGS_LENGTH_MAX) {
-                throw new PlanRefused(
-                        "the settings of all namespaces must not exceed " + ClusterTerms.SETTINGS_LENGTH_MAX + " characters");
+                throw new PlanRefused("the settings of all namespaces must not exceed "
+                        + ClusterTerms.SETTINGS_LENGTH_MAX + " characters");
             }
             return rules;
         } catch (BadSettings invalid) {
@@ -233,7 +233,8 @@ public final class ClusterRules {
             QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
         }
         after.putAll(givenSettings);
-        if (!givenSettings.containsKey(NamespaceReader.COMMIT) && !NamespaceReader.mayCommit(protocol, after.get(TOGETHER))) {
+        if (!givenSettings.containsKey(NamespaceReader.COMMIT)
+                && !NamespaceReader.mayCommit(protocol, after.get(TOGETHER))) {
             after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.settingName());
         }
         ReplicationProtocol knownProtocol = ReplicationProtocol.fromSettingName(protocol);
@@ -270,7 +271,8 @@ public final class ClusterRules {
     public static void requireSupport(FormedCluster.Rules rules, CommonFeatures features) {
         for (Map<String, String> namespace : valuesOf(rules).values()) {
             String commit = namespace.get(NamespaceReader.COMMIT);
-            if (ReplicationProtocol.PAXOS.settingName().equals(namespace.get(PROTOCOL)) && !features.has(Feature.PAXOS)) {
+            if (ReplicationProtocol.PAXOS.settingName().equals(namespace.get(PROTOCOL))
+                    && !features.has(Feature.PAXOS)) {
                 throw unsupported("protocol = paxos");
             } else if (!CommitProtocol.OFF.settingName().equals(commit) && !features.has(Feature.TRANSACTIONS)) {
                 throw unsupported("commit = " + commit);

@@ -45,11 +45,15 @@ public record DataLocation(Path path, @Nullable Path legacyPath) {
             }
             Path path = base.resolve(configuredPath).toAbsolutePath().normalize();
             return new DataLocation(
-                    path, configuredPath.isAbsolute() ? null : configuredPath.toAbsolutePath().normalize());
+                    path,
+                    configuredPath.isAbsolute()
+                            ? null
+                            : configuredPath.toAbsolutePath().normalize());
         } catch (InvalidPathException e) {
             node.reject(
                     KEY,
-                    ALLOWED_VALUES + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
+                    ALLOWED_VALUES
+                            + ", in characters that this process can use in file names: start it with LC_ALL=C.UTF-8");
             return NONE;
         }
     }
@@ -70,7 +74,8 @@ public record DataLocation(Path path, @Nullable Path legacyPath) {
     /// Returns an empty string if that directory does not exist.
     private static String literalDirectoryHint(Path configuredPath) {
         return Files.isDirectory(configuredPath)
-                ? ". An earlier start used the directory " + configuredPath.toAbsolutePath() + ": move that directory first"
+                ? ". An earlier start used the directory " + configuredPath.toAbsolutePath()
+                        + ": move that directory first"
                 : "";
     }
 }

@@ -61,7 +61,10 @@ final class NamespaceReader {
 
     private NamespaceSettings readAll(List<String> names) {
         if (names.size() > NAMESPACES_MAX) {
-            namespacesConfig.problems().add(namespacesConfig.path() + " has " + names.size() + " names; at most " + NAMESPACES_MAX + " are allowed");
+            namespacesConfig
+                    .problems()
+                    .add(namespacesConfig.path() + " has " + names.size() + " names; at most " + NAMESPACES_MAX
+                            + " are allowed");
         }
         Namespace defaultNamespace = readNamespace(DEFAULT);
         List<Namespace> named = names.stream().map(this::readNamespace).toList();
@@ -74,7 +77,8 @@ final class NamespaceReader {
     private Namespace readNamespace(String name) {
         ConfigReader namespaceConfig = namespacesConfig.at(ConfigUtil.joinPath(name), DEFAULT);
         if (!NAME.matcher(name).matches()) {
-            namespacesConfig.problems()
+            namespacesConfig
+                    .problems()
                     .add(namespaceConfig.path() + " is not a valid name; a namespace name has 1 to 64 characters,"
                             + " none of them a space, a colon or a brace");
         }
@@ -87,7 +91,8 @@ final class NamespaceReader {
         boolean together = namespaceConfig.choice("together", SWITCHES);
         CommitProtocol commit = namespaceConfig.choice(COMMIT, COMMITS);
         if (commit != CommitProtocol.OFF && !mayCommit(protocol.settingName(), nameOf(SWITCHES, together))) {
-            namespacesConfig.problems()
+            namespacesConfig
+                    .problems()
                     .add(namespaceConfig.pathOf(COMMIT) + " is " + commit.settingName()
                             + ", which needs protocol = raft and together ="
                             + " off"
@@ -120,7 +125,8 @@ final class NamespaceReader {
             ConflictRule conflict,
             boolean synced) {
         if (protocol == ReplicationProtocol.PASSIVE && writeQuorum != 1) {
-            namespacesConfig.problems()
+            namespacesConfig
+                    .problems()
                     .add(namespaceConfig.path() + ".write-quorum is " + writeQuorum
                             + ", but its protocol is passive: a passive write is durable on one replica when it is"
                             + " acknowledged, so write-quorum must be 1");

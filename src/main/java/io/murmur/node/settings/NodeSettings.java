@@ -123,7 +123,8 @@ public record NodeSettings(
                     + " HTTP connections instead of "
                     + http.connectionsMax() + " (murmur.http.connections-max). To allow all of them, raise the limit"
                     + " (ulimit -n, LimitNOFILE of systemd) to "
-                    + (allowance.open() + OpenFiles.descriptorsNeeded(nodeCount, redis.connectionsMax(), http.connectionsMax())));
+                    + (allowance.open()
+                            + OpenFiles.descriptorsNeeded(nodeCount, redis.connectionsMax(), http.connectionsMax())));
         }
         return new NodeSettings(
                 place,
@@ -161,7 +162,11 @@ public record NodeSettings(
     }
 
     private static NodeSettings read(
-            Config overrides, Path baseDirectory, Map<String, String> environment, Problems problems, List<String> warnings)
+            Config overrides,
+            Path baseDirectory,
+            Map<String, String> environment,
+            Problems problems,
+            List<String> warnings)
             throws BadSettings {
         Config complete = ConfigurationFile.complete(overrides, environment, problems);
         return new SettingsReader(complete, baseDirectory, problems).readAll(warnings);

@@ -96,7 +96,8 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
         for (String line : lines) {
             if (line.startsWith(LIMIT_LINE_PREFIX)) {
                 // The line has the form "Max open files  1024  4096  files". The first number is the soft limit.
-                String softLimit = line.substring(LIMIT_LINE_PREFIX.length()).strip().split("\\s+", 2)[0];
+                String softLimit =
+                        line.substring(LIMIT_LINE_PREFIX.length()).strip().split("\\s+", 2)[0];
                 return softLimit.equals("unlimited") ? UNLIMITED : Long.parseLong(softLimit);
             }
         }

@@ -47,7 +47,8 @@ public final class PekkoSettings {
         }
         derived.put(READER_DISPATCHER + ".thread-pool-executor.fixed-pool-size", readers);
         Config derivedConfig = ConfigFactory.parseMap(derived, "from other keys of murmur");
-        return derivedConfig.withFallback(config)
+        return derivedConfig
+                .withFallback(config)
                 .withFallback(requiredConfig())
                 .withFallback(ConfigFactory.defaultReference(PekkoSettings.class.getClassLoader()));
     }

@@ -54,7 +54,8 @@ final class RedisReader {
             // The largest value that the other limits allow: it must fit into a request with its key, twice into a
             // message between nodes, and several times into the server's total.
             long capacityBytes = Math.min(
-                    Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2), totalBytesMax / CONCURRENT_VALUES_MIN);
+                    Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2),
+                    totalBytesMax / CONCURRENT_VALUES_MIN);
             RedisServerSettings settings = new RedisServerSettings(
                     place.bindHost(),
                     place.redisPort(),

@@ -74,7 +74,9 @@ public final class AddressBook {
                 && !isSameAddress(self.address(), ownAddress.target());
         if (previous != null) {
             // An address that the new epoch changes overrides what the member has reported.
-            reportedAddresses.keySet().removeIf(node -> !addressIn(previous, node).equals(addressIn(formed, node)));
+            reportedAddresses
+                    .keySet()
+                    .removeIf(node -> !addressIn(previous, node).equals(addressIn(formed, node)));
         } else if (isRelocated) {
             LOG.warn(
                     "This node runs at {}, but its data directory was used at another address. It contacts only the"
@@ -88,7 +90,8 @@ public final class AddressBook {
     public synchronized void recordReportedAddress(NodeId node, String address, long nanos) {
         FormedCluster formed = epoch;
         String name = formed == null ? null : formed.nameOf(node);
-        NodeAddress reported = name == null || name.equals(ownAddress.name()) ? null : NodeAddress.parse(name + "=" + address);
+        NodeAddress reported =
+                name == null || name.equals(ownAddress.name()) ? null : NodeAddress.parse(name + "=" + address);
         if (formed == null || reported == null) {
             return;
         }
@@ -104,7 +107,9 @@ public final class AddressBook {
     private void update(FormedCluster formed) {
         ClusterSettings agreed = configured.withMembersOf(formed);
         Map<String, NodeAddress> addressesByName = new TreeMap<>();
-        (isRelocated ? configured : agreed).addresses().forEach(address -> addressesByName.put(address.name(), address));
+        (isRelocated ? configured : agreed)
+                .addresses()
+                .forEach(address -> addressesByName.put(address.name(), address));
         for (ReportedAddress candidate : reportedAddresses.values()) {
             NodeAddress address = candidate.address();
             // A reported address replaces a known one only if the configuration or the epoch also has it.
@@ -113,7 +118,10 @@ public final class AddressBook {
             }
         }
         ClusterSettings next = new ClusterSettings(
-                configured.terms(), List.copyOf(addressesByName.values()), configured.joinToken(), configured.joinsAtOnce());
+                configured.terms(),
+                List.copyOf(addressesByName.values()),
+                configured.joinToken(),
+                configured.joinsAtOnce());
         byName.replace(next.targets());
         peerAddresses.updateNodes(next.addresses());
         if (tls != null) {

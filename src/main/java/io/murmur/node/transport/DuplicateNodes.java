@@ -30,9 +30,10 @@ public final class DuplicateNodes {
 
     /// @param detector the detector whose decisions this class executes
     /// @param starts the recorded starts of this node's data directory
-    /// @param expectedAddressOf returns the address that this node's configuration has for another node, or null if it
-    ///     has none
-    /// @param onDuplicate called with a message if this process is the later of two processes that run as the same node
+    /// @param expectedAddressOf returns the address that this node's configuration has for another node, or null if
+    ///     it has none
+    /// @param onDuplicate called with a message if this process is the later of two processes that run as the same
+    ///     node
     public DuplicateNodes(
             DuplicateNodeDetector detector,
             Supplier<DataDirectoryStarts> starts,

@@ -147,7 +147,8 @@ public final class FrameGreeter implements AddressSender {
     /// Sends a message to the address of a former member. Pekko remoting has quarantined that address, and only an
     /// actor selection can reach a new process there.
     public void sendToFormerMember(String hostAndPort, Message message) {
-        ActorSelection receiver = classicSystem.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
+        ActorSelection receiver =
+                classicSystem.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
         new FrameEncoder(limits)
                 .encode(localIdentity.header(null), List.of(new FramedMessage(message, Timing.NONE)))
                 .frames()
@@ -190,7 +191,8 @@ public final class FrameGreeter implements AddressSender {
     }
 
     private RemoteActor remoteAt(String address) {
-        return new RemoteActor(address, resolver.resolveActorRef("pekko://" + system + "@" + address + FrameActor.PATH));
+        return new RemoteActor(
+                address, resolver.resolveActorRef("pekko://" + system + "@" + address + FrameActor.PATH));
     }
 
     /// The frame actor of the process that uses `address` as its own address.

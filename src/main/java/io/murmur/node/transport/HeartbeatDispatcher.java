@@ -127,7 +127,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             }
             case LevelSupported level when tracker != null -> tracker.supportedLevelReported(header, level);
             case LevelAnnouncement level when tracker != null -> tracker.levelReported(header, level);
-            case ObservedAddress observed when duplicateNodes != null -> duplicateNodes.receive(header.sender(), observed);
+            case ObservedAddress observed
+            when duplicateNodes != null -> duplicateNodes.receive(header.sender(), observed);
             case PlainPortAnnouncement reported
             when ports != null ->
                 ports.receive(header.sender().node(), header.sender().boot(), reported);

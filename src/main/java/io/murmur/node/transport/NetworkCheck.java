@@ -104,7 +104,8 @@ public final class NetworkCheck {
     /// Rejects the entry of another node if its address leads to this node's own port.
     private void checkPeerAddress(NodeAddress other) {
         if (other.port() == place.internalPort()
-                && addressesOf(other.host()).stream().anyMatch(address -> network.isLocalAddress(address) && listensOn(address))) {
+                && addressesOf(other.host()).stream()
+                        .anyMatch(address -> network.isLocalAddress(address) && listensOn(address))) {
             problems.add("murmur.cluster.nodes has " + other + ", which leads to this node itself, and murmur.node.name"
                     + " is " + place.name() + "; correct the name, or that address");
         }
@@ -125,8 +126,8 @@ public final class NetworkCheck {
                 .findFirst()
                 .orElse(null);
         if (remote != null && !bound.isEmpty() && bound.stream().allMatch(InetAddress::isLoopbackAddress)) {
-            String message = "murmur.node.bind is " + describeHost(host) + ", where only this machine reaches the node, but "
-                    + remote + " is another machine" + REMEDY;
+            String message = "murmur.node.bind is " + describeHost(host)
+                    + ", where only this machine reaches the node, but " + remote + " is another machine" + REMEDY;
             if (place.isBindHostSet() && (host.equals("localhost") || isIpLiteral(host))) {
                 LOG.warn("{}", message);
             } else {

@@ -46,7 +46,8 @@ final class TcpTable {
                 .map(line -> line.strip().split("\\s+", -1))
                 .filter(fields -> fields.length > INODE_COLUMN && fields[STATE_COLUMN].equals(STATE_ESTABLISHED))
                 .map(fields -> new Connection(
-                        parseHex(fields[REMOTE_ADDRESS_COLUMN].substring(fields[REMOTE_ADDRESS_COLUMN].indexOf(':') + 1)),
+                        parseHex(fields[REMOTE_ADDRESS_COLUMN].substring(
+                                fields[REMOTE_ADDRESS_COLUMN].indexOf(':') + 1)),
                         parseHex(fields[RETRANSMISSIONS_COLUMN]),
                         fields[INODE_COLUMN]))
                 .toList();

@@ -51,7 +51,9 @@ public final class CertificateWatch {
     ///
     /// @throws IOException with a message for the operator if the files cannot be used
     public static @Nullable Certificates read(NodeSettings settings) throws IOException {
-        return settings.tls().isOn() ? Certificates.readForNode(settings.tls().files(), certificateCheckOf(settings)) : null;
+        return settings.tls().isOn()
+                ? Certificates.readForNode(settings.tls().files(), certificateCheckOf(settings))
+                : null;
     }
 
     private static NodeCertificateCheck certificateCheckOf(NodeSettings settings) {
@@ -179,8 +181,12 @@ public final class CertificateWatch {
 
     private void logDueProblems(Instant now) {
         CertificateState currentState = state;
-        currentState.errors().stream().filter(problem -> isDue(problem, now)).forEach(problem -> LOG.error("TLS: {}", problem));
-        currentState.warnings().stream().filter(problem -> isDue(problem, now)).forEach(problem -> LOG.warn("TLS: {}", problem));
+        currentState.errors().stream()
+                .filter(problem -> isDue(problem, now))
+                .forEach(problem -> LOG.error("TLS: {}", problem));
+        currentState.warnings().stream()
+                .filter(problem -> isDue(problem, now))
+                .forEach(problem -> LOG.warn("TLS: {}", problem));
         List<String> currentMessages = new ArrayList<>(currentState.errors());
         currentMessages.addAll(currentState.warnings());
         // Forget solved problems, so that they are logged at once if they return.

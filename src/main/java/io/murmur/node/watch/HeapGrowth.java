@@ -44,8 +44,8 @@ public final class HeapGrowth {
     private static void collect(MemoryPoolMXBean pool) {
         System.gc();
         MemoryUsage usageAfterGc = pool.getUsage();
-        pool.setUsageThreshold(
-                Math.min(usageAfterGc.getMax(), Math.max(defaultThreshold(usageAfterGc), usageAfterGc.getUsed() / 2 * 3)));
+        pool.setUsageThreshold(Math.min(
+                usageAfterGc.getMax(), Math.max(defaultThreshold(usageAfterGc), usageAfterGc.getUsed() / 2 * 3)));
     }
 
     /// Returns the normal threshold, which is half of the initial space for old objects. Pages that were never

@@ -31,8 +31,8 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
     /// This node's view of the other members.
     ///
     /// @param unreachable the addresses of members that are unreachable in at least one direction
-    /// @param hasWriteQuorums whether each partition has as many reachable replicas as writes in the default namespace
-    ///     need
+    /// @param hasWriteQuorums whether each partition has as many reachable replicas as writes in the default
+    ///     namespace need
     public record View(List<InetSocketAddress> unreachable, boolean hasWriteQuorums) {
         public View {
             unreachable = List.copyOf(unreachable);

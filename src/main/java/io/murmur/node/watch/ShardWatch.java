@@ -48,7 +48,8 @@ public final class ShardWatch implements AutoCloseable {
     /// @param stuckMillis how long the shard may make no progress before it counts as stuck
     public ShardWatch(Executor loop, BooleanSupplier isWaitingForDisk, long stuckMillis, Bypass bypass) {
         this.bypass = bypass;
-        this.threadWatch = new ThreadWatch(loop, this::cpuNanos, isWaitingForDisk, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
+        this.threadWatch =
+                new ThreadWatch(loop, this::cpuNanos, isWaitingForDisk, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
         this.stuckMessage = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
         // An executor does not expose its thread, so a task records it.
         loop.execute(() -> shardThread = Thread.currentThread());

@@ -70,7 +70,8 @@ final class BaseLibrary {
             case String _, Double _ -> args.text(0);
             case Boolean flag -> flag.toString();
             case Table table -> args.budget().chargeString("table: 0x" + Integer.toHexString(table.identity()));
-            case Callable function -> args.budget().chargeString("function: 0x" + Integer.toHexString(function.identity()));
+            case Callable function ->
+                args.budget().chargeString("function: 0x" + Integer.toHexString(function.identity()));
             default -> Values.isNil(value) ? "nil" : "userdata: (nil)";
         };
     }

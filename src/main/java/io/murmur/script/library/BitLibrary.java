@@ -44,6 +44,7 @@ final class BitLibrary {
         // A negative number of digits selects upper case.
         long digits = args.has(1) ? intArgument(args, 1) : HEX_DIGITS;
         HexFormat format = digits < 0 ? HexFormat.of().withUpperCase() : HexFormat.of();
-        return args.budget().chargeString(format.toHexDigits(intArgument(args, 0), (int) Math.min(HEX_DIGITS, Math.abs(digits))));
+        return args.budget()
+                .chargeString(format.toHexDigits(intArgument(args, 0), (int) Math.min(HEX_DIGITS, Math.abs(digits))));
     }
 }

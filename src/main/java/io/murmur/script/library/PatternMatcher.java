@@ -129,7 +129,9 @@ final class PatternMatcher {
                 int classEnd = endOfClass(patternIndex);
                 char suffix = symbolAt(classEnd);
                 if (suffix == '*' || suffix == '+' || suffix == '?' || suffix == '-') {
-                    return suffix == '-' ? matchLazy(textIndex, patternIndex, classEnd) : matchGreedy(textIndex, patternIndex, classEnd);
+                    return suffix == '-'
+                            ? matchLazy(textIndex, patternIndex, classEnd)
+                            : matchGreedy(textIndex, patternIndex, classEnd);
                 }
                 textIndex = matchesCharacter(textIndex, patternIndex, classEnd) ? textIndex + 1 : FAILED;
                 patternIndex = classEnd;

@@ -91,10 +91,12 @@ final class StringFormat {
             case 'c' -> appendPadded("", Character.toString(args.integer(argumentIndex) & 0xff), false);
             case 's' -> {
                 String text = args.text(argumentIndex);
-                appendPadded("", precision >= 0 && precision < text.length() ? text.substring(0, precision) : text, false);
+                appendPadded(
+                        "", precision >= 0 && precision < text.length() ? text.substring(0, precision) : text, false);
             }
             case 'q' -> appendQuoted(args.text(argumentIndex));
-            default -> throw new ScriptError("invalid option '%" + (conversion == 0 ? "" : conversion) + "' to 'format'");
+            default ->
+                throw new ScriptError("invalid option '%" + (conversion == 0 ? "" : conversion) + "' to 'format'");
         }
     }
 
@@ -116,7 +118,10 @@ final class StringFormat {
     private void appendInteger(String prefix, String digits) {
         // As in C, the precision is the minimum number of digits. With precision 0, the number 0 prints as nothing.
         String significantDigits = precision == 0 && digits.equals("0") ? "" : digits;
-        appendPadded(prefix, "0".repeat(Math.max(0, precision - significantDigits.length())) + significantDigits, precision < 0);
+        appendPadded(
+                prefix,
+                "0".repeat(Math.max(0, precision - significantDigits.length())) + significantDigits,
+                precision < 0);
     }
 
     private void appendFloat(double number, char conversion) {

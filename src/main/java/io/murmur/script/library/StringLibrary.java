@@ -46,7 +46,8 @@ final class StringLibrary {
 
     private static String slice(Arguments args, String text, int first, int last) {
         int start = Math.clamp(resolvePosition(first, text) - 1, 0, text.length());
-        return args.budget().chargeString(text.substring(start, Math.clamp(resolvePosition(last, text), start, text.length())));
+        return args.budget()
+                .chargeString(text.substring(start, Math.clamp(resolvePosition(last, text), start, text.length())));
     }
 
     private static String changeCase(Arguments args, char from, char to) {

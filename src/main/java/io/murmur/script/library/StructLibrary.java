@@ -119,7 +119,8 @@ final class StructLibrary {
                     args.require(text.length() >= size, argumentIndex, "string too short");
                     out.add(size == 0 ? text : text.substring(0, size));
                 }
-                case 'f' -> out.addInteger(Float.floatToRawIntBits((float) args.number(argumentIndex++)), size, isBigEndian);
+                case 'f' ->
+                    out.addInteger(Float.floatToRawIntBits((float) args.number(argumentIndex++)), size, isBigEndian);
                 case 'd' -> out.addInteger(Double.doubleToRawLongBits(args.number(argumentIndex++)), size, isBigEndian);
                 default -> out.addInteger(Numbers.toUnsigned(args.number(argumentIndex++)), size, isBigEndian);
             }

@@ -77,8 +77,9 @@ public final class Budget {
         allocatedBytes = Math.min(allocatedBytes, retainedBytes + liveBytes);
         // Keep a minimum distance between measurements. Close to the limit, the script is aborted instead of being
         // measured repeatedly.
-        nextMeasurementBytes =
-                allocatedBytes + Math.max((limits.scriptBytes() - allocatedBytes) / 2, limits.scriptBytes() / MEASURE_INTERVAL_DIVISOR);
+        nextMeasurementBytes = allocatedBytes
+                + Math.max(
+                        (limits.scriptBytes() - allocatedBytes) / 2, limits.scriptBytes() / MEASURE_INTERVAL_DIVISOR);
         isMeasurementDue = false;
     }
 

@@ -13,7 +13,8 @@ public record Builtin(String name, Function<Arguments, Object[]> body, int ident
     }
 
     /// Creates a function that keeps `retainedBytes` of memory between calls.
-    public static Builtin withRetainedBytes(long retainedBytes, String name, Function<Arguments, Object[]> body, Budget budget) {
+    public static Builtin withRetainedBytes(
+            long retainedBytes, String name, Function<Arguments, Object[]> body, Budget budget) {
         return new Builtin(name, body, budget.nextIdentity(), retainedBytes);
     }
 }

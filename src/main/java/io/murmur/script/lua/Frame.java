@@ -304,7 +304,9 @@ final class Frame {
         long length = 0;
         for (int i = 0; i < parts.length; i++) {
             Object part = registers[first + i];
-            parts[i] = part instanceof Double number ? Numbers.formatGeneral(number, Numbers.DIGITS, budget) : (String) part;
+            parts[i] = part instanceof Double number
+                    ? Numbers.formatGeneral(number, Numbers.DIGITS, budget)
+                    : (String) part;
             length += parts[i].length();
         }
         budget.allocate(length);
@@ -384,7 +386,10 @@ final class Frame {
     }
 
     private ScriptError typeError(String action, int index) {
-        return typeError(action, Lua.ISK(index) ? null : code.describeVariable(index, programCounter - 1, budget), operand(index));
+        return typeError(
+                action,
+                Lua.ISK(index) ? null : code.describeVariable(index, programCounter - 1, budget),
+                operand(index));
     }
 
     private static ScriptError typeError(String action, @Nullable String variable, Object value) {

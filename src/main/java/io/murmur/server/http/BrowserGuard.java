@@ -39,7 +39,8 @@ record BrowserGuard(List<String> trustedHosts) {
                             + " default a password.");
         }
         // Cross-site request forgery. Browsers omit `Origin` from many GET requests, so those need another test.
-        boolean isCrossSite = request.method().equals(HttpMethods.GET) ? isEmbedded(request) : hasForeignOrigin(request);
+        boolean isCrossSite =
+                request.method().equals(HttpMethods.GET) ? isEmbedded(request) : hasForeignOrigin(request);
         return isCrossSite
                 ? HttpRoutes.textResponse(403, "This node refuses requests from pages of other sites. Use bin/murmur.")
                 : null;

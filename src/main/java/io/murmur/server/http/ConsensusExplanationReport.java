@@ -36,7 +36,8 @@ final class ConsensusExplanationReport {
     /// The row that a read would return, or null if the replies of the replicas do not determine it.
     private final @Nullable HeldRow currentRow;
 
-    private ConsensusExplanationReport(NodeView view, NodeView.Agreement agreement, NodeView.ConsensusKey consensusKey) {
+    private ConsensusExplanationReport(
+            NodeView view, NodeView.Agreement agreement, NodeView.ConsensusKey consensusKey) {
         this.view = view;
         this.agreement = agreement;
         this.names = new Names(view.members());
@@ -101,7 +102,9 @@ final class ConsensusExplanationReport {
                         isPaxos ? Explanation.BY_MAJORITY : "a leader decides"),
                 replicas.stream().map(names::of).toList(),
                 // The type: without a majority, it is unknown whether a `paxos` key exists.
-                visibleRow != null ? visibleRow.type() : isPaxos && currentRow == null ? Explanation.UNDECIDED : "nothing",
+                visibleRow != null
+                        ? visibleRow.type()
+                        : isPaxos && currentRow == null ? Explanation.UNDECIDED : "nothing",
                 visibleRow == null || !visibleRow.type().equals("string")
                         ? null
                         : Preview.of(visibleRow.start().bytes()),

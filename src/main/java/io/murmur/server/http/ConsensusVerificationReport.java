@@ -42,7 +42,8 @@ final class ConsensusVerificationReport {
     ///
     /// @param includeAgreed whether to also list the partitions whose replicas agree
     @Nullable
-    ConsensusVerification build(List<NodeView.ConsensusPartition> allPartitions, ReplicationProtocol protocol, boolean includeAgreed) {
+    ConsensusVerification build(
+            List<NodeView.ConsensusPartition> allPartitions, ReplicationProtocol protocol, boolean includeAgreed) {
         List<NodeView.ConsensusPartition> compared = allPartitions.stream()
                 .filter(result -> result.namespace().protocol() == protocol)
                 .toList();
@@ -52,7 +53,9 @@ final class ConsensusVerificationReport {
         Map<String, Integer> countsByVerdict = new TreeMap<>();
         compared.forEach(result -> countsByVerdict.merge(verdictName(verdictOf(result.comparison())), 1, Integer::sum));
         return new ConsensusVerification(
-                compared.stream().mapToLong(result -> result.comparison().rows()).sum(),
+                compared.stream()
+                        .mapToLong(result -> result.comparison().rows())
+                        .sum(),
                 countsByVerdict,
                 compared.stream()
                         .filter(result -> includeAgreed || verdictOf(result.comparison()) != Verdict.AGREED)

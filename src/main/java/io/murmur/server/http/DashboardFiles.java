@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class DashboardFiles {
 
     static final String INDEX_PATH = "/";
-    private static final RawHeader SECURITY_POLICY_HEADER = RawHeader.create("Content-Security-Policy", WebFile.CONTENT_SECURITY_POLICY);
+    private static final RawHeader SECURITY_POLICY_HEADER =
+            RawHeader.create("Content-Security-Policy", WebFile.CONTENT_SECURITY_POLICY);
 
     private DashboardFiles() {}
 

@@ -88,7 +88,8 @@ final class ElementDescriptions {
             return "is counted";
         }
         // A member of a set has no value, so concurrent additions of it do not compete.
-        boolean isShown = type == KeyType.SET || (visibleSibling != null && visibleSibling.dot().equals(sibling.dot()));
+        boolean isShown = type == KeyType.SET
+                || (visibleSibling != null && visibleSibling.dot().equals(sibling.dot()));
         return isShown ? "in place" : "a later write of it is in place";
     }
 

@@ -162,8 +162,8 @@ final class ExplanationReport {
             }
         }
         StringBuilder addedParts = new StringBuilder();
-        parts.forEach(
-                (kind, part) -> addedParts.append(", with ").append(part.descriptions().beside(countParts(kind))));
+        parts.forEach((kind, part) ->
+                addedParts.append(", with ").append(part.descriptions().beside(countParts(kind))));
         return addedParts.toString();
     }
 
@@ -177,7 +177,8 @@ final class ExplanationReport {
 
     /// Returns whether a visible value includes this part.
     private boolean isPartOfVisibleValue(Part part) {
-        return visibleSiblings.stream().anyMatch(shown -> part.combineWith(shown.value(), merged, now.toEpochMilli()) != null);
+        return visibleSiblings.stream()
+                .anyMatch(shown -> part.combineWith(shown.value(), merged, now.toEpochMilli()) != null);
     }
 
     /// Explains why the visible value won against the other versions.
@@ -242,7 +243,8 @@ final class ExplanationReport {
     private static String describeWrite(Sibling sibling) {
         Element element = sibling.element();
         if (element != null) {
-            return ElementDescriptions.describeElement(element) + (sibling.elementTotal() == null ? "" : ", added in all");
+            return ElementDescriptions.describeElement(element)
+                    + (sibling.elementTotal() == null ? "" : ", added in all");
         }
         Part part = sibling.part();
         return part != null ? part.descriptions().written() : sibling.isDelete() ? "delete" : "value";
@@ -268,7 +270,9 @@ final class ExplanationReport {
         }
         Part part = sibling.part();
         if (part != null) {
-            return isPartOfVisibleValue(part) ? part.descriptions().shown() : part.descriptions().hidden();
+            return isPartOfVisibleValue(part)
+                    ? part.descriptions().shown()
+                    : part.descriptions().hidden();
         }
         if (!visibleSiblings.isEmpty() && visibleSiblings.getFirst().dot().equals(sibling.dot())) {
             return "shown";
@@ -278,7 +282,8 @@ final class ExplanationReport {
                     ? "a delete beside a value"
                     : elements.isCollection() ? "a delete beside elements" : "deletes the key";
         }
-        boolean isVisible = visibleSiblings.stream().anyMatch(other -> other.dot().equals(sibling.dot()));
+        boolean isVisible =
+                visibleSiblings.stream().anyMatch(other -> other.dot().equals(sibling.dot()));
         if (isVisible) {
             return "a sibling";
         }

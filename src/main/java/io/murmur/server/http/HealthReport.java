@@ -41,7 +41,9 @@ final class HealthReport {
     private static int countAvailable(PartitionMap.ReplicaSet replicaSet, Set<NodeId> available) {
         int missing = countUnavailable(replicaSet.nodes(), available);
         return replicaSet.nodes().size()
-                - (replicaSet.isInStage(Move.Stage.JOINT) ? Math.max(missing, countUnavailable(replicaSet.nodesAfterMove(), available)) : missing);
+                - (replicaSet.isInStage(Move.Stage.JOINT)
+                        ? Math.max(missing, countUnavailable(replicaSet.nodesAfterMove(), available))
+                        : missing);
     }
 
     private static int countUnavailable(List<NodeId> nodes, Set<NodeId> available) {
@@ -76,11 +78,16 @@ final class HealthReport {
         }
         // `owners` is the replication factor.
         if (availableNodes < status.members().size() || minAvailableReplicas < cluster.owners() || isFetching()) {
-            return new ClusterHealth(WARNING, "Degraded: " + describeCause() + "; " + describeFaultTolerance() + ".", advice(), warnings);
+            return new ClusterHealth(
+                    WARNING,
+                    "Degraded: " + describeCause() + "; " + describeFaultTolerance() + ".",
+                    advice(),
+                    warnings);
         }
         return warnings.isEmpty()
                 ? new ClusterHealth(HEALTHY, "Healthy: " + describeFaultTolerance() + ".", "", warnings)
-                : new ClusterHealth(WARNING, "Needs attention: see the warnings; " + describeFaultTolerance() + ".", "", warnings);
+                : new ClusterHealth(
+                        WARNING, "Needs attention: see the warnings; " + describeFaultTolerance() + ".", "", warnings);
     }
 
     private String nodeName() {
@@ -119,8 +126,9 @@ final class HealthReport {
 
     private String advice() {
         if (!unreachableNodes().isEmpty()) {
-            return "Check whether " + Texts.joinWithAnd(unreachableNodes()) + (unreachableNodes().size() == 1 ? " is" : " are")
-                    + " running, and the network from " + nodeName() + ". bin/murmur status asks all nodes.";
+            return "Check whether " + Texts.joinWithAnd(unreachableNodes())
+                    + (unreachableNodes().size() == 1 ? " is" : " are") + " running, and the network from " + nodeName()
+                    + ". bin/murmur status asks all nodes.";
         }
         return rebuildingNodes().isEmpty()
                 ? "Run bin/murmur plan to see what the missing replicas wait for."
@@ -147,7 +155,8 @@ final class HealthReport {
         return cluster.namespaces().stream()
                 .filter(namespace ->
                         // `writeOwners` and `readOwners` are the quorums W and R.
-                        countAvailableFor(namespace) - failures < Math.max(namespace.writeOwners(), namespace.readOwners()))
+                        countAvailableFor(namespace) - failures
+                                < Math.max(namespace.writeOwners(), namespace.readOwners()))
                 .map(NodeStatus.Namespace::name)
                 .toList();
     }

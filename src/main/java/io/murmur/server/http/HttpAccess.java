@@ -70,7 +70,8 @@ final class HttpAccess {
         CompletionStage<@Nullable User> authenticatedUser = login == null
                 ? CompletableFuture.completedFuture(header == null ? anonymousUser : null)
                 : users.login(login.name(), login.password().getBytes(StandardCharsets.UTF_8));
-        return authenticatedUser.thenCompose(user -> {
+        return authenticatedUser
+                .thenCompose(user -> {
                     HttpResponse refusal = user == null
                             ? unauthorized(request, header != null, login == null ? "" : login.name())
                             : refusal(request, user);
@@ -82,7 +83,8 @@ final class HttpAccess {
     /// Adds the header [HttpServer#PROCESS_HEADER] to a health response.
     private HttpResponse withProcessHeader(HttpResponse health) {
         NodeView.Identity self = view.identity();
-        return health.addHeader(RawHeader.create(HttpServer.PROCESS_HEADER, HttpServer.processHeaderValue(self.id(), self.boot())));
+        return health.addHeader(
+                RawHeader.create(HttpServer.PROCESS_HEADER, HttpServer.processHeaderValue(self.id(), self.boot())));
     }
 
     /// Parses an `Authorization` header. Returns null if it does not contain a user name and a password.
@@ -140,10 +142,12 @@ final class HttpAccess {
     }
 
     private void auditRefusal(Audit.Reason reason, String name, HttpRequest request) {
-        RemoteAddress remoteAddress = request.getAttribute(AttributeKeys.remoteAddress).orElse(null);
+        RemoteAddress remoteAddress =
+                request.getAttribute(AttributeKeys.remoteAddress).orElse(null);
         String address = remoteAddress == null
                 ? ""
-                : remoteAddress.getAddress().map(InetAddress::getHostAddress).orElse("") + ":" + remoteAddress.getPort();
+                : remoteAddress.getAddress().map(InetAddress::getHostAddress).orElse("") + ":"
+                        + remoteAddress.getPort();
         users.audit().recordDenial(reason, name, address, request.getUri().path());
     }
 

@@ -60,7 +60,8 @@ final class HttpRoutes {
                     COMMANDS));
 
     private static final String PARTITIONS_PARAMETER = "partitions";
-    private static final ContentType PROMETHEUS_CONTENT_TYPE = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
+    private static final ContentType PROMETHEUS_CONTENT_TYPE =
+            ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
     private static final RawHeader NO_STORE = RawHeader.create("Cache-Control", "no-store");
     private static final RawHeader NO_SNIFF = RawHeader.create("X-Content-Type-Options", "nosniff");
 
@@ -106,7 +107,8 @@ final class HttpRoutes {
                 case EXPLAIN -> withAgreement(agreement -> explanation(request, agreement));
                 case CUTS ->
                     withAgreement(agreement -> view.outagesWithConflicts()
-                            .thenApply(outages -> jsonResponse(200, StatusJson.write(OutageReport.of(view, agreement, outages)))));
+                            .thenApply(outages ->
+                                    jsonResponse(200, StatusJson.write(OutageReport.of(view, agreement, outages)))));
                 default -> CompletableFuture.completedFuture(routeInMemory(request));
             };
         } catch (RuntimeException failure) {
@@ -133,7 +135,8 @@ final class HttpRoutes {
             case LIVE -> liveness();
             case READY -> readiness();
             case STATUS -> status(request);
-            case METRICS -> HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_CONTENT_TYPE, bytes(metrics.get())));
+            case METRICS ->
+                HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_CONTENT_TYPE, bytes(metrics.get())));
             case OVERVIEW -> jsonResponse(200, StatusJson.write(DashboardReport.overview(view)));
             case COMMANDS -> jsonResponse(200, StatusJson.write(DashboardReport.commands(view)));
             default ->
@@ -148,7 +151,8 @@ final class HttpRoutes {
 
     private HttpResponse liveness() {
         String stuckReason = view.stuckReason();
-        return jsonResponse(stuckReason == null ? 200 : 503, StatusJson.write(new Liveness(stuckReason == null, stuckReason)));
+        return jsonResponse(
+                stuckReason == null ? 200 : 503, StatusJson.write(new Liveness(stuckReason == null, stuckReason)));
     }
 
     private HttpResponse readiness() {
@@ -196,8 +200,8 @@ final class HttpRoutes {
         return view.verify(query.partitions(), query.readRows(), query.ticket())
                 .thenApply(auditResult -> jsonResponse(
                         200,
-                        StatusJson.write(
-                                new VerificationReport(view, agreement).build(auditResult, query.readRows(), query.includeAgreed()))));
+                        StatusJson.write(new VerificationReport(view, agreement)
+                                .build(auditResult, query.readRows(), query.includeAgreed()))));
     }
 
     private CompletionStage<HttpResponse> explanation(HttpRequest request, NodeView.Agreement agreement) {
@@ -207,7 +211,8 @@ final class HttpRoutes {
             return CompletableFuture.completedFuture(textResponse(503, "This node is not ready yet; ask another one."));
         }
         Key key = KeyQuery.parse(request.getUri().query());
-        boolean isLocal = VerifyQuery.parseFlag("local", request.getUri().query().getOrElse("local", "false"));
+        boolean isLocal =
+                VerifyQuery.parseFlag("local", request.getUri().query().getOrElse("local", "false"));
         return view.explain(key, isLocal).thenApply(keyState -> switch (keyState) {
             case NodeView.LeaderlessKey(var report) ->
                 jsonResponse(200, StatusJson.write(ExplanationReport.of(view, agreement, report)));

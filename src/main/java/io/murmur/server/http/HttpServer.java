@@ -163,7 +163,8 @@ public final class HttpServer {
         }
     }
 
-    private static <T> T await(CompletionStage<T> stage, long timeoutMillis) throws ExecutionException, TimeoutException {
+    private static <T> T await(CompletionStage<T> stage, long timeoutMillis)
+            throws ExecutionException, TimeoutException {
         try {
             return stage.toCompletableFuture().get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {

@@ -18,7 +18,8 @@ final class LocalRequests {
                 .orElse(null);
         try {
             // An address belongs to this machine if one of its network interfaces has it.
-            return clientAddress != null && (clientAddress.isLoopbackAddress() || NetworkInterface.getByInetAddress(clientAddress) != null);
+            return clientAddress != null
+                    && (clientAddress.isLoopbackAddress() || NetworkInterface.getByInetAddress(clientAddress) != null);
         } catch (IOException unknown) {
             return false;
         }

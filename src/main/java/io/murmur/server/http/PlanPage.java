@@ -62,12 +62,14 @@ final class PlanPage {
         } else if (action.equals("token")) {
             return textResponse(200, service.joinToken());
         }
-        return service.execute(action, arguments).thenApply(PlanPage::planResponse).exceptionally(failure -> {
-            if (failure.getCause() instanceof PlanRefused refused) {
-                return HttpRoutes.textResponse(409, "Not done: " + refused.getMessage() + ".");
-            }
-            throw new CompletionException(failure);
-        });
+        return service.execute(action, arguments)
+                .thenApply(PlanPage::planResponse)
+                .exceptionally(failure -> {
+                    if (failure.getCause() instanceof PlanRefused refused) {
+                        return HttpRoutes.textResponse(409, "Not done: " + refused.getMessage() + ".");
+                    }
+                    throw new CompletionException(failure);
+                });
     }
 
     private static HttpResponse planResponse(PlanDocument plan) {

@@ -47,7 +47,9 @@ final class RecoverPage {
         }
         Query query = request.getUri().query();
         String survivorNames = query.getOrElse("nodes", "");
-        if (survivorNames.isEmpty() && !isPost && query.getOrElse("progress", "").equals("true")) {
+        if (survivorNames.isEmpty()
+                && !isPost
+                && query.getOrElse("progress", "").equals("true")) {
             return HttpRoutes.jsonResponse(200, StatusJson.write(recoveryService.progress()));
         } else if (survivorNames.isEmpty()) {
             return isPost

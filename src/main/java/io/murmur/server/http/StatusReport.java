@@ -161,7 +161,11 @@ final class StatusReport {
         // A replica on a node that is not a member is lost. That can be judged only if all members' ids are known.
         int withLostReplica = ids.size() < members.size() ? 0 : partitionMap.partitionsWithLostReplica(ids);
         return new NodeStatus.Partitions(
-                owned, ownedFirst, countsByAvailableReplicas, withLostReplica == 0 ? null : withLostReplica, includeList ? partitionList : null);
+                owned,
+                ownedFirst,
+                countsByAvailableReplicas,
+                withLostReplica == 0 ? null : withLostReplica,
+                includeList ? partitionList : null);
     }
 
     /// Returns the nodes whose replicas are available to this node.

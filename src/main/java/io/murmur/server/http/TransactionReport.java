@@ -74,7 +74,8 @@ final class TransactionReport {
                 descriptions.add(describe(transaction, Names.humanize(outcome)));
             }
         }
-        remainingOutcomes.forEach((id, outcome) -> descriptions.add(describe(id, "", List.of(), 0, Names.humanize(outcome))));
+        remainingOutcomes.forEach(
+                (id, outcome) -> descriptions.add(describe(id, "", List.of(), 0, Names.humanize(outcome))));
         return new TransactionsDocument(descriptions);
     }
 

@@ -42,8 +42,8 @@ record VerifyQuery(List<Integer> partitions, boolean readRows, boolean includeAg
             }
         }
         throw new IllegalArgumentException(
-                "The parameter partitions must be a partition, or a range such as 0-15, from 0" + " to " + (partitionCount - 1)
-                        + ".");
+                "The parameter partitions must be a partition, or a range such as 0-15, from 0" + " to "
+                        + (partitionCount - 1) + ".");
     }
 
     static boolean parseFlag(String name, String text) {

@@ -25,7 +25,8 @@ public record WebFile(String mediaType, String text) {
     private static final String CHART_LIBRARY_POM = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
 
     /// The paths that may be served. The pattern ensures that a path cannot escape from these directories.
-    private static final Pattern ALLOWED_PATH = Pattern.compile("(?:dashboard|playground|lab)/[a-z-]+\\.(html|js|css|svg)");
+    private static final Pattern ALLOWED_PATH =
+            Pattern.compile("(?:dashboard|playground|lab)/[a-z-]+\\.(html|js|css|svg)");
 
     /// Maps the served paths of the chart library uPlot to the files in its WebJar.
     private static final Map<String, String> CHART_FILES =

@@ -113,7 +113,8 @@ final class ServerCommands {
             // The router sends commands on `raft` and `paxos` keys to their groups, bypassing the handlers above.
             registry.route(new GroupRouter(sender, transactions, dataDependencies.arguments(), cluster));
         }
-        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments()).register();
+        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments())
+                .register();
         new TransactionCommands(transactions).registerIn(registry);
         GroupQueries queries = raft == null
                 ? null

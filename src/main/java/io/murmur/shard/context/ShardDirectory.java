@@ -28,7 +28,8 @@ public record ShardDirectory(Path path) implements ShardDisk {
     }
 
     @Override
-    public Log openLog(LogSettings settings, long knownRecordNumber, Log.Reader reader, Log.Listener listener) throws IOException {
+    public Log openLog(LogSettings settings, long knownRecordNumber, Log.Reader reader, Log.Listener listener)
+            throws IOException {
         return Log.open(log(), settings, knownRecordNumber, reader, listener);
     }
 

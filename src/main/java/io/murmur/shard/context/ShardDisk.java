@@ -20,7 +20,8 @@ public interface ShardDisk {
     boolean hasLog();
 
     /// Opens the log and replays its records. See [Log#open].
-    Log openLog(LogSettings settings, long knownRecordNumber, Log.Reader reader, Log.Listener listener) throws IOException;
+    Log openLog(LogSettings settings, long knownRecordNumber, Log.Reader reader, Log.Listener listener)
+            throws IOException;
 
     /// Moves the files, which must be closed, to the directory [RowFiles#setAsidePath]. The move is durable when this
     /// method returns.

@@ -115,7 +115,8 @@ public final class DamageRepair {
         CompletableFuture<List<ComparedReplicas>> future = new CompletableFuture<>();
         auditor.accept(
                 // The comparison has no ticket (0) and no time limit.
-                audits -> audits.compare(List.copyOf(votersByHostedGroup().keySet()), comparesRows, 0, Integer.MAX_VALUE, future));
+                audits -> audits.compare(
+                        List.copyOf(votersByHostedGroup().keySet()), comparesRows, 0, Integer.MAX_VALUE, future));
         var _ = future.whenComplete((result, failure) -> thread.runLater(() -> {
             if (failure == null && result.stream().allMatch(this::isIntactElsewhere)) {
                 onIntact.run();

@@ -48,7 +48,8 @@ final class AuditedReplica {
                     try {
                         DetachedPage.Content content = page.read();
                         if (content != null) {
-                            result.set(RowSummaries.digests(request.requestId(), initialStatus, content.rows(), content.upTo()));
+                            result.set(RowSummaries.digests(
+                                    request.requestId(), initialStatus, content.rows(), content.upTo()));
                         }
                     } catch (UncheckedIOException damaged) {
                         result.set(new Digests(request.requestId(), asUnreadable(initialStatus), List.of(), null));
@@ -70,8 +71,7 @@ final class AuditedReplica {
             Held held;
             try {
                 held = status.condition() == Condition.WHOLE
-                        ? RowSummaries.held(
-                                request, status, rows, host.group().contents(rows))
+                        ? RowSummaries.held(request, status, rows, host.group().contents(rows))
                         : new Held(request.requestId(), status, List.of());
             } catch (UncheckedIOException damaged) {
                 held = new Held(request.requestId(), asUnreadable(status), List.of());

@@ -140,7 +140,8 @@ public final class Audits implements Ticking {
             if (future != null) {
                 List<R> results = new ArrayList<>(reports);
                 running.values().forEach(inquiry -> results.add(inquiry.report()));
-                pendingGroups.forEach(group -> results.add(inquiries.create(group, reports).report()));
+                pendingGroups.forEach(
+                        group -> results.add(inquiries.create(group, reports).report()));
                 // Completes on another thread, because the receiver turns the results into a long document.
                 future.completeAsync(() -> results);
                 future = null;
@@ -189,7 +190,8 @@ public final class Audits implements Ticking {
         begin(audit, timeoutMillis, future);
     }
 
-    private ReplicaComparison newComparison(GroupId group, boolean comparesRows, List<ComparedReplicas> earlierReports) {
+    private ReplicaComparison newComparison(
+            GroupId group, boolean comparesRows, List<ComparedReplicas> earlierReports) {
         List<NodeId> replicas = replicasOf(group);
         Set<NodeId> skipped = unreachableAmong(replicas);
         // Skip the nodes that did not reply for an earlier group, so that the audit waits for each of them only once.

@@ -64,8 +64,8 @@ public final class Batch {
     /// network.
     void send(GroupId group, NodeId to, GroupMessage message) {
         if (to.equals(self)) {
-            arrived.add(
-                    new Arrivals.AddressedMessage(to, group, message, 0, thread.now().nanos()));
+            arrived.add(new Arrivals.AddressedMessage(
+                    to, group, message, 0, thread.now().nanos()));
         } else {
             outgoing.add(to, group, message);
         }

@@ -175,7 +175,8 @@ final class Checkpointer {
     /// @param lastRecord the last log record at the time when the checkpoint began
     /// @param startsFlush whether a flush has begun that includes this checkpoint
     /// @param isFlushing whether that flush, or an earlier one, is still running
-    private void onWritten(List<GroupHost> included, long bytes, long lastRecord, boolean startsFlush, boolean isFlushing) {
+    private void onWritten(
+            List<GroupHost> included, long bytes, long lastRecord, boolean startsFlush, boolean isFlushing) {
         isUnflushed = !startsFlush || isFlushing;
         Invariant.check(bytes <= dirtyBytes, "a checkpoint cannot write more than has changed");
         dirtyBytes -= bytes;

@@ -108,7 +108,8 @@ public final class GroupTable {
     public void startBlank(GroupId group, StoredRows.State blankState) {
         // The cache may still hold rows of an earlier replica of this group.
         shared.files().cache().clear();
-        start(group, protocols.restore(group, blankState, shared.files().settings())).touch();
+        start(group, protocols.restore(group, blankState, shared.files().settings()))
+                .touch();
     }
 
     private GroupHost start(GroupId group, StoredGroup stored) {
@@ -139,7 +140,9 @@ public final class GroupTable {
     public void updatePartitionMap(SortedMap<GroupId, Replicas> replicasByGroup, boolean hasLostData) {
         SortedMap<GroupId, Replicas> previous = peers.replicas();
         peers.updatePartitionMap(replicasByGroup);
-        previous.keySet().stream().filter(group -> !replicasByGroup.containsKey(group)).forEach(this::drop);
+        previous.keySet().stream()
+                .filter(group -> !replicasByGroup.containsKey(group))
+                .forEach(this::drop);
         replicasByGroup.forEach((group, replicas) -> {
             if (!replicas.equals(previous.get(group))) {
                 updateCaller(group, replicas);
@@ -158,7 +161,13 @@ public final class GroupTable {
             called.put(
                     group,
                     new CalledGroup(
-                            group, replicas.voters(), requester, peers, shared.batch(), replies, dependencies.context()));
+                            group,
+                            replicas.voters(),
+                            requester,
+                            peers,
+                            shared.batch(),
+                            replies,
+                            dependencies.context()));
         } else {
             existing.updateVoters(replicas.voters());
         }
@@ -254,8 +263,10 @@ public final class GroupTable {
     private void deliver(GroupHost host, NodeId from, Message message) {
         HostedGroup replica = host.touch();
         switch (message) {
-            case GroupMessage.AskDigests request -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, request);
-            case GroupMessage.AskHeld request -> new AuditedReplica(shared.files(), host, isDamaged).serve(from, request);
+            case GroupMessage.AskDigests request ->
+                new AuditedReplica(shared.files(), host, isDamaged).serve(from, request);
+            case GroupMessage.AskHeld request ->
+                new AuditedReplica(shared.files(), host, isDamaged).serve(from, request);
             case Message other -> replica.receive(from, other);
         }
     }

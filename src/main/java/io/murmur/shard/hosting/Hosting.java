@@ -56,7 +56,10 @@ final class Hosting {
     /// Starts writing the pending changes, if there are any. Must be called only when all records that the replicas
     /// have written are in the log.
     void write(StoredRows stored, long nextRecord) {
-        if (pending.isEmpty() || !writing.isEmpty() || files.currentFreeSpace() == FreeSpace.NONE || !files.uses(stored)) {
+        if (pending.isEmpty()
+                || !writing.isEmpty()
+                || files.currentFreeSpace() == FreeSpace.NONE
+                || !files.uses(stored)) {
             return;
         }
         SortedMap<GroupId, StoredRows.@Nullable State> states = pending;

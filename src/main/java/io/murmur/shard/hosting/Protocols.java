@@ -53,7 +53,8 @@ public record Protocols(List<GroupProtocol> all) {
 
     /// Returns the checkpoint of an empty replica. The replica may vote at once only if its group is new too.
     StoredRows.State blank(GroupId group, NodeId self, Replicas replicas, boolean hasForgottenNothing) {
-        return of(group).blankCheckpoint(hasForgottenNothing && replicas.voters().contains(self));
+        return of(group)
+                .blankCheckpoint(hasForgottenNothing && replicas.voters().contains(self));
     }
 
     /// Restores a replica from a checkpoint that [#blank] has returned.

@@ -240,7 +240,8 @@ public final class ShardFiles {
     /// being opened is ignored here, and [#switchTo] counts its records.
     private void onLogSynced(long number) {
         if (isInUse) {
-            Invariant.check(number == log.lastRecord(), "replicas are notified only when all their records are on disk");
+            Invariant.check(
+                    number == log.lastRecord(), "replicas are notified only when all their records are on disk");
             dependencies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
             progress.onSynced(number);
             batch.writing.drain().forEach(host -> host.touch().synced());

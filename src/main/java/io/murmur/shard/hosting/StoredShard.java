@@ -108,7 +108,8 @@ final class StoredShard {
 
     /// Initializes a new row store with blank checkpoints, before any replica starts. Only at this point is it known
     /// whether an empty replica is new or has lost its data.
-    private void initialize(NodeId self, SortedMap<GroupId, Replicas> replicasByGroup, NodeDisk nodeDisk) throws IOException {
+    private void initialize(NodeId self, SortedMap<GroupId, Replicas> replicasByGroup, NodeDisk nodeDisk)
+            throws IOException {
         List<StoredRows.Changes> states = new ArrayList<>();
         replicasByGroup.forEach((group, replicas) -> {
             if (replicas.includes(self)) {

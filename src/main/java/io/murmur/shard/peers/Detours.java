@@ -124,7 +124,8 @@ public final class Detours implements ShardLinks {
     }
 
     public static boolean isRelayed(byte[] frame) {
-        return frame.length > RELAY_PREFIX.length && Arrays.equals(frame, 0, RELAY_PREFIX.length, RELAY_PREFIX, 0, RELAY_PREFIX.length);
+        return frame.length > RELAY_PREFIX.length
+                && Arrays.equals(frame, 0, RELAY_PREFIX.length, RELAY_PREFIX, 0, RELAY_PREFIX.length);
     }
 
     /// Handles a frame for which [#isRelayed] is true. Forwards the frame if it is addressed to another node, and

@@ -34,7 +34,8 @@ public enum ElectionReason {
             case MOVED -> "a plan moved the replica of the previous leader " + previousLeader + " away";
             case UNREACHABLE -> "the previous leader " + previousLeader + " is unreachable";
             case DISK -> "the disk of the previous leader " + previousLeader + " is full or corrupt";
-            case NO_ANSWER -> "the previous leader " + previousLeader + " is reachable, but did not answer or has restarted";
+            case NO_ANSWER ->
+                "the previous leader " + previousLeader + " is reachable, but did not answer or has restarted";
             case DEPOSED -> "an election without a winner ended the previous term of this node";
         };
     }

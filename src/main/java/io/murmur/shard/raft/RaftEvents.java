@@ -113,7 +113,8 @@ final class RaftEvents {
     private String describe(Occurrences occurrences, boolean isSpread) {
         int count = occurrences.groups.cardinality();
         String prefix = isSpread ? count + (count == 1 ? " group of " : " groups of ") : "";
-        return prefix + "namespace " + namespace + (count == 1 ? " (term " : " (highest term ") + occurrences.term + ")";
+        return prefix + "namespace " + namespace + (count == 1 ? " (term " : " (highest term ") + occurrences.term
+                + ")";
     }
 
     private static void log(Event event, String groups) {

@@ -179,7 +179,10 @@ final class ReplicaObserver {
         for (NodeId follower : followers) {
             long acknowledgedIndex = raft.acknowledgedIndexOf(follower);
             report.accept(
-                    follower, new RaftFigures.Lag(Math.max(0, commitIndex - acknowledgedIndex), commitTimes.ageNanosAfter(acknowledgedIndex, nowNanos)));
+                    follower,
+                    new RaftFigures.Lag(
+                            Math.max(0, commitIndex - acknowledgedIndex),
+                            commitTimes.ageNanosAfter(acknowledgedIndex, nowNanos)));
         }
     }
 }

@@ -28,7 +28,8 @@ public final class ProblemLogLimiter {
     public synchronized Report update(boolean isPresent, long nowNanos) {
         long nanosSinceReport = nowNanos - lastReportNanos;
         // A change during the pause is not recorded. A later call reports it if it still holds.
-        boolean shouldReportChange = isPresent != isReportedAsPresent && (!hasReported || nanosSinceReport >= PAUSE_NANOS);
+        boolean shouldReportChange =
+                isPresent != isReportedAsPresent && (!hasReported || nanosSinceReport >= PAUSE_NANOS);
         if (!shouldReportChange && !(isPresent && isReportedAsPresent && nanosSinceReport >= REMINDER_NANOS)) {
             return Report.NONE;
         }

@@ -1,8 +1,8 @@
 package io.murmur.storage.journal;
 
 import io.murmur.storage.SnapshotStore.Bounds;
-import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.SnapshotStore.Metadata;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.persistence.SelectedSnapshot;

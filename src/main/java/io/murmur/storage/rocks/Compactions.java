@@ -40,7 +40,8 @@ public final class Compactions {
     ///
     /// @param hasSpaceFor tests whether the disk has space for a given number of bytes
     /// @return false if there is no deletion to move, or not enough space to move one
-    public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate hasSpaceFor) throws RocksDBException {
+    public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate hasSpaceFor)
+            throws RocksDBException {
         byte[] name = family.getName();
         List<LiveFileMetaData> files = rocks.getLiveFilesMetaData().stream()
                 .filter(file -> Arrays.equals(name, file.columnFamilyName()))
@@ -54,13 +55,16 @@ public final class Compactions {
                 .filter(candidate -> hasSpaceFor.test(candidate.bytes()))
                 .findFirst()
                 .orElse(null);
-        return step != null && compact(rocks, family, step, step.outputLevel() == bottomLevel ? BOTTOM_FILE_BYTES : UPPER_FILE_BYTES);
+        return step != null
+                && compact(
+                        rocks, family, step, step.outputLevel() == bottomLevel ? BOTTOM_FILE_BYTES : UPPER_FILE_BYTES);
     }
 
     /// Returns the compaction that moves `file` down. The files of level 0 overlap each other, so they move together.
     private static Step planStep(LiveFileMetaData file, List<LiveFileMetaData> allFiles, int bottomLevel) {
-        List<LiveFileMetaData> upperFiles =
-                file.level() == 0 ? allFiles.stream().filter(candidate -> candidate.level() == 0).toList() : List.of(file);
+        List<LiveFileMetaData> upperFiles = file.level() == 0
+                ? allFiles.stream().filter(candidate -> candidate.level() == 0).toList()
+                : List.of(file);
         // The output level is the next lower level that has files.
         int outputLevel = allFiles.stream()
                 .mapToInt(LiveFileMetaData::level)

@@ -131,7 +131,8 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setPinTopLevelIndexAndFilter(true)
                 .setFormatVersion(6);
         if (hasPointLookups) {
-            table.setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY))).setPartitionFilters(true);
+            table.setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY)))
+                    .setPartitionFilters(true);
         }
         ColumnFamilyOptions options = closeLater(optionsFor(family));
         if ((hasPointLookups || family == Family.DOTS) && settings.memtableBytes() >= 2 * MEMTABLE_BYTES) {

@@ -174,7 +174,8 @@ public final class RocksRows implements StoredRows {
                 }
             }
             checkpointBatch.put(RowKeys.KNOWN_RECORD, value.reset().i64(record).toByteArray());
-            checkpointBatch.put(RowKeys.DATABASES, value.reset().i64(usedDatabases).toByteArray());
+            checkpointBatch.put(
+                    RowKeys.DATABASES, value.reset().i64(usedDatabases).toByteArray());
             long previous = unflushedBytes;
             unflushedBytes = previous + checkpointBatch.getDataSize();
             rocks.write(unloggedWrite, checkpointBatch);
@@ -589,7 +590,9 @@ public final class RocksRows implements StoredRows {
                     .forEach(database -> cursors.add(cursorAfter(group, database, page.key(), snapshot)));
             List<KeyedRow> found = new ArrayList<>();
             int bytes = 0;
-            for (RowCursor first = cursorWithSmallestKey(cursors); first != null; first = cursorWithSmallestKey(cursors)) {
+            for (RowCursor first = cursorWithSmallestKey(cursors);
+                    first != null;
+                    first = cursorWithSmallestKey(cursors)) {
                 byte[] value = first.value();
                 bytes += value.length;
                 found.add(new KeyedRow(RowKeys.keyIn(first.storageKey()), decodeRow(value)));

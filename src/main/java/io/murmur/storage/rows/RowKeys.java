@@ -99,7 +99,8 @@ final class RowKeys {
     }
 
     static boolean isRow(byte[] storageKey) {
-        return groupIn(storageKey) != SHARD_GROUP && (kindIn(storageKey) == ROW || kindIn(storageKey) > DATABASE_KIND_BASE);
+        return groupIn(storageKey) != SHARD_GROUP
+                && (kindIn(storageKey) == ROW || kindIn(storageKey) > DATABASE_KIND_BASE);
     }
 
     /// Returns the hash or the expiry time in a key.

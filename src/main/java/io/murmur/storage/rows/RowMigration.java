@@ -42,7 +42,9 @@ final class RowMigration {
             moveIncarnation(rocks, syncedWrite);
             int databases = moveRows(rocks);
             rocks.put(
-                    syncedWrite, RowKeys.DATABASES, new BytesWriter(0).i64(databases).toByteArray());
+                    syncedWrite,
+                    RowKeys.DATABASES,
+                    new BytesWriter(0).i64(databases).toByteArray());
             return databases;
         }
     }

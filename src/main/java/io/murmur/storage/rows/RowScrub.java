@@ -76,7 +76,8 @@ public final class RowScrub {
     }
 
     private void open(Path file) throws RocksDBException {
-        Options options = closeLater(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
+        Options options =
+                closeLater(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
         SstFileReader reader = closeLater(new SstFileReader(options));
         try {
             reader.open(file.toString());

@@ -78,8 +78,8 @@ public interface StoredRows extends AutoCloseable {
 
     /// Durably deletes all rows and the state of some groups.
     ///
-    /// @param initialStates the new initial state of each group, or null if this node has stopped being a replica of
-    ///     the group
+    /// @param initialStates the new initial state of each group, or null if this node has stopped being a replica
+    ///     of the group
     /// @param firstRecord the first log record that may belong to the new replicas
     void reset(SortedMap<GroupId, @Nullable State> initialStates, long firstRecord) throws IOException;
 

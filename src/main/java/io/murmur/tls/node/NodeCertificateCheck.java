@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param ownHost the host of this node, or null if it is not among them
 /// @param isAlone whether this node is the only one
 public record NodeCertificateCheck(
-        TlsMode nodeTlsMode, NodeHosts hosts, @Nullable String ownHost, boolean isAlone) implements OwnCertificate.Check {
+        TlsMode nodeTlsMode, NodeHosts hosts, @Nullable String ownHost, boolean isAlone)
+        implements OwnCertificate.Check {
 
     private static final String ANY_PURPOSE = "2.5.29.37.0";
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
@@ -73,7 +74,9 @@ public record NodeCertificateCheck(
             }
             return null;
         } catch (CertificateException refused) {
-            return allowsPurpose(purpose, chain[0]) ? untrustedFlaw(certificate, refused) : wrongPurposeFlaw(certificate);
+            return allowsPurpose(purpose, chain[0])
+                    ? untrustedFlaw(certificate, refused)
+                    : wrongPurposeFlaw(certificate);
         }
     }
 
@@ -93,7 +96,8 @@ public record NodeCertificateCheck(
         return new Flaw(
                 Flaw.Reason.PURPOSE,
                 effect(),
-                describe(certificate) + " is not for " + (nodeTlsMode == TlsMode.OFF ? "servers" : "both servers and clients")
+                describe(certificate) + " is not for "
+                        + (nodeTlsMode == TlsMode.OFF ? "servers" : "both servers and clients")
                         + ": issue one with the key usage digitalSignature, and the extended key usages serverAuth"
                         + (nodeTlsMode == TlsMode.OFF ? "" : " and clientAuth") + ", or without any");
     }

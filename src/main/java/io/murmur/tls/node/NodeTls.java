@@ -82,7 +82,8 @@ public final class NodeTls {
 
     /// Creates an engine for an encrypted connection to another node.
     public SSLEngine outgoingEngine(String host, int port) {
-        return OptionalTlsEngine.encrypted(clientEngine(host, port), cause -> logFailure("to " + host + ":" + port, cause));
+        return OptionalTlsEngine.encrypted(
+                clientEngine(host, port), cause -> logFailure("to " + host + ":" + port, cause));
     }
 
     /// Creates an engine for a plain connection to a node that does not use TLS.

@@ -60,7 +60,8 @@ public final class RedisConnection implements Closeable {
     }
 
     private static Socket startTls(Socket plainSocket, SSLContext tls, String host) throws IOException {
-        SSLSocket dataSocket = (SSLSocket) tls.getSocketFactory().createSocket(plainSocket, host, plainSocket.getPort(), true);
+        SSLSocket dataSocket =
+                (SSLSocket) tls.getSocketFactory().createSocket(plainSocket, host, plainSocket.getPort(), true);
         SSLParameters parameters = dataSocket.getSSLParameters();
         // This makes the JDK check that the certificate matches the host name. It does not involve HTTP.
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

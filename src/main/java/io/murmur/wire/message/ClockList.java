@@ -47,8 +47,8 @@ final class ClockList {
         int count = in.count(in.remaining() / CLOCK_BYTES_MIN);
         List<ReplicaClock> clocks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            clocks.add(
-                    new ReplicaClock(Fields.readPartition(in), in.varint(), in.i64(), in.varint(), codec.readClock(in)));
+            clocks.add(new ReplicaClock(
+                    Fields.readPartition(in), in.varint(), in.i64(), in.varint(), codec.readClock(in)));
         }
         return clocks;
     }

@@ -42,7 +42,8 @@ final class MutationField {
     static int flagsOf(Mutation mutation, @Nullable CausalPast past) {
         int flags = past == null ? 0 : past.totals().isEmpty() ? HAS_CONTEXT : HAS_CONTEXT | HAS_TOTALS;
         return switch (mutation) {
-            case CounterAdd(_, var firstRoundDot) -> flags | (firstRoundDot == null ? HAS_AMOUNT : HAS_AMOUNT | HAS_FIRST_ROUND_DOT);
+            case CounterAdd(_, var firstRoundDot) ->
+                flags | (firstRoundDot == null ? HAS_AMOUNT : HAS_AMOUNT | HAS_FIRST_ROUND_DOT);
             case TypeChange _ -> flags | HAS_EXPIRY | HAS_AMOUNT;
             case Mutation.OfWholeKey write ->
                 flags | (write.value() == null ? 0 : HAS_VALUE) | (write.end() == Lifetime.PLAIN ? 0 : HAS_EXPIRY);

@@ -36,8 +36,8 @@ class BootstrapFileTest {
 
     @Test
     void readsWhatItWrote() throws IOException {
-        BootstrapRecord record =
-                BootstrapRecord.blank("ant", ANT).withPhase(new BootstrapPhase.Barred(new ClusterId(1, 2), new NodeId(3)));
+        BootstrapRecord record = BootstrapRecord.blank("ant", ANT)
+                .withPhase(new BootstrapPhase.Barred(new ClusterId(1, 2), new NodeId(3)));
         new BootstrapFile(durable()).write(record);
         assertEquals(record, new BootstrapFile(durable()).read("ant", ANT));
     }

@@ -49,7 +49,8 @@ final class BootstrapNode {
     private ActorRef<BootstrapActor.Command> start() {
         Introduction self = new Introduction(name, node, 1, random.nextLong() | 1);
         String address = InMemoryNetwork.addressOf(name);
-        BootstrapActor.Parameters plan = new BootstrapActor.Parameters(new RequestSender(self, address), terms, LIMITS, random);
+        BootstrapActor.Parameters plan =
+                new BootstrapActor.Parameters(new RequestSender(self, address), terms, LIMITS, random);
         BootstrapActor.Dependencies surroundings = new BootstrapActor.Dependencies(
                 file, InMemoryNetwork.addresses(), this::send, statuses::add, InMemoryNetwork::now);
         ActorRef<BootstrapActor.Command> started = kit.spawn(BootstrapActor.create(plan, surroundings));

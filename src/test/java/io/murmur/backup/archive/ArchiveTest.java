@@ -223,7 +223,8 @@ final class ArchiveTest {
         assertTrue(result.freedBytes() > 0);
         assertEquals(List.of(foreign, newest.name()), archive.backupNames());
         assertEquals(
-                newest.chunkFiles().map(directory::resolve).sorted().toList(), Backups.files(directory.resolve("chunks")));
+                newest.chunkFiles().map(directory::resolve).sorted().toList(),
+                Backups.files(directory.resolve("chunks")));
         assertEquals(Backups.keys(13, 100), Backups.read(archive, newest.name()));
     }
 

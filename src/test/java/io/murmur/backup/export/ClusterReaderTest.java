@@ -125,7 +125,11 @@ final class ClusterReaderTest {
                 ClusterReader reader = readerOf(node.cluster(node.plainPort()))) {
             client.sendOrThrow(0, "SET", "key", "value");
             Callable<Reply> fence = () -> client.sendOrThrow(
-                    0, "KV.FENCE", Resp.text(client.sendOrThrow(0, "KV.LOCK", "lock", "me", 1000)), "GET", "spread:key");
+                    0,
+                    "KV.FENCE",
+                    Resp.text(client.sendOrThrow(0, "KV.LOCK", "lock", "me", 1000)),
+                    "GET",
+                    "spread:key");
             reader.read(new DisturbingSink(new DiscardingSink(), fence), new DiscardingSink());
             long token = Resp.number(client.sendOrThrow(0, "KV.UNFENCE", "spread:key"), 0);
             assertTrue(token > 0);

@@ -124,8 +124,8 @@ final class LoginOptionsTest {
     @Test
     void doesNotUseLocalPasswordForRemoteNodes() throws IOException {
         LoginOptions login = login(configuration(7380), "--user", "ops");
-        CommandFailed failure =
-                assertThrows(CommandFailed.class, () -> login.resolveTarget(List.of(Address.parse("db.example.org:7380"))));
+        CommandFailed failure = assertThrows(
+                CommandFailed.class, () -> login.resolveTarget(List.of(Address.parse("db.example.org:7380"))));
         assertTrue(String.valueOf(failure.getMessage()).contains("there is no password"), failure::getMessage);
     }
 
@@ -153,7 +153,8 @@ final class LoginOptionsTest {
     }
 
     private static String nameOfAnswering(LoginOptions.Target target) throws CommandFailed, InterruptedException {
-        List<Address> addresses = target.addressGroups().stream().flatMap(List::stream).toList();
+        List<Address> addresses =
+                target.addressGroups().stream().flatMap(List::stream).toList();
         try (NodeClient node = NodeClient.connectToFirst(target.http(), addresses, Duration.ofSeconds(10))) {
             return node.status().node().name();
         }

@@ -417,7 +417,9 @@ final class RestoreCommandTest {
         }
         assertSays("bin/murmur plan namespace unused protocol=raft", restore(ExitCode.OK));
 
-        backUp(text("unused:key", "a"), key(Key.inDatabase(1, Value.of("used").bytes()), FAR, new Content.Text(Value.EMPTY)));
+        backUp(
+                text("unused:key", "a"),
+                key(Key.inDatabase(1, Value.of("used").bytes()), FAR, new Content.Text(Value.EMPTY)));
         assertSays("Restored 1 key", restore(ExitCode.OK, "--database", "1"));
     }
 }

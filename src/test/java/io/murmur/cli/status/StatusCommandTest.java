@@ -80,8 +80,16 @@ final class StatusCommandTest {
         List<Address> node = List.of(new Address("127.0.0.1", ports.get(1)));
         try (StatusQuery query =
                 new StatusQuery(NodeHttp.anonymous(null), Duration.ofMinutes(1), Duration.ofMinutes(1))) {
-            assertEquals(3, query.queryFirstRespondingGroup(List.of(dev, node)).statuses().size());
-            assertEquals(2, query.queryFirstRespondingGroup(List.of(dev, List.of())).rows().size());
+            assertEquals(
+                    3,
+                    query.queryFirstRespondingGroup(List.of(dev, node))
+                            .statuses()
+                            .size());
+            assertEquals(
+                    2,
+                    query.queryFirstRespondingGroup(List.of(dev, List.of()))
+                            .rows()
+                            .size());
         }
     }
 
@@ -164,8 +172,8 @@ final class StatusCommandTest {
             String address = "127.0.0.1:" + redis.getLocalPort();
             assertEquals(1, run(PATIENCE, "--address", address));
             assertTrue(
-                    output.startsWith(
-                            "! " + address + " returned no status: it does not speak HTTP; " + Address.NOT_FOUND_ADVICE),
+                    output.startsWith("! " + address + " returned no status: it does not speak HTTP; "
+                            + Address.NOT_FOUND_ADVICE),
                     output);
             server.join();
         }

@@ -36,8 +36,8 @@ final class FounderTest {
     private static final long WAIT_MILLIS = 5_000;
     private static final ClusterTerms ALONE = new ClusterTerms(List.of("n1"), List.of(), 1, 4, "w=1");
     private static final Viewpoint VIEW = new Viewpoint(_ -> true, _ -> false, Map.of("n1", "one:1"), 0);
-    private static final FormedCluster FIRST =
-            FormedCluster.firstEpoch(new ClusterId(1, 1), ALONE, List.of(new FormedCluster.Member("n1", new NodeId(1))));
+    private static final FormedCluster FIRST = FormedCluster.firstEpoch(
+            new ClusterId(1, 1), ALONE, List.of(new FormedCluster.Member("n1", new NodeId(1))));
     private static final FormedCluster GROWN =
             Orders.admit(FIRST, VIEW, new Orders.Applicant("n2", new NodeId(2), "two:1", true, false));
 
@@ -226,6 +226,7 @@ final class FounderTest {
         assertFalse(Founders.wouldFormAlone(ALONE, "n1", FIRST));
         assertFalse(Founders.wouldFormAlone(ALONE, "n2", GROWN));
         assertTrue(Founders.wouldFormAlone(ALONE, "n1", GROWN));
-        assertTrue(Founders.configurationAdvice("n1", GROWN).endsWith("murmur.cluster.nodes = [\"n1=one:1\", \"n2=two:1\"]"));
+        assertTrue(Founders.configurationAdvice("n1", GROWN)
+                .endsWith("murmur.cluster.nodes = [\"n1=one:1\", \"n2=two:1\"]"));
     }
 }

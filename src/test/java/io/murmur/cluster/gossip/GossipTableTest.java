@@ -134,7 +134,8 @@ class GossipTableTest {
         NodeId origin = new NodeId(1);
         DatedReport younger = new DatedReport(Reports.of(origin, version), 9_000_000);
         DatedReport older = new DatedReport(Reports.of(origin, version), 4_000_000);
-        GossipTable table = GossipTable.empty(3).withIfNewer(younger).withIfNewer(older).withIfNewer(younger);
+        GossipTable table =
+                GossipTable.empty(3).withIfNewer(younger).withIfNewer(older).withIfNewer(younger);
         assertEquals(older, table.find(origin));
         assertEquals(6, older.ageMillis(10_000_000));
         assertEquals(0, older.ageMillis(0), "a clock cannot make it younger than new");

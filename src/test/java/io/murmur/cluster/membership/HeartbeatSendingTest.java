@@ -56,7 +56,11 @@ class HeartbeatSendingTest {
         MemberView self = new MemberView(Member.idOf("a"), "a", a.self(), true, Member.serversOf("a"), false, false);
         assertEquals(
                 new MembershipView(
-                        1, List.of(self, b), new MembershipView.Clock(false, 0), TimeOfDay.ofLocalClock(a.now()), false),
+                        1,
+                        List.of(self, b),
+                        new MembershipView.Clock(false, 0),
+                        TimeOfDay.ofLocalClock(a.now()),
+                        false),
                 a.view());
         assertNull(a.view().member(new NodeId(9)));
     }

@@ -102,8 +102,8 @@ class ReachabilityTest {
     @Test
     void memberThatMissesOurHeartbeatsBecomesUnreachable() {
         Member a = knowing("b");
-        Heartbeat deaf =
-                Member.heartbeat(Member.peer("b", 20), new Contact(false, false, Contact.NO_BOOT, PeerProgress.NOTHING));
+        Heartbeat deaf = Member.heartbeat(
+                Member.peer("b", 20), new Contact(false, false, Contact.NO_BOOT, PeerProgress.NOTHING));
         a.hear(deaf);
         assertTrue(a.sees("b"), "what it says may be old");
         a.pass(800);
@@ -171,7 +171,8 @@ class ReachabilityTest {
     void doesNotMistakeItsOwnPauseForANetworkPartition() {
         Member a = knowing("b");
         a.standStill(3_000);
-        a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(false, false, Contact.NO_BOOT, PeerProgress.NOTHING)));
+        a.hear(Member.heartbeat(
+                Member.peer("b", 20), new Contact(false, false, Contact.NO_BOOT, PeerProgress.NOTHING)));
         assertTrue(a.sees("b"));
         a.pass(500);
         a.hear(Member.heartbeat("b", 20));

@@ -216,7 +216,10 @@ public final class PlannedCluster {
         Supplier<String> both = () -> before + " became " + after;
         Set<NodeId> nodes = new TreeSet<>(after.nodes());
         boolean isSameList = nodes.equals(new TreeSet<>(before.nodes()));
-        assertTrue(isSameList || (before.isInStage(Move.Stage.JOINT) && nodes.equals(new TreeSet<>(before.nodesAfterMove()))), both);
+        assertTrue(
+                isSameList
+                        || (before.isInStage(Move.Stage.JOINT) && nodes.equals(new TreeSet<>(before.nodesAfterMove()))),
+                both);
         assertTrue(!after.isInStage(Move.Stage.JOINT) || before.nodeToCatchUp() != null, both);
         assertTrue(
                 after.epoch() == epoch

@@ -56,7 +56,9 @@ final class StepsTest {
             }
         }
         assertFalse(Steps.shouldDelayProposal(cluster.formed(), joining, done));
-        assertTrue(Steps.shouldDelayProposal(cluster.formed(), cluster.member("n1").node(), NOTHING), "more will leave it");
+        assertTrue(
+                Steps.shouldDelayProposal(cluster.formed(), cluster.member("n1").node(), NOTHING),
+                "more will leave it");
     }
 
     @Test
@@ -78,7 +80,8 @@ final class StepsTest {
         cluster.commit(new Change(Kind.LEAVE, "n1", ""));
         NodeId leaving = cluster.member("n1").node();
         assertFalse(
-                cluster.step("n1", new Steps.NodeProgress(NOTHING, cluster.formed().epoch(), Steps.KeySearchResult.UNKNOWN)),
+                cluster.step(
+                        "n1", new Steps.NodeProgress(NOTHING, cluster.formed().epoch(), Steps.KeySearchResult.UNKNOWN)),
                 "it has replicas");
         while (cluster.map().involves(leaving)) {
             Stream.of("n2", "n3", "n4", "n1").forEach(cluster::step);
@@ -98,7 +101,8 @@ final class StepsTest {
         cluster.settle();
         assertEquals(List.of(cluster.member("n4").node()), plan().awaited());
         assertEquals("r", cluster.formed().reservedNamespace());
-        assertFalse(Steps.mustSearchForKeys(cluster.formed(), cluster.member("n1").node()));
+        assertFalse(
+                Steps.mustSearchForKeys(cluster.formed(), cluster.member("n1").node()));
 
         cluster.down.clear();
         assertFalse(cluster.step("n4", IDLE));
@@ -125,7 +129,8 @@ final class StepsTest {
                 .forEach(partition -> all.put(partition, cluster.map().epochOf(partition)));
         var done = new Moves.Done(all, all);
         assertFalse(cluster.step("n1", new Steps.NodeProgress(done, before, Steps.KeySearchResult.UNKNOWN)));
-        assertTrue(cluster.step("n1", new Steps.NodeProgress(done, cluster.formed().epoch(), Steps.KeySearchResult.UNKNOWN)));
+        assertTrue(cluster.step(
+                "n1", new Steps.NodeProgress(done, cluster.formed().epoch(), Steps.KeySearchResult.UNKNOWN)));
     }
 
     @Test

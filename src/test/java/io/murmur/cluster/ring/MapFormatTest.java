@@ -74,7 +74,9 @@ final class MapFormatTest {
             }
             assertEquals(map, PartitionMap.decode(map.encode()), "seed " + seed);
             for (ReplicaSet set : map.replicaSets()) {
-                assertTrue(set.nodeToCatchUp() == null || set.nodesAfterMove().contains(set.nodeToCatchUp()), "seed " + seed);
+                assertTrue(
+                        set.nodeToCatchUp() == null || set.nodesAfterMove().contains(set.nodeToCatchUp()),
+                        "seed " + seed);
             }
         }
     }

@@ -63,8 +63,8 @@ class PartitionMapTest {
 
     @Test
     void refusesEveryDamagedByte() {
-        byte[] encoded =
-                Planner.firstMap(PlannerTest.members(3, 1), new Partitions(16), 3).encode();
+        byte[] encoded = Planner.firstMap(PlannerTest.members(3, 1), new Partitions(16), 3)
+                .encode();
         assertArrayEquals(encoded, PartitionMap.decode(encoded).encode());
         for (int at = 0; at < encoded.length; at++) {
             byte[] damaged = encoded.clone();
@@ -77,8 +77,8 @@ class PartitionMapTest {
     /// to a map.
     @Test
     void refusesInvalidMapsWithAValidChecksum() {
-        byte[] encoded =
-                Planner.firstMap(PlannerTest.members(3, 1), new Partitions(16), 3).encode();
+        byte[] encoded = Planner.firstMap(PlannerTest.members(3, 1), new Partitions(16), 3)
+                .encode();
         Random random = new Random(5);
         for (int i = 0; i < 5_000; i++) {
             byte[] other = encoded.clone();

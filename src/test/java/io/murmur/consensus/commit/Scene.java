@@ -403,7 +403,11 @@ final class Scene {
             NodeId self = new NodeId(place);
             var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
             var raft = new RaftReplica(
-                    self, Replicas.first(List.of(self)), state.toLogState(safeguards), settings, new SplittableRandom(1));
+                    self,
+                    Replicas.first(List.of(self)),
+                    state.toLogState(safeguards),
+                    settings,
+                    new SplittableRandom(1));
             var limits = new GroupSettings(1 << 20, SHARING, safeguards);
             return new GroupReplica(
                     raft, ENGINE, new MemoryRows(rows, _ -> false), state, limits, new SplittableRandom(1));

@@ -100,7 +100,8 @@ public final class TestGroup implements GroupStep {
         this.node = node;
         Checkpoint state = Checkpoint.empty(isMember);
         var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
-        this.raft = new RaftReplica(node, replicas, state.toLogState(safeguards), settings, new SplittableRandom(node.bits()));
+        this.raft = new RaftReplica(
+                node, replicas, state.toLogState(safeguards), settings, new SplittableRandom(node.bits()));
         this.replica = new GroupReplica(
                 raft,
                 new Engine(1 << 20),
@@ -330,7 +331,14 @@ public final class TestGroup implements GroupStep {
     void submitBeforeEpoch(long epoch, List<TestGroup> all, String... command) {
         AttemptId name = new AttemptId(new Caller(node, 1), 1, 1);
         replica.submit(
-                new Submit(name, 1, 0, false, Client.forDatabase(0), null, new GroupOperation.Command(Request.of(command))),
+                new Submit(
+                        name,
+                        1,
+                        0,
+                        false,
+                        Client.forDatabase(0),
+                        null,
+                        new GroupOperation.Command(Request.of(command))),
                 this);
         var next = new Replicas(epoch, all.stream().map(one -> one.node).toList(), null, null, false);
         all.forEach(one -> one.replica.updateReplicas(next, one));

@@ -55,7 +55,10 @@ final class PaxosFormatTest {
             new PaxosMessage.Page(
                     1, true, 3, FORGOTTEN, List.of(new PaxosMessage.Listed(KEY, PROPOSAL.withoutState()))),
             new PaxosMessage.Summary(
-                    2, true, false, LongStream.range(0, Ledger.RANGE_COUNT).boxed().toList()));
+                    2,
+                    true,
+                    false,
+                    LongStream.range(0, Ledger.RANGE_COUNT).boxed().toList()));
 
     private static Proposal proposal() {
         Register register = new Register(KEY, Proposal.NONE);

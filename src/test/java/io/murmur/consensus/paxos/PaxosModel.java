@@ -196,7 +196,8 @@ final class PaxosModel {
         if (!ask.equals(run.ask())) {
             return state;
         }
-        Round round = run.round().afterReply(NODES.get(node), Objects.requireNonNull(step.answer()), REPLICAS, safeguards);
+        Round round =
+                run.round().afterReply(NODES.get(node), Objects.requireNonNull(step.answer()), REPLICAS, safeguards);
         if (round.state() == Round.State.OPEN) {
             return state.with(command, new Run(run.behind(), ask, round, run.found(), false));
         } else if (round.state() == Round.State.FAILED) {

@@ -50,8 +50,8 @@ final class TestReplica implements RaftStep {
     }
 
     private RaftReplica start(boolean isMember) {
-        LogState state =
-                LogState.afterCheckpoint(new RaftRecord.Ballot(0, null), 0, 0, Membership.initial(isMember), safeguards);
+        LogState state = LogState.afterCheckpoint(
+                new RaftRecord.Ballot(0, null), 0, 0, Membership.initial(isMember), safeguards);
         synced.forEach(state::apply);
         var settings = new RaftSettings(RESEND_MILLIS, PATIENCE_MILLIS, 1 << 20, 100, LAG_BYTES, safeguards);
         return new RaftReplica(node, Replicas.first(members), state, settings, new SplittableRandom(node.bits()));

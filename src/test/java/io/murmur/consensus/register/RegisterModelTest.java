@@ -86,8 +86,9 @@ class RegisterModelTest {
             for (int place = 0; place < ACCEPTORS; place++) {
                 Acceptor.Transition step = state.acceptors.get(place).handle(request, safeguards);
                 State stored = state.with(place, step.newState());
-                Proposer told =
-                        state.proposers.get(node).afterReply(place, step.answer(), Quorums.majorityOf(ACCEPTORS), safeguards);
+                Proposer told = state.proposers
+                        .get(node)
+                        .afterReply(place, step.answer(), Quorums.majorityOf(ACCEPTORS), safeguards);
                 if (!step.newState().equals(state.acceptors.get(place))) {
                     next.add(stored);
                 }

@@ -54,7 +54,10 @@ class FillMachineTest {
         run(machine, new FillMachine.Input.Ticked(0, false), cluster);
         assertEquals(Map.of(), machine.caughtUp());
 
-        run(machine, new FillMachine.Input.Ticked(0, false), cluster.withPartitionMap(cluster.partitionMap(), Set.of(B)));
+        run(
+                machine,
+                new FillMachine.Input.Ticked(0, false),
+                cluster.withPartitionMap(cluster.partitionMap(), Set.of(B)));
         assertEquals(Map.of(0, 3L), machine.caughtUp());
     }
 

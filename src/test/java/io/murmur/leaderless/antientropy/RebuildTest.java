@@ -117,7 +117,8 @@ class RebuildTest {
     @Test
     void survivorWaitsForAllOtherSurvivors() {
         Rebuild bootstrap = Rebuild.fromSurvivors(Set.of(SELF, B, C), C::equals, Safeguards.ALL);
-        Rebuild careless = Rebuild.fromSurvivors(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
+        Rebuild careless =
+                Rebuild.fromSurvivors(Set.of(B, C), C::equals, Safeguards.without(Safeguard.RECOVER_FROM_ALL));
         for (Rebuild each : List.of(bootstrap, careless)) {
             each.recordProgress(weeded(B, true, 0, 1));
             each.recordProgress(weeded(C, true, 0, 1));
@@ -130,6 +131,7 @@ class RebuildTest {
 
     @Test
     void soleSurvivorDoesNotWait() {
-        assertTrue(Rebuild.fromSurvivors(Set.of(SELF), _ -> true, Safeguards.ALL).isDone(CLUSTER));
+        assertTrue(
+                Rebuild.fromSurvivors(Set.of(SELF), _ -> true, Safeguards.ALL).isDone(CLUSTER));
     }
 }

@@ -439,7 +439,9 @@ class CoordinatorMachineTest {
                 .routing()
                 .correlation();
         assertEquals(
-                5, DialogueTable.componentOf(correlation), "the lowest bits of the boot say which coordinator is meant");
+                5,
+                DialogueTable.componentOf(correlation),
+                "the lowest bits of the boot say which coordinator is meant");
         reply(B, new ReplicaReply.Stored(correlation));
         millis += 1000;
         assertEquals(List.of(C), receivers(tell(new CoordinatorInput.Ticked())));

@@ -289,7 +289,8 @@ class LaneElementTest {
     private ReplicaRequest.MergeChange sent(Mutation change) {
         var before = lane.row("k").context();
         var created = write(lane, change);
-        return Changes.toDelta(lane.merge("k", created.object(), created.applied().toArray(new Dot[0])), before);
+        return Changes.toDelta(
+                lane.merge("k", created.object(), created.applied().toArray(new Dot[0])), before);
     }
 
     @Test

@@ -176,7 +176,13 @@ class LaneStateTest {
         LaneState state = new LaneState(SELF, List.of(3), new ReplicaLimits(10, 4, 100, 500, 6));
         for (int i = 1; i <= 4; i++) {
             state.evolve(new ReplicaEvent.ObjectChanged(
-                    3, 1, List.of(), 0, List.of(new OperationId(9, i)), new CountChange(0, 0), DigestChange.withUnknownBefore(0)));
+                    3,
+                    1,
+                    List.of(),
+                    0,
+                    List.of(new OperationId(9, i)),
+                    new CountChange(0, 0),
+                    DigestChange.withUnknownBefore(0)));
         }
         ReplicaLimits smaller = new ReplicaLimits(10, 2, 100, 500, 6);
         LaneState read = new LaneState(SELF, List.of(3), smaller);

@@ -62,7 +62,8 @@ class RowPageTest {
     @Test
     void passesOverOtherDatabases() {
         List<Key> keys = IntStream.range(0, 20_000)
-                .mapToObj(number -> Key.inDatabase(number % 4 == 0 ? 3 : 0, ("k" + number).getBytes(StandardCharsets.UTF_8)))
+                .mapToObj(number ->
+                        Key.inDatabase(number % 4 == 0 ? 3 : 0, ("k" + number).getBytes(StandardCharsets.UTF_8)))
                 .sorted()
                 .toList();
         List<Key> listed = new ArrayList<>();

@@ -98,7 +98,8 @@ class ObjectMergeTest {
         for (Sibling sibling : object.siblings()) {
             RunningTotal amount = sibling.elementTotal();
             if (amount != null && element.equals(sibling.element())) {
-                sum += amount.total() - superseded.supersededTotal(element, sibling.dot().actor(), amount.since());
+                sum += amount.total()
+                        - superseded.supersededTotal(element, sibling.dot().actor(), amount.since());
             }
         }
         return sum;

@@ -181,7 +181,9 @@ public final class RandomHistory {
         TreeSet<Dot> gone = superseded;
         create(
                 replica,
-                new Reached(merge.applyElementChange(current.object(), sibling -> gone.contains(sibling.dot()), written), known));
+                new Reached(
+                        merge.applyElementChange(current.object(), sibling -> gone.contains(sibling.dot()), written),
+                        known));
     }
 
     /// An increment of an element at `replica`. It supersedes the previous one of the same actor, and nothing

@@ -49,12 +49,11 @@ final class OpenNodeCheckTest {
     private Path folder;
 
     private List<String> check(String more) throws BadSettings {
-        return OpenNodeCheck.check(
-                NodeSettings.read(ConfigFactory.parseString("""
-                    murmur.node { name = n1, data = "%s" }
-                    murmur.cluster { nodes = ["n1=10.0.0.1:7355"], replicas = 1 }
-                    %s
-                    """.formatted(folder, more))), NETWORK);
+        return OpenNodeCheck.check(NodeSettings.read(ConfigFactory.parseString("""
+            murmur.node { name = n1, data = "%s" }
+            murmur.cluster { nodes = ["n1=10.0.0.1:7355"], replicas = 1 }
+            %s
+            """.formatted(folder, more))), NETWORK);
     }
 
     @ParameterizedTest

@@ -111,7 +111,8 @@ final class SharedUsersTest {
     void refusesChangesUntilStartIsConfirmed() throws Exception {
         nodes.isConfirmed.set(false);
         nodes.start(0);
-        assertThrows(UserStore.TemporarilyUnavailable.class, () -> nodes.users(0).change("alice", RULES));
+        assertThrows(
+                UserStore.TemporarilyUnavailable.class, () -> nodes.users(0).change("alice", RULES));
         assertNull(nodes.users(0).find("alice"));
         nodes.isConfirmed.set(true);
         nodes.users(0).change("alice", RULES);

@@ -30,8 +30,8 @@ final class AddressBookTest {
     private static FormedCluster grown() {
         var terms = new ClusterTerms(List.of("n1"), List.of(), 1, 4, "w=1");
         var view = new Viewpoint(_ -> true, _ -> false, Map.of("n1", "prod1:1"), 0);
-        FormedCluster formed =
-                FormedCluster.firstEpoch(new ClusterId(1, 1), terms, List.of(new FormedCluster.Member("n1", new NodeId(1))));
+        FormedCluster formed = FormedCluster.firstEpoch(
+                new ClusterId(1, 1), terms, List.of(new FormedCluster.Member("n1", new NodeId(1))));
         for (int node = 2; node <= 3; node++) {
             formed = Orders.admit(
                     formed,

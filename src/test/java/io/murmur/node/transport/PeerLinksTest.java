@@ -54,7 +54,8 @@ final class PeerLinksTest {
     }
 
     private void announce(Peer process, FrameLinks there) {
-        new PeerLinks(here, peers).ensureConnected(NAME, process, new FrameLinks.Place(HOST, there.port(), null), () -> {});
+        new PeerLinks(here, peers)
+                .ensureConnected(NAME, process, new FrameLinks.Place(HOST, there.port(), null), () -> {});
     }
 
     private void accept(Peer process) {

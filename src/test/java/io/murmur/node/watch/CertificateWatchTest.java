@@ -60,7 +60,8 @@ final class CertificateWatchTest {
     @Test
     void warnsOnceADayOfExpiringCertificate() throws IOException {
         Instant now = Instant.now();
-        Certificates certificates = Certificates.readForNode(authority.issue("n1", "localhost"), OwnCertificate.Check.NONE);
+        Certificates certificates =
+                Certificates.readForNode(authority.issue("n1", "localhost"), OwnCertificate.Check.NONE);
         CertificateWatch watch = new CertificateWatch(certificates, Duration.ofDays(30), now);
         assertTrue(look(watch, now).matches("\\[WARN] TLS: .*n1.pem: the certificate of CN=n1 expires at .*"));
         assertEquals("", look(watch, now.plus(Duration.ofHours(23))));

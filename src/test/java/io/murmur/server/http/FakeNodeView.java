@@ -316,7 +316,8 @@ public final class FakeNodeView implements NodeView {
                         .map(one -> new ConsensusPartition(
                                 one.namespace(),
                                 one.partition(),
-                                new ComparedReplicas(new GroupId(1), one.comparison().replicas(), count, List.of(), false)))
+                                new ComparedReplicas(
+                                        new GroupId(1), one.comparison().replicas(), count, List.of(), false)))
                         .toList();
     }
 

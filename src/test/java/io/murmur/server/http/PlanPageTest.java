@@ -48,7 +48,8 @@ final class PlanPageTest {
     void getShowsPlanToAnyHostAndChangesNothing() throws IOException {
         String answer = answer(HttpRequest.GET(ORDER + "commit"), ELSEWHERE);
         assertRefused("200 ", answer);
-        assertEquals(plans.currentPlan(), StatusJson.readPlan(answer.substring(4).getBytes(StandardCharsets.UTF_8)));
+        assertEquals(
+                plans.currentPlan(), StatusJson.readPlan(answer.substring(4).getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

@@ -71,7 +71,8 @@ final class TransactionsPageTest {
     void reportsATransactionThatBecameBlockedDuringTheRequest() {
         TransactionReport report = new TransactionReport(transactions);
         TransactionId late = transactions.block(FakeNodeView.id(1), "bank", 0, Resolution.UNDECIDED);
-        assertEquals(1, report.describeOutcomes(Map.of(late, Resolution.UNDECIDED)).undecided());
+        assertEquals(
+                1, report.describeOutcomes(Map.of(late, Resolution.UNDECIDED)).undecided());
     }
 
     private int codeOf(HttpRequest request) {

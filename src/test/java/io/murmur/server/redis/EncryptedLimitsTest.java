@@ -158,7 +158,13 @@ final class EncryptedLimitsTest {
             assertEquals("PONG", first.ask("PING"));
             assertEquals("PONG", second.ask("PING"));
             assertThrows(IOException.class, () -> third.ask("PING"));
-            assertEquals(1, server.fixture().server(0).statistics().rejectedConnections().sum());
+            assertEquals(
+                    1,
+                    server.fixture()
+                            .server(0)
+                            .statistics()
+                            .rejectedConnections()
+                            .sum());
         }
     }
 

@@ -267,7 +267,8 @@ class LimitsTest {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
             ServerFixture.await(
-                    () -> fixture.server(0).statistics().evictedConnections().sum() == 1, "the slow reader to be closed");
+                    () -> fixture.server(0).statistics().evictedConnections().sum() == 1,
+                    "the slow reader to be closed");
             long taken = fixture.server(0).statistics().commands().sum();
             assertTrue(taken < 2_000, "took in " + taken + " commands of a client that reads nothing");
             assertEquals("PONG", neighbour.ask("PING"));

@@ -239,7 +239,8 @@ public final class GossipSimulation {
                 && seen.report().version().compareTo(noteReport.report().version()) >= 0;
         check(knows, viewer, () -> "knows " + seen + " though it was said " + noteReport);
         if (knows && seen != null) {
-            var steady = node.condition().ignoringSmallChangesSince(seen.report().condition());
+            var steady =
+                    node.condition().ignoringSmallChangesSince(seen.report().condition());
             check(
                     steady.equals(seen.report().condition()),
                     viewer,

@@ -84,7 +84,8 @@ public final class MembershipSimulation {
         List<FormedCluster.Member> rows = names.stream()
                 .map(name -> new FormedCluster.Member(name, new NodeId(0x100 + NAMES.indexOf(name))))
                 .toList();
-        this.table = FormedCluster.firstEpoch(new ClusterId(0, 0x77), new ClusterTerms(names, List.of(), 1, 4, ""), rows);
+        this.table =
+                FormedCluster.firstEpoch(new ClusterId(0, 0x77), new ClusterTerms(names, List.of(), 1, 4, ""), rows);
         for (int place = 0; place < options.nodes(); place++) {
             members.add(new SimMember(this, place, table));
         }

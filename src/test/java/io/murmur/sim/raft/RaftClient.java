@@ -133,7 +133,8 @@ final class RaftClient implements RaftWaiter {
     public void gaveUp(long id, boolean mayHaveRun) {
         Sent sent = open.remove(id);
         if (sent != null) {
-            workload.record(sent.operation().withOutcome(mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused()));
+            workload.record(
+                    sent.operation().withOutcome(mayHaveRun ? new Outcome.Unanswered() : new Outcome.Refused()));
             connect();
         }
     }

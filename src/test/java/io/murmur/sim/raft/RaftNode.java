@@ -185,7 +185,8 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 members.get(place).equals(set.nodeToCatchUp()) && !replica().hasCaughtUp(this);
         whenAwake(() -> {});
         Map<Integer, Long> done = Map.of(0, set.epoch());
-        return new Steps.NodeProgress(new Moves.Done(lacks ? Map.of() : done, done), formed.epoch(), Steps.KeySearchResult.UNKNOWN);
+        return new Steps.NodeProgress(
+                new Moves.Done(lacks ? Map.of() : done, done), formed.epoch(), Steps.KeySearchResult.UNKNOWN);
     }
 
     @Override

@@ -171,7 +171,8 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     /// Returns whether the node lacks data. Like a real node, it does so until all its replicas vote again.
     boolean lacksData() {
-        hasLostData &= shard == null || !shard.startupCatchUp().isRebuilt() || (steward != null && !steward.knowsEpoch());
+        hasLostData &=
+                shard == null || !shard.startupCatchUp().isRebuilt() || (steward != null && !steward.knowsEpoch());
         return hasLostData;
     }
 
@@ -347,8 +348,8 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     @Override
     public void follow(FormedCluster formed) {
-        onShard(there ->
-                there.updatePartitionMap(simulation.groupsOf(formed), settings(Objects.requireNonNull(process)), lacksData()));
+        onShard(there -> there.updatePartitionMap(
+                simulation.groupsOf(formed), settings(Objects.requireNonNull(process)), lacksData()));
     }
 
     /// A partition has caught up when all its groups have.

@@ -123,7 +123,8 @@ class CopySpaceTest {
     @Test
     void namesFileAndDiskWhenTheDiskFillsUpMeanwhile() {
         IOException full = new FileSystemException("/backup/n1/db/000008.sst", null, "No space left on device");
-        String sentence = String.valueOf(on(100 * MEBI, 10 * MEBI).explainFailure(full).getMessage());
+        String sentence =
+                String.valueOf(on(100 * MEBI, 10 * MEBI).explainFailure(full).getMessage());
         assertTrue(sentence.startsWith("/backup/n1/db/000008.sst: No space left on device. The copy"), sentence);
         assertTrue(sentence.contains("the copied files were deleted: it needs 50.0 MiB"), sentence);
         IOException other = new FileSystemException("/backup/n1/db/000008.sst", null, "Input/output error");

@@ -15,8 +15,8 @@ import io.murmur.storage.NumberedEvent;
 import io.murmur.storage.Opening;
 import io.murmur.storage.SnapshotStore;
 import io.murmur.storage.SnapshotStore.Bounds;
-import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.SnapshotStore.Metadata;
+import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
@@ -184,8 +184,12 @@ class CorruptDataDirectoryTest {
     void skipsCorruptSnapshotOnlyIfJournalIsComplete() throws Exception {
         try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
             SnapshotStore snapshots = new SnapshotStore(dataDirectory);
-            snapshots.save("a", new StoredSnapshot(new Metadata(50, 1), new byte[10])).join();
-            snapshots.save("a", new StoredSnapshot(new Metadata(100, 2), new byte[10])).join();
+            snapshots
+                    .save("a", new StoredSnapshot(new Metadata(50, 1), new byte[10]))
+                    .join();
+            snapshots
+                    .save("a", new StoredSnapshot(new Metadata(100, 2), new byte[10]))
+                    .join();
         }
         try (Database database = Database.open(data.resolve("db"), DataDirectories.SMALL)) {
             byte[] row = database.get(Family.SNAPSHOTS, Keys.snapshot("a", 100));
@@ -196,7 +200,8 @@ class CorruptDataDirectoryTest {
         try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
             SnapshotStore snapshots = new SnapshotStore(dataDirectory);
             assertEquals(
-                    50, snapshots.newest("a", ALL).join().orElseThrow().metadata().sequence());
+                    50,
+                    snapshots.newest("a", ALL).join().orElseThrow().metadata().sequence());
             new JournalStore(dataDirectory).deleteTo("a", 90).join();
             var failed = assertThrows(
                     CompletionException.class, () -> snapshots.newest("a", ALL).join());

@@ -127,7 +127,8 @@ final class Workload {
                 new SnapshotStore(dataDirectory)
                         .save(
                                 save.journal(),
-                                new SnapshotStore.StoredSnapshot(new SnapshotStore.Metadata(save.at(), save.at()), save.state()));
+                                new SnapshotStore.StoredSnapshot(
+                                        new SnapshotStore.Metadata(save.at(), save.at()), save.state()));
             case Step.DeleteEvents(var journal, var to) -> new JournalStore(dataDirectory).deleteTo(journal, to);
             case Step.DeleteSnapshots(var journal, var to) ->
                 new SnapshotStore(dataDirectory)

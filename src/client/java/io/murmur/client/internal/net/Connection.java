@@ -181,7 +181,9 @@ public final class Connection {
 
     /// Returns the time since an attempt was last sent on this connection, or 0 if an attempt is in flight.
     long unusedNanos(long nowNanos) {
-        return unsentAttempts.isEmpty() && pending.stream().allMatch(group -> group.attempt() == null) ? nowNanos - lastUsedNanos : 0;
+        return unsentAttempts.isEmpty() && pending.stream().allMatch(group -> group.attempt() == null)
+                ? nowNanos - lastUsedNanos
+                : 0;
     }
 
     void close(String reason) {

@@ -13,4 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tracksKeys whether shared connections request invalidations for the near cache
 /// @param tls creates the TLS engine for a node, or null if TLS is off
 public record ConnectionSettings(
-        List<Command> handshake, boolean tracksKeys, @Nullable Function<Address, SSLEngine> tls, int connectTimeoutMillis) {}
+        List<Command> handshake,
+        boolean tracksKeys,
+        @Nullable Function<Address, SSLEngine> tls,
+        int connectTimeoutMillis) {}

@@ -26,8 +26,8 @@ final class CommandTable {
     /// The flags and key positions of one command.
     ///
     /// @param lastKeyIndex the position of the last key. A negative position counts from the end
-    /// @param rule the rule that finds further keys, starting at position `ruleIndex`, or null if there are no further
-    ///     keys
+    /// @param rule the rule that finds further keys, starting at position `ruleIndex`, or null if there are no
+    ///     further keys
     record Facts(
             String name,
             Command.Effect effect,

@@ -19,7 +19,8 @@ final class Errors {
             Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "CROSSSLOT", "EXECABORT", "TOOLARGE", "SUPERSEDED");
 
     /// The codes that prove that a script has not started.
-    static final Set<String> CODES_BEFORE_SCRIPT_START = Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED");
+    static final Set<String> CODES_BEFORE_SCRIPT_START =
+            Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED");
 
     private Errors() {}
 

@@ -32,7 +32,8 @@ final class Hedging {
         return minDelayNanos > 0
                 && credit >= READS_PER_HEDGE
                 && call.openAttempts.size() == 1
-                && nowNanos - call.openAttempts.get(0).sentNanos > Math.max(minDelayNanos, LATENCY_FACTOR * averageLatencyNanos)
+                && nowNanos - call.openAttempts.get(0).sentNanos
+                        > Math.max(minDelayNanos, LATENCY_FACTOR * averageLatencyNanos)
                 && request.isRead()
                 && request.connectionId() == Request.ANY_CONNECTION
                 && !request.keys().isEmpty();

@@ -52,7 +52,10 @@ final class Identities {
                     ? newLeaderlessIdentity(wallMillis)
                     : Identity.NONE;
         } else if (topology.features().contains(SEQUENCED_FEATURE)) {
-            return new Identity(Identity.Kind.SEQUENCED, reusableIds.isEmpty() ? nextId() : reusableIds.pop(), ++lastSequenceNumber);
+            return new Identity(
+                    Identity.Kind.SEQUENCED,
+                    reusableIds.isEmpty() ? nextId() : reusableIds.pop(),
+                    ++lastSequenceNumber);
         }
         return request.isTransaction() ? Identity.NONE : new Identity(Identity.Kind.ONCE, nextId(), 0);
     }

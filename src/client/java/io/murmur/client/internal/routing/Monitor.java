@@ -182,7 +182,9 @@ final class Monitor {
             }
             // The client switches to the other cluster, so every node must prove its membership again.
             peers.values().forEach(peer -> peer.isUp = false);
-        } else if (current != null && !isOutdated && (received.epoch() < current.epoch() || !received.reachesMajority())) {
+        } else if (current != null
+                && !isOutdated
+                && (received.epoch() < current.epoch() || !received.reachesMajority())) {
             // The node belongs to this cluster, but its topology is older or it is in a minority. Ask another node.
             refreshTopologySoon(nowNanos);
             return true;

@@ -85,7 +85,8 @@ final class Router {
         if (!leaders.isEmpty()) {
             return leaders.get(partition % leaders.size());
         } else if (namespace.isLeaderless()
-                && (request.isRead() || UNORDERED_WRITES.contains(request.command().name()))) {
+                && (request.isRead()
+                        || UNORDERED_WRITES.contains(request.command().name()))) {
             return -1;
         }
         for (int replica : topology.replicas().get(partition)) {

@@ -41,7 +41,8 @@ public record S3Credentials(
         boolean isInProfile = true;
         for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
             // The first line can begin with the byte order mark of UTF-8.
-            String[] nameAndValue = ByteOrderMark.removeAllFromLatin1(line).strip().split("\\s*=\\s*", 2);
+            String[] nameAndValue =
+                    ByteOrderMark.removeAllFromLatin1(line).strip().split("\\s*=\\s*", 2);
             if (nameAndValue[0].startsWith("[")) {
                 isInProfile = nameAndValue[0].equals("[" + profile + "]");
             } else if (isInProfile && nameAndValue.length == 2) {
@@ -58,8 +59,8 @@ public record S3Credentials(
         String secret = values.getOrDefault(SECRET_VARIABLE, "").strip();
         String token = values.getOrDefault(TOKEN_VARIABLE, "").strip();
         if (keyId.isEmpty() || secret.isEmpty()) {
-            throw new IOException("there are no S3 credentials in " + source + "; set " + KEY_ID_VARIABLE + " and " + SECRET_VARIABLE
-                    + ", or name a file that has both with --s3-credentials-file");
+            throw new IOException("there are no S3 credentials in " + source + "; set " + KEY_ID_VARIABLE + " and "
+                    + SECRET_VARIABLE + ", or name a file that has both with --s3-credentials-file");
         }
         if (!PRINTABLE.matcher(keyId + token).matches()) {
             throw new IOException("the S3 credentials in " + source + " contain spaces or unprintable characters");

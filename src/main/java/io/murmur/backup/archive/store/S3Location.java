@@ -50,7 +50,8 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
                 || !bucket.matches("[a-z0-9-]*[a-z0-9]");
         String prefix =
                 targetParts.group(2).isEmpty() ? "" : targetParts.group(2).substring(1) + "/";
-        return new S3Location(scheme + "://" + (isBucketInPath ? host + "/" + bucket : bucket + "." + host), bucket, prefix);
+        return new S3Location(
+                scheme + "://" + (isBucketInPath ? host + "/" + bucket : bucket + "." + host), bucket, prefix);
     }
 
     URI fileUri(String name) {

@@ -47,10 +47,11 @@ record S3Signature(S3Credentials credentials, String region) {
         }
         String signedHeaders = String.join(";", headers.keySet());
         StringBuilder canonicalHeaders = new StringBuilder();
-        headers.forEach(
-                (name, value) -> canonicalHeaders.append(name).append(':').append(value).append('\n'));
+        headers.forEach((name, value) ->
+                canonicalHeaders.append(name).append(':').append(value).append('\n'));
         String query = Objects.requireNonNullElse(uri.getRawQuery(), "");
-        String canonicalRequest = String.join("\n", method, uri.getRawPath(), query, canonicalHeaders, signedHeaders, bodyHash);
+        String canonicalRequest =
+                String.join("\n", method, uri.getRawPath(), query, canonicalHeaders, signedHeaders, bodyHash);
 
         List<String> scopeParts = List.of(timestamp.substring(0, timestamp.indexOf('T')), region, "s3", "aws4_request");
         String scope = String.join("/", scopeParts);

@@ -256,8 +256,8 @@ public final class S3Store implements Store {
         }
         String code = errorField(reply, "Code");
         String details = ("HTTP " + reply.statusCode() + " " + code + " " + errorField(reply, "Message")).strip();
-        throw new IOException("the S3 store refuses to " + action + " " + locate(name) + ": " + explainError(reply, code)
-                + " (" + details + ")");
+        throw new IOException("the S3 store refuses to " + action + " " + locate(name) + ": "
+                + explainError(reply, code) + " (" + details + ")");
     }
 
     private String explainError(HttpResponse<byte[]> reply, String code) {

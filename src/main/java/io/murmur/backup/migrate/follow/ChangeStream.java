@@ -78,7 +78,9 @@ final class ChangeStream {
                 && (facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
                 && facts.acceptsArgumentCount(request.size());
         List<byte[]> keyNames = facts != null && isSupported
-                ? facts.keys().positionsIn(request).stream().map(request::bytesAt).toList()
+                ? facts.keys().positionsIn(request).stream()
+                        .map(request::bytesAt)
+                        .toList()
                 : fetchKeysFromRedis(request);
         if (keyNames.isEmpty()) {
             destination.skipOrFail(name, "a command without keys that Murmur does not have");

@@ -131,7 +131,8 @@ public final class Comparison {
         String difference = describeDifference(key, dump);
         // PEXPIRETIME replies with -1 for a key that never expires, and with -2 for a missing key.
         long expiresAt = storedExpiry == -1 ? DumpedKey.NEVER : storedExpiry;
-        if (difference == null && (storedExpiry < -1 || Math.abs(expiresAt - key.expiresAt()) > expiryToleranceMillis)) {
+        if (difference == null
+                && (storedExpiry < -1 || Math.abs(expiresAt - key.expiresAt()) > expiryToleranceMillis)) {
             difference = "another expiry time";
         }
         if (difference == null) {
@@ -155,7 +156,8 @@ public final class Comparison {
     private static boolean isExpiring(DumpedKey key) {
         long soonMillis = System.currentTimeMillis() + EXPIRY_TOLERANCE_MILLIS;
         return key.expiresAt() <= soonMillis
-                || (Payloads.decodeOrNull(key.payload().bytes()) instanceof Content.ExpiringHash(_, var fieldExpiries)
+                || (Payloads.decodeOrNull(key.payload().bytes())
+                                instanceof Content.ExpiringHash(_, var fieldExpiries)
                         && fieldExpiries.values().stream().anyMatch(fieldExpiry -> fieldExpiry <= soonMillis));
     }
 
@@ -179,7 +181,8 @@ public final class Comparison {
     /// Checks the cluster's keys that the scan of Redis did not return. If the cluster was empty before the import,
     /// such a key is a difference unless it is about to expire.
     private void checkExtraKeys(List<Key> keys) throws CommandFailed, InterruptedException {
-        List<Key> extraKeys = keys.stream().filter(key -> !keysInRedis.mayContain(key)).toList();
+        List<Key> extraKeys =
+                keys.stream().filter(key -> !keysInRedis.mayContain(key)).toList();
         if (!destination.wasEmpty()) {
             onlyInCluster += extraKeys.size();
             return;

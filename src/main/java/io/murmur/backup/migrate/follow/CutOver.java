@@ -81,7 +81,8 @@ public final class CutOver {
                 sum(Follower::staleKeys)));
         if (now - lastTrendCheckNanos > TREND_CHECK_INTERVAL_NANOS) {
             // Warn if the lag is long, and the backlog has grown since the last check.
-            if (lagMillis > TimeUnit.NANOSECONDS.toMillis(TREND_CHECK_INTERVAL_NANOS) / 2 && bytesBehind() > bytesBehindAtLastCheck) {
+            if (lagMillis > TimeUnit.NANOSECONDS.toMillis(TREND_CHECK_INTERVAL_NANOS) / 2
+                    && bytesBehind() > bytesBehindAtLastCheck) {
                 printLine.accept(
                         "Redis writes faster than the cluster follows. The import cannot catch up unless that ends.");
             }
@@ -96,7 +97,8 @@ public final class CutOver {
     /// Applies the last writes of Redis.
     ///
     /// @param writeStop the means to make Redis reject writes; null to wait until the clients have stopped writing
-    public void finish(@Nullable WriteStop writeStop, FailoverCheck failoverCheck) throws CommandFailed, InterruptedException {
+    public void finish(@Nullable WriteStop writeStop, FailoverCheck failoverCheck)
+            throws CommandFailed, InterruptedException {
         if (writeStop == null) {
             awaitNoMoreWrites();
             failoverCheck.requireNoFailover();
@@ -108,7 +110,8 @@ public final class CutOver {
             failoverCheck.requireNoFailover();
             writeStop.requireInForce();
         } catch (CommandFailed failed) {
-            String state = writeStop.undo() ? "accepts writes again" : "may refuse writes until " + writeStop.undoCommand();
+            String state =
+                    writeStop.undo() ? "accepts writes again" : "may refuse writes until " + writeStop.undoCommand();
             throw new CommandFailed(
                     ExitCode.FAILURE, "the cut-over has failed, and Redis " + state + ": " + failed.getMessage());
         }
@@ -122,13 +125,14 @@ public final class CutOver {
         do {
             writesBefore = sum(Follower::clientWriteCount);
             long waitStartNanos = System.nanoTime();
-            while (writesBefore == sum(Follower::clientWriteCount) && System.nanoTime() - waitStartNanos < QUIET_PERIOD_NANOS) {
+            while (writesBefore == sum(Follower::clientWriteCount)
+                    && System.nanoTime() - waitStartNanos < QUIET_PERIOD_NANOS) {
                 advanceFollowers();
             }
             if (writesBefore == sum(Follower::clientWriteCount)) {
                 drain();
             }
-        // Draining can reveal writes that had not arrived yet. In that case, wait again.
+            // Draining can reveal writes that had not arrived yet. In that case, wait again.
         } while (writesBefore != sum(Follower::clientWriteCount));
     }
 

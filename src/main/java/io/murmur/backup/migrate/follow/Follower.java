@@ -104,7 +104,8 @@ public final class Follower {
         }
         if (change.keys().stream().anyMatch(this::mayBeInCopy) || !canReplay(change)) {
             // Copy the keys instead, except those whose last copy certainly includes this change.
-            staleKeySet.addAll(change.keys().stream().filter(key -> !isInCopy(key)).toList());
+            staleKeySet.addAll(
+                    change.keys().stream().filter(key -> !isInCopy(key)).toList());
             return;
         }
         KeyFilter possiblyMissingKeys = destination.possiblyMissingKeys();
@@ -115,7 +116,8 @@ public final class Follower {
         if (change.maySetExpiry() || !requiredKeys.isEmpty()) {
             change.keys().forEach(possiblyMissingKeys::add);
         }
-        pendingReplays.computeIfAbsent(namespaceOf(change.keys().getFirst()), _ -> new ArrayList<>())
+        pendingReplays
+                .computeIfAbsent(namespaceOf(change.keys().getFirst()), _ -> new ArrayList<>())
                 .add(new Replay(change, requiredKeys));
     }
 
@@ -186,7 +188,8 @@ public final class Follower {
             int replyIndex = firstReplyIndex + step.requiredKeys().size();
             boolean isValid = !replies.isEmpty()
                     && !(replies.get(replyIndex) instanceof Reply.Failure)
-                    && replies.subList(firstReplyIndex, replyIndex).stream().allMatch(exists -> Resp.number(exists, 0) == 1)
+                    && replies.subList(firstReplyIndex, replyIndex).stream()
+                            .allMatch(exists -> Resp.number(exists, 0) == 1)
                     && step.change().keys().stream().noneMatch(staleKeySet::contains);
             if (!isValid) {
                 staleKeySet.addAll(step.change().keys());

@@ -18,6 +18,7 @@ public final class KeyFilter {
     }
 
     public synchronized boolean mayContain(Key key) {
-        return bits.get((int) key.hash() & BIT_INDEX_MASK) && bits.get((int) (key.hash() >>> Integer.SIZE) & BIT_INDEX_MASK);
+        return bits.get((int) key.hash() & BIT_INDEX_MASK)
+                && bits.get((int) (key.hash() >>> Integer.SIZE) & BIT_INDEX_MASK);
     }
 }

@@ -85,7 +85,8 @@ public final class WriteStop {
     }
 
     private static boolean isStopped(SourceServer server) throws CommandFailed, InterruptedException {
-        return Resp.number(Resp.field(server.call("CONFIG", "GET", MIN_REPLICAS_SETTING), MIN_REPLICAS_SETTING), 0) == UNATTAINABLE_REPLICAS;
+        return Resp.number(Resp.field(server.call("CONFIG", "GET", MIN_REPLICAS_SETTING), MIN_REPLICAS_SETTING), 0)
+                == UNATTAINABLE_REPLICAS;
     }
 
     /// Restores the original setting on every server, and returns whether that succeeded everywhere.

@@ -19,7 +19,8 @@ final class Databases {
     private Databases() {}
 
     static SortedSet<Integer> find(SourceServer server) throws CommandFailed, InterruptedException {
-        List<Integer> listedDatabases = KEYSPACE_LINE.matcher(Resp.text(server.call("INFO", "keyspace")))
+        List<Integer> listedDatabases = KEYSPACE_LINE
+                .matcher(Resp.text(server.call("INFO", "keyspace")))
                 .results()
                 .map(match -> Integer.valueOf(match.group(1)))
                 .toList();

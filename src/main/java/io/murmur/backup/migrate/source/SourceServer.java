@@ -153,7 +153,8 @@ public final class SourceServer implements AutoCloseable {
         return true;
     }
 
-    private List<Reply> sendWithReconnect(List<Request> requests, long bytesMax) throws CommandFailed, InterruptedException {
+    private List<Reply> sendWithReconnect(List<Request> requests, long bytesMax)
+            throws CommandFailed, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
                 RedisConnection currentConnection = connection == null ? connect() : connection;

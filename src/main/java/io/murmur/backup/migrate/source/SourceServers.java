@@ -91,7 +91,8 @@ public final class SourceServers implements AutoCloseable {
             String host = Resp.text(primary.getFirst());
             Address owner =
                     new Address(host.isEmpty() ? url.address().host() : host, (int) Resp.number(primary.get(1), 0));
-            Arrays.fill(ownerBySlot, (int) Resp.number(fields.get(0), 0), (int) Resp.number(fields.get(1), 0) + 1, owner);
+            Arrays.fill(
+                    ownerBySlot, (int) Resp.number(fields.get(0), 0), (int) Resp.number(fields.get(1), 0) + 1, owner);
         }
         if (Arrays.asList(ownerBySlot).contains(null)) {
             throw new CommandFailed(

@@ -38,8 +38,7 @@ public record SourceUrl(Address address, RedisLogin login) {
     ///
     /// @param password the password to use if the URL has none
     /// @param caFile the CA certificates for the server; null for those that the JVM trusts
-    public static SourceUrl parse(String text, @Nullable String password, @Nullable Path caFile)
-            throws CommandFailed {
+    public static SourceUrl parse(String text, @Nullable String password, @Nullable Path caFile) throws CommandFailed {
         Matcher url = URL.matcher(text);
         // A URL that does not match gets port 0, so that the check below rejects it too.
         int port = url.matches() ? (url.group("port") == null ? DEFAULT_PORT : Integer.parseInt(url.group("port"))) : 0;
@@ -48,7 +47,8 @@ public record SourceUrl(Address address, RedisLogin login) {
                     "it must be redis://[[USER]:PASSWORD@]HOST[:PORT] or rediss://..., with no database but /0,"
                             + " because all databases are imported");
         }
-        String user = url.group("user") == null || url.group("user").isEmpty() ? null : percentDecode(url.group("user"));
+        String user =
+                url.group("user") == null || url.group("user").isEmpty() ? null : percentDecode(url.group("user"));
         String effectivePassword = url.group("password") == null ? password : percentDecode(url.group("password"));
         if (user != null && effectivePassword == null) {
             throw invalidUrl(

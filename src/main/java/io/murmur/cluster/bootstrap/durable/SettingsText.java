@@ -69,7 +69,8 @@ public final class SettingsText {
         var namespacesBefore = parse(before);
         var namespacesAfter = parse(after);
         return namesIn(after).stream()
-                .filter(name -> !storageKindOf(namespacesBefore.get(name)).equals(storageKindOf(namespacesAfter.get(name))))
+                .filter(name ->
+                        !storageKindOf(namespacesBefore.get(name)).equals(storageKindOf(namespacesAfter.get(name))))
                 .findFirst()
                 .orElse(null);
     }
@@ -96,7 +97,8 @@ public final class SettingsText {
                 return Collections.emptySortedMap();
             }
             SortedMap<String, String> values = new TreeMap<>(DEFAULTS);
-            for (String pair : entry.substring(braceIndex + 1, entry.length() - 1).split(",", -1)) {
+            for (String pair :
+                    entry.substring(braceIndex + 1, entry.length() - 1).split(",", -1)) {
                 int equalsIndex = pair.indexOf('=');
                 if (equalsIndex < 1) {
                     return Collections.emptySortedMap();

@@ -69,7 +69,8 @@ public record TermsDifference(String key, String here, String there) {
         // A text that cannot be parsed may be a hash. Show both texts around their first difference.
         if (ours.isEmpty() || theirs.isEmpty()) {
             int position = commonPrefixLength(here, there);
-            differences.add(new TermsDifference("murmur.namespaces", excerpt(here, position), excerpt(there, position)));
+            differences.add(
+                    new TermsDifference("murmur.namespaces", excerpt(here, position), excerpt(there, position)));
             return;
         }
         TreeSet<String> names = new TreeSet<>(ours.keySet());
@@ -79,7 +80,8 @@ public record TermsDifference(String key, String here, String there) {
             SortedMap<String, String> ourValues = ours.get(name);
             SortedMap<String, String> theirValues = theirs.get(name);
             if (ourValues == null || theirValues == null) {
-                differences.add(new TermsDifference(path, ourValues == null ? NOT_SET : SET, theirValues == null ? NOT_SET : SET));
+                differences.add(new TermsDifference(
+                        path, ourValues == null ? NOT_SET : SET, theirValues == null ? NOT_SET : SET));
             } else {
                 compareValues(path, ourValues, theirValues, differences);
             }

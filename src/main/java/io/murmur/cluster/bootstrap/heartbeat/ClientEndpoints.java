@@ -27,7 +27,9 @@ public record ClientEndpoints(String host, int redisPort, int httpPort) {
     }
 
     private static @Nullable String validationError(String host, int redisPort, int httpPort) {
-        if (host.isEmpty() || host.length() > HOST_LENGTH_MAX || !host.chars().allMatch(ClientEndpoints::isHostCharacter)) {
+        if (host.isEmpty()
+                || host.length() > HOST_LENGTH_MAX
+                || !host.chars().allMatch(ClientEndpoints::isHostCharacter)) {
             return "the advertised host is \"" + host.replaceAll("\\p{Cntrl}", "?") + "\"; it must have 1 to "
                     + HOST_LENGTH_MAX + " printable ASCII characters without spaces";
         } else if (!isPort(redisPort) || !isPort(httpPort)) {

@@ -33,6 +33,7 @@ public record Contact(boolean wantsReply, boolean joined, long heardBoot, PeerPr
         if ((flags & ~FLAGS_KNOWN) != 0) {
             throw new MalformedBytes("a heartbeat has flags " + flags + " that are not known to this version");
         }
-        return new Contact((flags & FLAG_WANTS_REPLY) != 0, (flags & FLAG_JOINED) != 0, in.i64(), PeerProgress.readFrom(in));
+        return new Contact(
+                (flags & FLAG_WANTS_REPLY) != 0, (flags & FLAG_JOINED) != 0, in.i64(), PeerProgress.readFrom(in));
     }
 }

@@ -33,8 +33,8 @@ public record DataDirectoryStarts(List<Start> all) {
     }
 
     /// Returns whether the data directory lacks writes that the process `boot` made up to the progress
-    /// `syncedProgress`. A result of true is certain. Starts that are too old to be in the list are assumed to be part
-    /// of the history.
+    /// `syncedProgress`. A result of true is certain. Starts that are too old to be in the list are assumed to be
+    /// part of the history.
     boolean lacksWrites(long boot, long syncedProgress) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).boot() == boot) {

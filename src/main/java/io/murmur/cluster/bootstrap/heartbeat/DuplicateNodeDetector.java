@@ -38,7 +38,9 @@ public record DuplicateNodeDetector(ObservedAddress self) {
     ///
     /// @param expectedAddress the address of that node in this node's configuration
     public Action onOtherNodeAnnounced(ObservedAddress other, String expectedAddress) {
-        return other.address().equals(expectedAddress) ? new Action.Nothing() : new Action.Forward(expectedAddress, other);
+        return other.address().equals(expectedAddress)
+                ? new Action.Nothing()
+                : new Action.Forward(expectedAddress, other);
     }
 
     /// Returns the action for an announcement that carries this node's own id.

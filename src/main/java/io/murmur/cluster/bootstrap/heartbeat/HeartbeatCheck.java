@@ -26,9 +26,10 @@ public final class HeartbeatCheck {
     /// Checks `heartbeat`, and returns whether to accept it.
     ///
     /// @param knownProcess the last known process on the sender's data directory; null if none was accepted yet
-    /// @param rememberedProgress the known progress of that data directory, possibly stored by an earlier process of
-    ///     this node
-    public HeartbeatVerdict check(Heartbeat heartbeat, @Nullable KnownProcess knownProcess, PeerProgress rememberedProgress) {
+    /// @param rememberedProgress the known progress of that data directory, possibly stored by an earlier process
+    ///     of this node
+    public HeartbeatVerdict check(
+            Heartbeat heartbeat, @Nullable KnownProcess knownProcess, PeerProgress rememberedProgress) {
         Introduction peer = heartbeat.self();
         NodeId expectedId = formed.idOf(peer.name());
         String memberName = formed.nameOf(peer.node());
@@ -82,7 +83,9 @@ public final class HeartbeatCheck {
     private boolean isCopy(Introduction peer, @Nullable KnownProcess knownProcess) {
         boolean claimsOwnId = peer.node().equals(self.node()) && peer.boot() != self.boot();
         return claimsOwnId
-                || (knownProcess != null && knownProcess.connected() && knownProcess.last().boot() != peer.boot());
+                || (knownProcess != null
+                        && knownProcess.connected()
+                        && knownProcess.last().boot() != peer.boot());
     }
 
     private static HeartbeatVerdict refused(HeartbeatVerdict.Reason reason, Introduction peer, String problem) {

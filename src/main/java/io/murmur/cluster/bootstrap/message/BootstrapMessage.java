@@ -19,10 +19,11 @@ public sealed interface BootstrapMessage extends Message {
     ///
     /// @param to the name of the intended receiver; a wrong address may lead to another node
     /// @param round a random number of the sender, which the reply echoes
-    /// @param hasNews whether the sender's state has changed, so that the receiver should poll it at once and not in
-    ///     its next round
+    /// @param hasNews whether the sender's state has changed, so that the receiver should poll it at once and not
+    ///     in its next round
     /// @param replyTo the sender's node-to-node "host:port", because the receiver may not know the sender
-    record Request(String to, Introduction from, long round, boolean hasNews, String replyTo) implements BootstrapMessage {
+    record Request(String to, Introduction from, long round, boolean hasNews, String replyTo)
+            implements BootstrapMessage {
 
         /// The maximum length of `replyTo`. It exceeds the length of any host name with a port.
         private static final int REPLY_TO_LENGTH_MAX = 300;

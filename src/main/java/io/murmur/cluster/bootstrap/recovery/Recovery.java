@@ -19,7 +19,11 @@ import java.util.TreeMap;
 /// @param replacements the nodes that have since replaced a lost data directory with a new one, each with its first
 ///     incarnation
 public record Recovery(
-        ClusterId cluster, long number, long mark, SortedMap<NodeId, Long> survivors, SortedMap<NodeId, Long> replacements)
+        ClusterId cluster,
+        long number,
+        long mark,
+        SortedMap<NodeId, Long> survivors,
+        SortedMap<NodeId, Long> replacements)
         implements Message {
 
     public Recovery {

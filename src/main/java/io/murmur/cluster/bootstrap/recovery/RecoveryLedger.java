@@ -70,7 +70,9 @@ public final class RecoveryLedger {
         // Both nodes have the same recovery. Add the replacements that only the sender knows.
         Recovery merged = current;
         for (var replacement : received.replacements().entrySet()) {
-            merged = merged.isVacant(replacement.getKey()) ? merged.withReplacement(replacement.getKey(), replacement.getValue()) : merged;
+            merged = merged.isVacant(replacement.getKey())
+                    ? merged.withReplacement(replacement.getKey(), replacement.getValue())
+                    : merged;
         }
         // A sender that has the recovery, although its former data directory was declared lost, is a replacement
         // itself.

@@ -21,7 +21,8 @@ public sealed interface GossipMessage extends Message {
     /// @param hash the hash of all reports, including `recentReports`
     /// @param buckets the bucket hashes in a reply; [BucketHashes#NONE] in the first message
     /// @param recentReports recent reports that the receiver probably lacks
-    record Summary(long correlation, long hash, BucketHashes buckets, List<AgedReport> recentReports) implements GossipMessage {
+    record Summary(long correlation, long hash, BucketHashes buckets, List<AgedReport> recentReports)
+            implements GossipMessage {
         public Summary {
             recentReports = List.copyOf(recentReports);
         }
@@ -80,7 +81,8 @@ public sealed interface GossipMessage extends Message {
                     throw new MalformedBytes("the buckets of a digest are not ascending numbers below " + count);
                 }
             }
-            return new Digest(correlation, count, buckets, readList(in, ReportVersion.BYTES_MIN, ReportVersion::readFrom));
+            return new Digest(
+                    correlation, count, buckets, readList(in, ReportVersion.BYTES_MIN, ReportVersion::readFrom));
         }
     }
 

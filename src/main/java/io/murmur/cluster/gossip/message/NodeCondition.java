@@ -36,7 +36,9 @@ public record NodeCondition(
                 clocksDigest,
                 ignoreSmallChange(previous.operationsPerSecond, operationsPerSecond, OPERATIONS_STEP),
                 // Other nodes give priority to client operations, so they must learn when there are none.
-                operationsInFlight == 0 ? 0 : ignoreSmallChange(previous.operationsInFlight, operationsInFlight, IN_FLIGHT_STEP),
+                operationsInFlight == 0
+                        ? 0
+                        : ignoreSmallChange(previous.operationsInFlight, operationsInFlight, IN_FLIGHT_STEP),
                 ignoreSmallChange(previous.freeDiskBytes, freeDiskBytes, DISK_STEP_BYTES));
     }
 
@@ -59,7 +61,8 @@ public record NodeCondition(
         long epoch = readNonNegative(in);
         long settings = readNonNegative(in);
         long clocks = in.i64();
-        return new NodeCondition(epoch, settings, clocks, readNonNegative(in), readNonNegative(in), readNonNegative(in));
+        return new NodeCondition(
+                epoch, settings, clocks, readNonNegative(in), readNonNegative(in), readNonNegative(in));
     }
 
     static long readNonNegative(BytesReader in) {

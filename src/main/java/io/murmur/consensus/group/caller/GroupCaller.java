@@ -465,7 +465,8 @@ public final class GroupCaller implements Requester {
 
     /// Sends [#RELEASE] once the floor has passed a command with a large reply.
     private void releaseLargeReply(CallerStep step) {
-        if (lastLargeReplyNumber != 0 && (openCommands.isEmpty() || oldestOpenCommand().number > lastLargeReplyNumber)) {
+        if (lastLargeReplyNumber != 0
+                && (openCommands.isEmpty() || oldestOpenCommand().number > lastLargeReplyNumber)) {
             lastLargeReplyNumber = 0;
             begin(RELEASE, null, LOST_AFTER_TIMEOUTS * settings.silenceTimeoutMillis(), step);
         }
@@ -494,7 +495,8 @@ public final class GroupCaller implements Requester {
         long waitedNanos = Math.min(nowNanos - command.submittedNanos, nowNanos - lastProgressNanos);
         long timeoutNanos = command.timeoutMillis * NANOS_PER_MILLI;
         return waitedNanos >= timeoutNanos
-                && (nowNanos - lastBusyNanos >= timeoutNanos || waitedNanos >= timeoutNanos + settings.busyMillisMax() * NANOS_PER_MILLI);
+                && (nowNanos - lastBusyNanos >= timeoutNanos
+                        || waitedNanos >= timeoutNanos + settings.busyMillisMax() * NANOS_PER_MILLI);
     }
 
     /// Abandons a command and reports the failure to its client.
@@ -520,15 +522,19 @@ public final class GroupCaller implements Requester {
     private long waitedNanos(OpenCommand command, CallerStep step) {
         long nowNanos = step.now().nanos();
         // If a later command already has its reply, this one is not queued at a busy leader. It may be lost.
-        long countedFromNanos = command.number < lastAnsweredNumber && command.attempt == 1 ? lastProgressNanos : lastBusyNanos;
-        return command.isSent && command.reply == null ? Math.min(nowNanos - command.sentNanos, nowNanos - countedFromNanos) : 0;
+        long countedFromNanos =
+                command.number < lastAnsweredNumber && command.attempt == 1 ? lastProgressNanos : lastBusyNanos;
+        return command.isSent && command.reply == null
+                ? Math.min(nowNanos - command.sentNanos, nowNanos - countedFromNanos)
+                : 0;
     }
 
     /// Returns whether the target has sent nothing for the silence timeout, although a command has been waiting for
     /// that long.
     private boolean isSilent(CallerStep step) {
         return step.now().nanos() - lastMessageNanos >= silenceTimeoutNanos()
-                && openCommands.values().stream().anyMatch(command -> waitedNanos(command, step) >= silenceTimeoutNanos());
+                && openCommands.values().stream()
+                        .anyMatch(command -> waitedNanos(command, step) >= silenceTimeoutNanos());
     }
 
     /// Asks the other replicas which node leads. The commands are not sent to them, because commands can be large and

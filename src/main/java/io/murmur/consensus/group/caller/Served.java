@@ -49,7 +49,8 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
         long cappedRanNanos = Math.min(ranNanos, leaderNanos);
         // The excess is taken from the queueing time, because that is the part that the leader has estimated.
         long cappedQueuedNanos = Math.max(0, queuedNanos - (nanos - leaderNanos));
-        return new Served(leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, Math.max(0, roundTripNanos - leaderNanos));
+        return new Served(
+                leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, Math.max(0, roundTripNanos - leaderNanos));
     }
 
     /// Returns the time spent waiting for a majority, either to persist the command's changes or to confirm the

@@ -163,7 +163,8 @@ final class Flushes {
     /// waited until all old rows were committed.
     private Reply deletePage(Flush flush, FlushStep step, Workspace workspace, Leader leader, Now now) {
         flush.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
-        List<KeyedRow> page = rows.readPage(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
+        List<KeyedRow> page =
+                rows.readPage(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
         long deletedCount = 0;
         long lastHash = 0;
         for (KeyedRow keyedRow : page) {

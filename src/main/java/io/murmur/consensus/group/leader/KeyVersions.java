@@ -61,8 +61,8 @@ final class KeyVersions {
         // The lookups delete expired keys now, so that their deletion does not count as a change after the WATCH.
         watched.forEach(workspace::has);
         // With the safeguard, this is the committed index. Tests without it use an index that may be uncommitted.
-        long index =
-                Math.max(committedIndex.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
+        long index = Math.max(
+                committedIndex.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
         return new Reply.Array(watched.stream()
                 .map(key -> Reply.number(versionOf(key, workspace, -1 - index)))
                 .toList());

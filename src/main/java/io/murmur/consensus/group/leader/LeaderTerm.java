@@ -570,7 +570,12 @@ public final class LeaderTerm {
     ///
     /// @param isRetry whether the reply comes from an earlier attempt, so that nothing was executed now
     private void recordOutcome(
-            ArrivedCommand command, Workspace workspace, Reply outcome, boolean isRetry, long startNanos, GroupStep step) {
+            ArrivedCommand command,
+            Workspace workspace,
+            Reply outcome,
+            boolean isRetry,
+            long startNanos,
+            GroupStep step) {
         Submit submit = command.submit();
         Reply reply = isRetry ? outcome : recordBlockingAttempt(submit, workspace, outcome, step);
         boolean mustBeLogged = workspace.changedBytes() != 0 || submit.mayHaveRun() || isRetry;
@@ -602,7 +607,8 @@ public final class LeaderTerm {
     }
 
     /// Adds the changes and the reply of a command to the open batch, and ends the batch if it is full.
-    private void recordWrite(ArrivedCommand command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
+    private void recordWrite(
+            ArrivedCommand command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
         Submit submit = command.submit();
         long index = raft.lastIndex() + 1;
         replies.addLogged(new Pending(command, reply, startNanos, step), index);
@@ -655,7 +661,8 @@ public final class LeaderTerm {
         AttemptId id = submit.attemptId();
         seenCommands.recordExecution(id, term, reply, true);
         if (safeguards.has(Safeguard.LOG_EARLIER_ANSWERS)) {
-            seenCommands.takeUnlogged(id.caller(), submit.floor(), submit.after(), term)
+            seenCommands
+                    .takeUnlogged(id.caller(), submit.floor(), submit.after(), term)
                     .forEach(earlier -> addResult(earlier, index));
         }
         if (safeguards.has(Safeguard.REMEMBER_RESULTS)) {
@@ -792,7 +799,10 @@ public final class LeaderTerm {
     }
 
     private void resumeHeld(GroupStep step) {
-        heldCommands.resume(step, obstacle -> mustStillWait(obstacle, step), (command, waitCount) -> tryRun(command, waitCount, step));
+        heldCommands.resume(
+                step,
+                obstacle -> mustStillWait(obstacle, step),
+                (command, waitCount) -> tryRun(command, waitCount, step));
     }
 
     private boolean mustStillWait(HeldCommands.Obstacle obstacle, GroupStep step) {
@@ -893,7 +903,9 @@ public final class LeaderTerm {
     /// Returns the time at which an operation runs. If a coordinator has chosen the time, the group's time advances to
     /// it. Otherwise the next transaction could run at a time before the expiry of a key that this one has deleted.
     private long timeFor(GroupOperation operation, GroupStep step) {
-        long chosenMillis = operation instanceof TransactionStep transactionStep ? transactionStep.wallMillis() : TransactionStep.UNTIMED;
+        long chosenMillis = operation instanceof TransactionStep transactionStep
+                ? transactionStep.wallMillis()
+                : TransactionStep.UNTIMED;
         if (chosenMillis == TransactionStep.UNTIMED) {
             return groupTime(step);
         }

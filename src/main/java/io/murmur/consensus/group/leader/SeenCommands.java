@@ -77,7 +77,8 @@ public final class SeenCommands {
     public boolean add(Submit submit) {
         AttemptId attemptId = submit.attemptId();
         CallerState callerState = callerStates.get(attemptId.caller().node());
-        if (callerState == null || callerState.commands.start < attemptId.caller().start()) {
+        if (callerState == null
+                || callerState.commands.start < attemptId.caller().start()) {
             // A higher start number means that the node has restarted, so its earlier commands can be forgotten.
             callerState = new CallerState(attemptId.caller(), callerState == null ? 0 : callerState.commands.start);
             callerStates.put(attemptId.caller().node(), callerState);
@@ -87,7 +88,8 @@ public final class SeenCommands {
         }
         callerState.forgetBelow(submit.floor());
         CommandState commandState = callerState.commands.get(attemptId.number());
-        if (attemptId.number() < callerState.commands.floor() || (commandState != null && commandState.attempt >= attemptId.attempt())) {
+        if (attemptId.number() < callerState.commands.floor()
+                || (commandState != null && commandState.attempt >= attemptId.attempt())) {
             return false;
         }
         if (commandState == null) {
@@ -121,7 +123,9 @@ public final class SeenCommands {
 
     private @Nullable CommandState find(Caller caller, long number) {
         CallerState callerState = callerStates.get(caller.node());
-        return callerState == null || callerState.commands.start != caller.start() ? null : callerState.commands.get(number);
+        return callerState == null || callerState.commands.start != caller.start()
+                ? null
+                : callerState.commands.get(number);
     }
 
     /// Records that a command has been executed.

@@ -93,10 +93,13 @@ public final class WaitQueues {
     /// Records the outcome of an attempt: queues the client if the command blocked, and removes it otherwise.
     ///
     /// @param blocked the keys and the timeout for which the command waits, or null if it did not block
-    public void recordAttempt(NodeId node, GroupMessage.Waiter waiter, @Nullable Blocked blocked, Client client, Now now) {
+    public void recordAttempt(
+            NodeId node, GroupMessage.Waiter waiter, @Nullable Blocked blocked, Client client, Now now) {
         WaiterId waiterId = new WaiterId(node, waiter.id());
         Reservation reservation = reservationsByWaiter.remove(waiterId);
-        if (reservation != null && reservation.pending().remove(waiterId) && reservation.pending().isEmpty()) {
+        if (reservation != null
+                && reservation.pending().remove(waiterId)
+                && reservation.pending().isEmpty()) {
             reservationsByKey.remove(reservation.key());
             // All woken clients have retried, so check whether the key can serve further clients.
             onKeyChanged(reservation.key());
@@ -225,7 +228,8 @@ public final class WaitQueues {
                 .map(WaitingClient::waiterId)
                 .toList();
         if (!consumers.isEmpty()) {
-            Reservation reservation = new Reservation(key, new LinkedHashSet<>(consumers), now.nanosAfterMillis(RETRY_TIMEOUT_MILLIS));
+            Reservation reservation =
+                    new Reservation(key, new LinkedHashSet<>(consumers), now.nanosAfterMillis(RETRY_TIMEOUT_MILLIS));
             reservationsByKey.put(key, reservation);
             reservation.pending().forEach(waiterId -> reservationsByWaiter.put(waiterId, reservation));
         }

@@ -271,7 +271,9 @@ public final class LockTable {
     }
 
     public List<Participation> participations() {
-        return bySlot.values().stream().map(transaction -> transaction.participation).toList();
+        return bySlot.values().stream()
+                .map(transaction -> transaction.participation)
+                .toList();
     }
 
     /// Returns whether the commands that wait for a lock should be checked again, and clears that flag.
@@ -299,8 +301,8 @@ public final class LockTable {
             boolean isReachable = step.isReachable(coordinator);
             // Report an inherited commit early, because it may be old. If each leader waited the full time, a series
             // of short terms would keep it forever.
-            boolean isNewDecision =
-                    transaction.participation.state() == Participation.State.COMMITTED && transaction.sequence > inheritedSequence;
+            boolean isNewDecision = transaction.participation.state() == Participation.State.COMMITTED
+                    && transaction.sequence > inheritedSequence;
             int firstReport = isNewDecision ? FORGET_CHECKS : REPORT_CHECKS;
             GroupMessage.InDoubt inDoubt = new GroupMessage.InDoubt(transaction.participation.header(), false);
             if (isReachable && checkCount >= firstReport && checkCount % REPORT_CHECKS == 0) {

@@ -83,8 +83,8 @@ public final class Participant {
 
     /// Executes a step and returns its reply.
     ///
-    /// @param loggedWorkspace the workspace whose changes are logged. If the step specifies a time, the workspace has
-    ///     that time
+    /// @param loggedWorkspace the workspace whose changes are logged. If the step specifies a time, the workspace
+    ///     has that time
     /// @throws KeyLocked if the step has to wait for another transaction
     public Reply execute(TransactionStep step, Workspace loggedWorkspace, Leader leader) {
         return switch (step) {
@@ -264,10 +264,13 @@ public final class Participant {
         loggedWorkspace.addChanges(keys.changes(), keys.notices());
         if (step.writes()) {
             // Reserve page numbers now, so that the coordinator can create pages without asking this group again.
-            long lastPageNumber = new Pages(loggedWorkspace, HiddenKeys.LAST_PAGE).allocateNumbers(TransactionStep.PAGE_NUMBERS);
+            long lastPageNumber =
+                    new Pages(loggedWorkspace, HiddenKeys.LAST_PAGE).allocateNumbers(TransactionStep.PAGE_NUMBERS);
             rows.put(HiddenKeys.LAST_PAGE, Pages.encodeCounter(lastPageNumber));
         }
-        store(new Participation(step.header(), Participation.State.LOCKED, lockedKeys, StagedChanges.NONE), loggedWorkspace);
+        store(
+                new Participation(step.header(), Participation.State.LOCKED, lockedKeys, StagedChanges.NONE),
+                loggedWorkspace);
         return new LockedRows(keys.wallMillis(), rows).asReply();
     }
 
@@ -293,8 +296,8 @@ public final class Participant {
         if (part == null) {
             return TransactionStep.CONFLICT;
         } else if (part.keys().stream()
-                .anyMatch(
-                        key -> !HiddenKeys.isHidden(key) && loggedWorkspace.environment().isReserved(key))) {
+                .anyMatch(key -> !HiddenKeys.isHidden(key)
+                        && loggedWorkspace.environment().isReserved(key))) {
             throw new Aborted("TRYAGAIN", "the namespace of a key is being changed; nothing was done");
         }
         vote(part.header(), part.keys(), changes, loggedWorkspace);

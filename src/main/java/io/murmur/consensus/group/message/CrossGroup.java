@@ -47,7 +47,9 @@ public record CrossGroup(
     }
 
     public List<GroupMessage.Watched> watchedIn(GroupId group) {
-        return watched.stream().filter(watchedKey -> groupOf(watchedKey.key()).equals(group)).toList();
+        return watched.stream()
+                .filter(watchedKey -> groupOf(watchedKey.key()).equals(group))
+                .toList();
     }
 
     /// Returns the keys of each participating group.

@@ -180,7 +180,9 @@ public final class GroupFormat {
             writeKey(range.after(), out);
             writeKey(range.upTo(), out);
             out.varint(range.rows().size());
-            range.rows().forEach(element -> writeRow(element.row(), out.bytes(element.key().bytes())));
+            range.rows()
+                    .forEach(element ->
+                            writeRow(element.row(), out.bytes(element.key().bytes())));
             out.varint(range.unchangedKeys().size());
             range.unchangedKeys().forEach(key -> out.bytes(key.bytes()));
         }

@@ -228,7 +228,8 @@ public final class Cuts {
             Item item = row.getValue();
             if (item != null) {
                 // The elements of a small collection are sent before its own row.
-                for (var page : new Pages(keys, lastKey).all(item, 1, PAGE_BYTES).entrySet()) {
+                for (var page :
+                        new Pages(keys, lastKey).all(item, 1, PAGE_BYTES).entrySet()) {
                     bytes += writeRow(page.getKey(), page.getValue(), out);
                 }
                 bytes += writeRow(lastKey, item, out);

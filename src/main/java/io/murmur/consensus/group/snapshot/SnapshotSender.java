@@ -146,7 +146,8 @@ public final class SnapshotSender {
                 .removeIf(entry -> step.now().hasReached(entry.getValue().expiryNanos)
                         || entry.getValue().changed.size() > CHANGED_KEYS_MAX);
         receivers.forEach((node, receiver) -> {
-            if (receiver.barrierIndex > 0 && Math.min(appliedIndex, raft.majorityIndexWithout(node)) >= receiver.barrierIndex) {
+            if (receiver.barrierIndex > 0
+                    && Math.min(appliedIndex, raft.majorityIndexWithout(node)) >= receiver.barrierIndex) {
                 receiver.barrierIndex = 0;
             }
             if (receiver.barrierIndex == 0 && !receiver.isLoading) {
@@ -183,7 +184,8 @@ public final class SnapshotSender {
         Range range = hasSpace && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
         SortedMap<Key, @Nullable Row> changes = changesFor(receiver);
         boolean isLast = receiver.changed.isEmpty() && receiver.hasAllKeys;
-        SnapshotEnd end = isLast ? new SnapshotEnd(appliedIndex, raft.termAt(appliedIndex), wallMillis, results.copy()) : null;
+        SnapshotEnd end =
+                isLast ? new SnapshotEnd(appliedIndex, raft.termAt(appliedIndex), wallMillis, results.copy()) : null;
         return new Page(raft.term(), ask.transferId(), ++lastPageNumber, ask.appliedPage(), range, changes, end);
     }
 

@@ -35,7 +35,8 @@ public record Checkpoint(
     ///
     /// @param isMember true if the group is as new as the replica, so that the replica cannot have missed anything
     public static Checkpoint empty(boolean isMember) {
-        return new Checkpoint(new RaftRecord.Ballot(0, null), Membership.initial(isMember), 0, 0, 0, new ResultMemory());
+        return new Checkpoint(
+                new RaftRecord.Ballot(0, null), Membership.initial(isMember), 0, 0, 0, new ResultMemory());
     }
 
     /// Returns an empty Raft log that starts after this checkpoint. The node's log is then replayed into it.

@@ -30,8 +30,8 @@ public interface Holdings {
 
     /// The keys of a segment.
     ///
-    /// @param nextSegment the segment at which to continue. No segment between this one and `nextSegment` contains a
-    ///     key
+    /// @param nextSegment the segment at which to continue. No segment between this one and `nextSegment` contains
+    ///     a key
     /// @param isComplete whether the whole segment could be read
     record StoredSegment(List<IndexedKey> keys, int nextSegment, boolean isComplete) {
         public StoredSegment {

@@ -64,7 +64,8 @@ public final class LaneSurveyor {
             case Survey.OfPartitions(var partitions) -> partitionItems(lane, partitions, cluster);
             case Survey.OfSegments(var partitions) -> new SurveyAnswer.OfItems(segmentItems(lane, partitions), 0);
             case Survey.OfInspection(var partition, var segment) ->
-                new SurveyAnswer.OfInspection(segmentItems(lane, List.of(partition)), checkSegment(lane, partition, segment));
+                new SurveyAnswer.OfInspection(
+                        segmentItems(lane, List.of(partition)), checkSegment(lane, partition, segment));
             case Survey.OfClocks(var partitions) -> new SurveyAnswer.OfClocks(clocks(lane, partitions, cluster));
             case Survey.OfMissing missing -> missing(lane, missing, cluster);
         };
@@ -139,8 +140,9 @@ public final class LaneSurveyor {
         LookupBudget budget = new LookupBudget(survey.dotsMax());
         for (ReplicaClock requesterClock : survey.known()) {
             ReplicaState replica = lane.replica(requesterClock.partition());
-            boolean isSource = (cluster.isReplica(requesterClock.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
-                    && cluster.epochOf(requesterClock.partition()) == requesterClock.epoch();
+            boolean isSource =
+                    (cluster.isReplica(requesterClock.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
+                            && cluster.epochOf(requesterClock.partition()) == requesterClock.epoch();
             if (budget.hasRemaining() && replica != null && isSource) {
                 SurveyAnswer.Missing missing = missing(replica, requesterClock.clock(), budget);
                 if (missing != null) {
@@ -170,7 +172,8 @@ public final class LaneSurveyor {
         }
     }
 
-    private SurveyAnswer.@Nullable Missing missing(ReplicaState replica, PartitionClock requesterClock, LookupBudget budget) {
+    private SurveyAnswer.@Nullable Missing missing(
+            ReplicaState replica, PartitionClock requesterClock, LookupBudget budget) {
         PartitionClock missingDots = replica.clock().minus(requesterClock);
         PartitionClock lookedUp = new PartitionClock();
         List<SurveyAnswer.LiveDot> liveDots = new ArrayList<>();
@@ -205,8 +208,12 @@ public final class LaneSurveyor {
 
     /// Returns a partial result after a read of the index has failed.
     private static SurveyAnswer.Missing partialResult(
-            ReplicaState replica, PartitionClock requesterClock, PartitionClock lookedUp, List<SurveyAnswer.LiveDot> liveDots) {
+            ReplicaState replica,
+            PartitionClock requesterClock,
+            PartitionClock lookedUp,
+            List<SurveyAnswer.LiveDot> liveDots) {
         boolean coversKnown = replica.clock().coversAll(requesterClock);
-        return new SurveyAnswer.Missing(replica.partition(), replica.tree().root(), liveDots, lookedUp, coversKnown, false);
+        return new SurveyAnswer.Missing(
+                replica.partition(), replica.tree().root(), liveDots, lookedUp, coversKnown, false);
     }
 }

@@ -44,7 +44,8 @@ final class MissingAnswer {
         Dot lastDot = null;
         for (SurveyAnswer.LiveDot liveDot : replica.living()) {
             StoredObject alreadyAdded = addedObjects.get(liveDot.key());
-            StoredObject object = alreadyAdded != null ? alreadyAdded : holdings.object(replica.partition(), liveDot.key());
+            StoredObject object =
+                    alreadyAdded != null ? alreadyAdded : holdings.object(replica.partition(), liveDot.key());
             if (object == null || !object.context().covers(liveDot.dot())) {
                 // The object is unreadable or does not contain the event: a row was lost.
                 markUnread(liveDot.dot(), unread);

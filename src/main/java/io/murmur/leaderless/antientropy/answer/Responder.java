@@ -82,7 +82,8 @@ public final class Responder {
             case SyncRequest.DescribeHoldings(_, _, var symbols)
             when surveyAnswer instanceof SurveyAnswer.OfItems found -> describeItems(correlation, found, symbols);
             case SyncRequest.ShowClocks _
-            when surveyAnswer instanceof SurveyAnswer.OfClocks(var clocks) -> new SyncReply.ClocksShown(correlation, clocks);
+            when surveyAnswer instanceof SurveyAnswer.OfClocks(var clocks) ->
+                new SyncReply.ClocksShown(correlation, clocks);
             case SyncRequest.SendMissing(_, _, var bytesMax)
             when surveyAnswer instanceof SurveyAnswer.OfMissing(var replicas) ->
                 new MissingAnswer(holdings, bytesMax, reportsUnread).build(correlation, replicas);

@@ -54,7 +54,12 @@ public sealed interface SurveyAnswer {
     /// @param coversKnown whether the replica's clock contains all dots that the requester knows
     /// @param isComplete whether `looked` contains all other dots of the replica's clock
     record Missing(
-            int partition, long root, List<LiveDot> living, PartitionClock looked, boolean coversKnown, boolean isComplete) {
+            int partition,
+            long root,
+            List<LiveDot> living,
+            PartitionClock looked,
+            boolean coversKnown,
+            boolean isComplete) {
         public Missing {
             living = List.copyOf(living);
         }
@@ -65,13 +70,15 @@ public sealed interface SurveyAnswer {
 
     /// Combines the answers of two lanes.
     static SurveyAnswer combine(SurveyAnswer left, SurveyAnswer right) {
-        if (left instanceof OfItems(var items, var applied) && right instanceof OfItems(var rightValues, var rightApplied)) {
+        if (left instanceof OfItems(var items, var applied)
+                && right instanceof OfItems(var rightValues, var rightApplied)) {
             ItemList combined = new ItemList();
             combined.addAll(items);
             combined.addAll(rightValues);
             return new OfItems(combined, applied + rightApplied);
         }
-        if (left instanceof OfInspection(var items, var fit) && right instanceof OfInspection(var rightValues, var rightFit)) {
+        if (left instanceof OfInspection(var items, var fit)
+                && right instanceof OfInspection(var rightValues, var rightFit)) {
             ItemList combined = new ItemList();
             combined.addAll(items);
             combined.addAll(rightValues);
@@ -79,7 +86,8 @@ public sealed interface SurveyAnswer {
             return new OfInspection(combined, fit == Fit.FITS ? rightFit : fit);
         }
         if (left instanceof OfClocks(var clocks) && right instanceof OfClocks(var rightValues)) {
-            return new OfClocks(Stream.concat(clocks.stream(), rightValues.stream()).toList());
+            return new OfClocks(
+                    Stream.concat(clocks.stream(), rightValues.stream()).toList());
         }
         if (left instanceof OfMissing(var replicas) && right instanceof OfMissing(var rightValues)) {
             return new OfMissing(Stream.concat(replicas.stream(), rightValues.stream())

@@ -42,7 +42,8 @@ public final class ForwardedOperations {
     /// Returns a message with the next serial number that forwards `operation`.
     public PeerMessage.Forward newMessage(long correlation, ClientOperation operation, boolean isDetailed) {
         // The timeout of 0 is a placeholder. It is set when the message is sent.
-        return new PeerMessage.Forward(correlation, new PeerMessage.Serial(streamId, nextSerialNumber++), operation, 0, isDetailed);
+        return new PeerMessage.Forward(
+                correlation, new PeerMessage.Serial(streamId, nextSerialNumber++), operation, 0, isDetailed);
     }
 
     /// Records a received message.

@@ -214,8 +214,9 @@ public final class ReadRound {
     /// value that the context of `earlierObject` covers, but that `earlierObject` does not hold.
     public boolean hasValueSupersededIn(StoredObject earlierObject) {
         return merged.siblings().stream()
-                .anyMatch(sibling ->
-                        sibling.isValue() && earlierObject.context().covers(sibling.dot()) && !earlierObject.holds(sibling.dot()));
+                .anyMatch(sibling -> sibling.isValue()
+                        && earlierObject.context().covers(sibling.dot())
+                        && !earlierObject.holds(sibling.dot()));
     }
 
     /// Returns whether the replica may have purged a delete that superseded a value of the merged object. The replica

@@ -30,7 +30,11 @@ public final class RepairRound {
     /// @param requiredHolders the number of replicas that must hold the merged object
     /// @param isRequired tells whether a replica may have purged a value of the merged object
     public RepairRound(
-            Target target, ReplicaRequest.Merge repairRequest, ReadRound replies, int requiredHolders, Predicate<NodeId> isRequired) {
+            Target target,
+            ReplicaRequest.Merge repairRequest,
+            ReadRound replies,
+            int requiredHolders,
+            Predicate<NodeId> isRequired) {
         this.target = target;
         this.repairRequest = repairRequest;
         this.replies = replies;

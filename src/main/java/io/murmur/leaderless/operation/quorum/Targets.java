@@ -50,7 +50,9 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         List<NodeId> sloppyReplicas = cluster.sloppyReplicasOf(partition, quorum);
         List<NodeId> fallbacks = new ArrayList<>(sloppyReplicas);
         fallbacks.removeAll(cluster.replicasOf(partition).nodes());
-        return fallbacks.isEmpty() ? strictTarget : targetOf(partition, Voters.of(sloppyReplicas), fallbacks, correlation);
+        return fallbacks.isEmpty()
+                ? strictTarget
+                : targetOf(partition, Voters.of(sloppyReplicas), fallbacks, correlation);
     }
 
     private Target targetOf(int partition, Voters voters, List<NodeId> fallbacks, long correlation) {
@@ -85,7 +87,9 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     }
 
     private static int quorumOf(int requestedQuorum, int defaultQuorum, Target target) {
-        return Math.min(requestedQuorum > 0 ? requestedQuorum : defaultQuorum, target.voters().size());
+        return Math.min(
+                requestedQuorum > 0 ? requestedQuorum : defaultQuorum,
+                target.voters().size());
     }
 
     /// Returns whether the reachable nodes of the target form a quorum of size `quorum`.

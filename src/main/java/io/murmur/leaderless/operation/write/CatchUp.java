@@ -87,7 +87,10 @@ public final class CatchUp implements WritePhase {
     /// Asks a replica whether it has applied the session's events. The local replica gets a size limit of 0, because
     /// its object is not needed if it is up to date.
     private void ask(NodeId replica, int fullBytesMax, int timeoutMillis, Outputs<?> out) {
-        out.send(replica, new ReplicaRequest.ReadAfter(target.routing(READ_PHASE), key, fullBytesMax, sessionEvents), timeoutMillis);
+        out.send(
+                replica,
+                new ReplicaRequest.ReadAfter(target.routing(READ_PHASE), key, fullBytesMax, sessionEvents),
+                timeoutMillis);
     }
 
     /// Handles the reply of a replica.
@@ -119,7 +122,9 @@ public final class CatchUp implements WritePhase {
         merged = objectMerge.merge(merged, object);
         behindReplicas.add(from);
         // If all replicas are behind, the missing events no longer exist, unless a former replica still has them.
-        number = behindReplicas.count() == target.replicas().size() && !target.awaitsHandoff() ? MERGE_PHASE : READ_PHASE;
+        number = behindReplicas.count() == target.replicas().size() && !target.awaitsHandoff()
+                ? MERGE_PHASE
+                : READ_PHASE;
         boolean hasNewRequests = number == MERGE_PHASE || !asksAllReplicas;
         asksAllReplicas = true;
         return hasNewRequests ? Progress.NEXT_ROUND : Progress.WAITING;

@@ -86,8 +86,11 @@ public final class Replication implements WritePhase {
         Replication resumed = new Replication(number, newTarget, requiredAcks);
         resumed.repeated = repeated;
         if (wholeObjectRequest != null) {
-            resumed.wholeObjectRequest =
-                    new ReplicaRequest.Merge(newTarget.routing(number), wholeObjectRequest.key(), wholeObjectRequest.object(), wholeObjectRequest.applied());
+            resumed.wholeObjectRequest = new ReplicaRequest.Merge(
+                    newTarget.routing(number),
+                    wholeObjectRequest.key(),
+                    wholeObjectRequest.object(),
+                    wholeObjectRequest.applied());
             resumed.nextRequest = resumed.wholeObjectRequest;
             resumed.isResumed = true;
         }

@@ -37,7 +37,7 @@ public final class WriteAnswer {
         if (isFirst) {
             firstEffect = effect;
             replyNumber = effect.replyNumber(rule, existingElements);
-        // If the first event still counts after the second round, its number remains correct.
+            // If the first event still counts after the second round, its number remains correct.
         } else if (firstEffect == null || !firstEffect.isStillCountedIn(effect)) {
             replyNumber = effect.replyNumberAfterSecondRound(replyNumber, rule, existingElements);
         }

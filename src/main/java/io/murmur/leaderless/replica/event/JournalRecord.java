@@ -170,7 +170,8 @@ public final class JournalRecord {
             case VOTED -> new ReplicaEvent.Voted(partition);
             case EVENTS_LOST -> new ReplicaEvent.EventsLost(partition, in.i64());
             case PURGED -> new ReplicaEvent.Purged(partition, in.i64(), in.i64(), in.i64(), CountChange.readFrom(in));
-            case OBJECT_CHANGED, OBJECT_CHANGED_WITHOUT_OLD_DIGEST -> readObjectChanged(in, partition, actors, kind == OBJECT_CHANGED);
+            case OBJECT_CHANGED, OBJECT_CHANGED_WITHOUT_OLD_DIGEST ->
+                readObjectChanged(in, partition, actors, kind == OBJECT_CHANGED);
             default -> throw new MalformedBytes("events of kind " + kind + " are not known to this version");
         };
     }
@@ -205,7 +206,13 @@ public final class JournalRecord {
             operations.add(OperationId.readFrom(in));
         }
         return new ReplicaEvent.ObjectChanged(
-                partition, keyHash, applied, hybridTime, operations, CountChange.readFrom(in), digest(in, hasOldDigest));
+                partition,
+                keyHash,
+                applied,
+                hybridTime,
+                operations,
+                CountChange.readFrom(in),
+                digest(in, hasOldDigest));
     }
 
     private static DigestChange digest(BytesReader in, boolean hasOldDigest) {

@@ -35,7 +35,11 @@ public final class Changes {
             }
         }
         return new ReplicaRequest.MergeChange(
-                whole.routing(), whole.key(), previousContext, whole.object().withSiblings(addedSiblings), whole.applied());
+                whole.routing(),
+                whole.key(),
+                previousContext,
+                whole.object().withSiblings(addedSiblings),
+                whole.applied());
     }
 
     /// Returns whether a replica that holds `current` can apply the delta.

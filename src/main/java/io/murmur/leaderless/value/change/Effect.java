@@ -31,8 +31,8 @@ public final class Effect {
     /// The state of the key that the replicas have reported.
     ///
     /// @param object the object as the coordinator's replica stored it
-    /// @param extraState the additional state that the other replicas hold. With it, every write that was acknowledged
-    ///     earlier is known
+    /// @param extraState the additional state that the other replicas hold. With it, every write that was
+    ///     acknowledged earlier is known
     /// @param applied the events of the change, and the events that they superseded
     public record Reported(StoredObject object, StoredObject extraState, List<Dot> applied) {
         public Reported {
@@ -105,7 +105,8 @@ public final class Effect {
     /// Returns the number for the client's reply after the second round.
     ///
     /// @param firstRoundNumber the number that the first round computed
-    public long replyNumberAfterSecondRound(long firstRoundNumber, ConflictRule rule, Collection<Value> existingElements) {
+    public long replyNumberAfterSecondRound(
+            long firstRoundNumber, ConflictRule rule, Collection<Value> existingElements) {
         return change.replyNumberAfterSecondRound(firstRoundNumber, this, rule, existingElements);
     }
 
@@ -142,7 +143,8 @@ public final class Effect {
     /// Returns whether `other` precedes this change in the order of concurrent writers ([Sibling#compareByWriteOrder]).
     public boolean isEarlier(Sibling other) {
         return object.siblings().stream()
-                .anyMatch(ownSibling -> containsChange(ownSibling) && Sibling.compareByWriteOrder(other, ownSibling) < 0);
+                .anyMatch(
+                        ownSibling -> containsChange(ownSibling) && Sibling.compareByWriteOrder(other, ownSibling) < 0);
     }
 
     /// Returns whether one of the siblings that `selector` selects has expired according to the merged state.
@@ -159,7 +161,8 @@ public final class Effect {
     }
 
     private StoredObject mergedStateWithout(Predicate<Sibling> isExcluded) {
-        return mergedState.withSiblings(mergedState.siblings().stream().filter(isExcluded.negate()).toList());
+        return mergedState.withSiblings(
+                mergedState.siblings().stream().filter(isExcluded.negate()).toList());
     }
 
     /// Returns the merged state without the later increments of the coordinator's replica, so that each increment on

@@ -55,7 +55,8 @@ public non-sealed interface TypeChange extends Mutation {
     /// first round.
     ///
     /// @param firstRoundNumber the number that the first round computed
-    default long replyNumberAfterSecondRound(long firstRoundNumber, Effect effect, ConflictRule rule, Collection<Value> existingElements) {
+    default long replyNumberAfterSecondRound(
+            long firstRoundNumber, Effect effect, ConflictRule rule, Collection<Value> existingElements) {
         return isIncrement() ? replyNumber(effect, rule, existingElements) : firstRoundNumber;
     }
 

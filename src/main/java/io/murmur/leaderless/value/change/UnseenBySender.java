@@ -52,7 +52,8 @@ public final class UnseenBySender {
         }
         List<Element> changedElements = elementsChangedBy(sent, applied);
         if (!changedElements.isEmpty()) {
-            return hasUnseenEventsFor(changedElements, merged, sent) || hasUnseenSupersedingEvent(changedElements, merged, sent, applied)
+            return hasUnseenEventsFor(changedElements, merged, sent)
+                            || hasUnseenSupersedingEvent(changedElements, merged, sent, applied)
                     ? merged
                     : StoredObject.ABSENT;
         }
@@ -76,9 +77,8 @@ public final class UnseenBySender {
     /// removal or overwrite was acknowledged earlier.
     private static boolean hasUnseenSupersedingEvent(
             List<Element> changedElements, StoredObject merged, StoredObject sent, Collection<Dot> applied) {
-        boolean isIncrement = applied.stream()
-                .map(sent::find)
-                .anyMatch(sibling -> sibling != null && sibling.elementTotal() != null);
+        boolean isIncrement =
+                applied.stream().map(sent::find).anyMatch(sibling -> sibling != null && sibling.elementTotal() != null);
         return isIncrement
                 && (merged.siblings().stream()
                                 .anyMatch(sibling ->

@@ -21,7 +21,8 @@ final class WholeKey {
         if (isExpiry && terms.attempt().isFirst() && !current.isAliveAt(terms.wallMillis())) {
             return Refusal.NO_SUCH_KEY;
         }
-        return countConcurrentSiblings(current, terms.past().context()) >= terms.rules().siblingsMax()
+        return countConcurrentSiblings(current, terms.past().context())
+                        >= terms.rules().siblingsMax()
                 ? Refusal.TOO_MANY_SIBLINGS
                 : null;
     }

@@ -27,8 +27,8 @@ final class ConnectionCommands {
             call.answer(Reply.error("wrong number of arguments for 'ping' command"));
         } else if (call.session().isInSubscriberMode()) {
             // A subscribed RESP2 client expects every reply in the format of a message.
-            call.answer(
-                    Reply.array(Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.bytesAt(1)) : Reply.bulk("")));
+            call.answer(Reply.array(
+                    Reply.bulk("pong"), request.size() == 2 ? Reply.bulk(request.bytesAt(1)) : Reply.bulk("")));
         } else {
             call.answer(request.size() == 2 ? Reply.bulk(request.bytesAt(1)) : PONG);
         }

@@ -59,9 +59,11 @@ final class InfoCommand {
         appendSection(text, requestedSections, "Stats", () -> StatsSection.lines(server));
         appendSection(text, requestedSections, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
         appendSection(text, requestedSections, "CPU", ProcessUsage::cpuLines);
-        appendSection(text, requestedSections, "Commandstats", server.statistics().byCommand()::callLines);
+        appendSection(
+                text, requestedSections, "Commandstats", server.statistics().byCommand()::callLines);
         appendSection(text, requestedSections, "Errorstats", server.statistics().byError()::lines);
-        appendSection(text, requestedSections, "Latencystats", server.statistics().byCommand()::latencyLines);
+        appendSection(
+                text, requestedSections, "Latencystats", server.statistics().byCommand()::latencyLines);
         appendSection(text, requestedSections, "Cluster", this::clusterLines);
         if (!isRequested(requestedSections, KEYSPACE)) {
             call.answer(new Reply.Verbatim(text.toString()));
@@ -77,12 +79,14 @@ final class InfoCommand {
     }
 
     private static boolean isRequested(List<String> requestedSections, String name) {
-        return ((requestedSections.isEmpty() || requestedSections.contains("default")) && !NON_DEFAULT_SECTIONS.contains(name))
+        return ((requestedSections.isEmpty() || requestedSections.contains("default"))
+                        && !NON_DEFAULT_SECTIONS.contains(name))
                 || requestedSections.contains(name.toLowerCase(Locale.ROOT))
                 || requestedSections.stream().anyMatch(ALL_SECTIONS_KEYWORDS::contains);
     }
 
-    private static void appendSection(StringBuilder text, List<String> requestedSections, String name, Supplier<String> lines) {
+    private static void appendSection(
+            StringBuilder text, List<String> requestedSections, String name, Supplier<String> lines) {
         if (isRequested(requestedSections, name)) {
             text.append(text.isEmpty() ? "" : "\r\n");
             text.append("# ").append(name).append("\r\n").append(lines.get());
@@ -97,7 +101,8 @@ final class InfoCommand {
                 + "\r\narch_bits:64\r\nprocess_id:" + ProcessHandle.current().pid() + "\r\nrun_id:"
                 + server.cluster().current().self().redisNodeId() + "\r\ntcp_port:"
                 + session.localPort() + "\r\nuptime_in_seconds:" + uptimeSeconds
-                + "\r\nuptime_in_days:" + uptimeSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads() + "\r\n";
+                + "\r\nuptime_in_days:" + uptimeSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads()
+                + "\r\n";
     }
 
     /// Returns the `Clients` section. `cluster_connections` counts two connections for each reachable node, one in
@@ -125,6 +130,7 @@ final class InfoCommand {
     private String clusterLines() {
         ShownCluster assignment = server.cluster().current();
         return "cluster_enabled:" + (server.cluster().mode() == ServerMode.CLUSTER ? 1 : 0) + "\r\ncluster_id:"
-                + assignment.snapshot().clusterId() + "\r\nnode_name:" + assignment.self().name() + "\r\n";
+                + assignment.snapshot().clusterId() + "\r\nnode_name:"
+                + assignment.self().name() + "\r\n";
     }
 }

@@ -28,7 +28,8 @@ final class IntrospectionCommands {
 
     IntrospectionCommands(CommandTable table) {
         this.table = table;
-        this.allCommands = new Reply.Array(table.commands().stream().map(this::describe).toList());
+        this.allCommands =
+                new Reply.Array(table.commands().stream().map(this::describe).toList());
         this.allDocs = docsOf(table.served());
     }
 
@@ -131,7 +132,8 @@ final class IntrospectionCommands {
             List<Reply> keys = new ArrayList<>();
             for (int keyIndex : facts.keys().positionsIn(innerRequest)) {
                 // `keys.size()` is the position of this key among the keys of the command.
-                keys.add(toReply.apply(facts.useOfKey(keys.size(), innerRequest), Reply.bulk(innerRequest.bytesAt(keyIndex))));
+                keys.add(toReply.apply(
+                        facts.useOfKey(keys.size(), innerRequest), Reply.bulk(innerRequest.bytesAt(keyIndex))));
             }
             call.answer(new Reply.Array(keys));
         }

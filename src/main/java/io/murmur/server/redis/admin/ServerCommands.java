@@ -86,8 +86,8 @@ final class ServerCommands {
         try {
             return EventClasses.parse(letters);
         } catch (MalformedBytes cause) {
-            throw new CommandError(
-                    "CONFIG SET failed (possibly related to argument '" + EVENTS_SETTING + "') - " + cause.getMessage());
+            throw new CommandError("CONFIG SET failed (possibly related to argument '" + EVENTS_SETTING + "') - "
+                    + cause.getMessage());
         }
     }
 

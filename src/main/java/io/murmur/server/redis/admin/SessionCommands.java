@@ -43,7 +43,8 @@ final class SessionCommands {
         call.session()
                 .setCausalSession(
                         request.size() > TOKEN_INDEX
-                                ? SessionToken.decode(snapshot.clusterId(), snapshot.partitions(), request.bytesAt(TOKEN_INDEX))
+                                ? SessionToken.decode(
+                                        snapshot.clusterId(), snapshot.partitions(), request.bytesAt(TOKEN_INDEX))
                                 : new CausalSession(snapshot.partitions()));
         call.answer(Replies.OK);
     }

@@ -40,7 +40,9 @@ final class StatsSection {
         add("instantaneous_output_kbps", kibibytes(server.bytesOutPerSecond()));
         add("rejected_connections", server.rejectedConnections().sum());
         add("total_error_replies", server.errors().sum());
-        add("client_output_buffer_limit_disconnections", server.evictedConnections().sum());
+        add(
+                "client_output_buffer_limit_disconnections",
+                server.evictedConnections().sum());
         add("protocol_error_disconnections", server.protocolErrors().sum());
     }
 

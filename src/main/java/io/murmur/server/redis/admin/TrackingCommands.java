@@ -121,7 +121,10 @@ public final class TrackingCommands {
                         : "You can't specify both OPTIN mode and OPTOUT mode");
         Mode mode = parsed.modes.stream().findFirst().orElse(Mode.DEFAULT);
         require(
-                currentOptions == null || currentOptions.mode() == mode || currentOptions.mode() == Mode.DEFAULT || mode == Mode.DEFAULT,
+                currentOptions == null
+                        || currentOptions.mode() == mode
+                        || currentOptions.mode() == Mode.DEFAULT
+                        || mode == Mode.DEFAULT,
                 "You can't switch OPTIN/OPTOUT mode" + DISABLE_FIRST_HINT);
         List<Value> prefixes = isBroadcast
                 ? mergePrefixes(currentOptions == null ? List.of() : currentOptions.prefixes(), parsed.prefixes)

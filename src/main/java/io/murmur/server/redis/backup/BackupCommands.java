@@ -44,7 +44,10 @@ public final class BackupCommands {
     /// @param queries null if the node runs no Raft or Paxos groups
     /// @param onBackupComplete called when a client reports that a backup is complete
     public BackupCommands(
-            DataDependencies dependencies, ServerFacts server, @Nullable GroupQueries queries, Runnable onBackupComplete) {
+            DataDependencies dependencies,
+            ServerFacts server,
+            @Nullable GroupQueries queries,
+            Runnable onBackupComplete) {
         this.dependencies = dependencies;
         this.server = server;
         this.queries = queries;

@@ -61,7 +61,9 @@ final class KeyPage {
     void readAndReply(int databases, long fromHash) {
         MergedPages pages = new MergedPages(databases, outcome -> {
             if (outcome instanceof Outcome.Listed(var keys, var nextPageHash, var isLast)) {
-                read(keys.stream().filter(source::includes).toList(), isLast ? Replies.NULL : Reply.number(nextPageHash));
+                read(
+                        keys.stream().filter(source::includes).toList(),
+                        isLast ? Replies.NULL : Reply.number(nextPageHash));
             } else {
                 call.answer(FailureReplies.of(outcome));
             }
@@ -74,7 +76,8 @@ final class KeyPage {
     /// Reads the keys batch by batch. If the page fills up first, the next page starts at the first unread key.
     private void read(List<Key> keys, Reply nextPageHash) {
         if (keys.isEmpty() || replyBytes >= PAGE_BYTES_TARGET || !call.renewTimeout()) {
-            Reply resumeHash = keys.isEmpty() ? nextPageHash : Reply.number(keys.getFirst().hash());
+            Reply resumeHash =
+                    keys.isEmpty() ? nextPageHash : Reply.number(keys.getFirst().hash());
             call.answer(Reply.array(resumeHash, new Reply.Array(keyReplies)));
             return;
         }

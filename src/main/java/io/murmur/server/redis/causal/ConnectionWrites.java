@@ -30,7 +30,8 @@ public final class ConnectionWrites {
     /// Returns the partitions whose writes are not known to be on at least `replicas` replicas.
     public List<Integer> unconfirmedPartitions(int replicas) {
         // If the older writes are already on enough replicas, only the newer writes need to be checked.
-        return (replicas <= confirmedReplicas ? partitionsSinceWait : allPartitions).stream().boxed().toList();
+        return (replicas <= confirmedReplicas ? partitionsSinceWait : allPartitions)
+                .stream().boxed().toList();
     }
 
     /// Records the result of a `WAIT` for the partitions that [#unconfirmedPartitions] returned.
@@ -40,7 +41,8 @@ public final class ConnectionWrites {
     /// @return the number of replicas that have all writes of the connection
     public int confirm(int requestedReplicas, int reachedReplicas) {
         // If only the newer writes were checked, the older writes still limit the result.
-        confirmedReplicas = requestedReplicas <= confirmedReplicas ? Math.min(confirmedReplicas, reachedReplicas) : reachedReplicas;
+        confirmedReplicas =
+                requestedReplicas <= confirmedReplicas ? Math.min(confirmedReplicas, reachedReplicas) : reachedReplicas;
         partitionsSinceWait.clear();
         return confirmedReplicas;
     }

@@ -29,7 +29,8 @@ public final class WrittenEvents {
 
     /// Records the event of a successful write, here and in the connection's own record. Ignores all other outcomes.
     public void recordWrite(ConnectionWrites connectionWrites, ClientOperation operation, Outcome outcome) {
-        if (outcome instanceof Outcome.Written writeOutcome && operation instanceof ClientOperation.OfKey keyOperation) {
+        if (outcome instanceof Outcome.Written writeOutcome
+                && operation instanceof ClientOperation.OfKey keyOperation) {
             int partition = partitions.of(keyOperation.key());
             eventsByPartition.accumulateAndGet(partition, writeOutcome.past().context(), VersionVector::merge);
             connectionWrites.recordWrite(

@@ -124,7 +124,9 @@ final class OldMaps {
                 && movedNanos - mapReadNanos > 0
                 && nanoClock.getAsLong() - movedNanos < SCAN_DURATION_MAX_NANOS;
         if (hasMoved) {
-            pastMaps.values().stream().filter(map -> map.endedNanos() - mapReadNanos > 0).forEach(map -> missed.or(map.localPartitions()));
+            pastMaps.values().stream()
+                    .filter(map -> map.endedNanos() - mapReadNanos > 0)
+                    .forEach(map -> missed.or(map.localPartitions()));
         }
         return current.covering(missed, hasMoved);
     }
@@ -133,7 +135,8 @@ final class OldMaps {
     /// this method adds fewer slots than [#forListing].
     synchronized ShownCluster forCounting(MapReader reader) {
         List<MapReader> hostReaders = readersByHost.getOrDefault(reader.host, List.of());
-        boolean hostRefreshesMap = !hostReaders.isEmpty() && mapReadNanos(hostReaders.getLast()) - changedNanos >= REFRESH_NANOS;
+        boolean hostRefreshesMap =
+                !hostReaders.isEmpty() && mapReadNanos(hostReaders.getLast()) - changedNanos >= REFRESH_NANOS;
         return hostRefreshesMap ? current : current.covering(missedBy(reader), false);
     }
 
@@ -148,7 +151,8 @@ final class OldMaps {
         MapReader.Reading reading = reader.reading();
         BitSet missed = reading == null ? missedByHost(reader.host) : current.assignedOutside(reading.owners());
         // A client contacts a node without slots only if it has an old map, but it is unknown which one.
-        boolean hasUnknownOldMap = reading == null && current.assignedPartitions().isEmpty();
+        boolean hasUnknownOldMap =
+                reading == null && current.assignedPartitions().isEmpty();
         pastMaps.forEach((owners, map) -> {
             if (hasUnknownOldMap || map.endedNanos() - mapReadNanos(reader) > 0) {
                 // The partitions that this node had in that map, and that now belong to a node that had no slots in

@@ -69,7 +69,9 @@ public final class ShownCluster {
     /// `extraPartitions`.
     ShownCluster covering(BitSet extraPartitions, boolean replicasMoved) {
         extraPartitions.andNot(assignedPartitions());
-        return extraPartitions.isEmpty() && !replicasMoved ? this : new ShownCluster(snapshot, mode, extraPartitions, replicasMoved);
+        return extraPartitions.isEmpty() && !replicasMoved
+                ? this
+                : new ShownCluster(snapshot, mode, extraPartitions, replicasMoved);
     }
 
     /// Returns the nodes that have slots.
@@ -163,7 +165,8 @@ public final class ShownCluster {
         int rangeStart = 0;
         for (int partition = 1; partition <= masters.size(); partition++) {
             if (partition == masters.size() || !masters.get(partition).equals(masters.get(rangeStart))) {
-                ranges.add(new SlotRange(rangeStart * slotsPerPartition, partition * slotsPerPartition - 1, masters.get(rangeStart)));
+                ranges.add(new SlotRange(
+                        rangeStart * slotsPerPartition, partition * slotsPerPartition - 1, masters.get(rangeStart)));
                 rangeStart = partition;
             }
         }

@@ -155,8 +155,8 @@ public final class CommandRegistry {
 
     /// Finishes the registration. Throws if `commands.txt` lists a command as served, but the command has no handler.
     ///
-    /// @param consensusOnlyError builds the error for a command that needs a `raft` or `paxos` namespace, but was sent
-    ///     for other keys
+    /// @param consensusOnlyError builds the error for a command that needs a `raft` or `paxos` namespace, but was
+    ///     sent for other keys
     public CommandRegistry finishRegistration(BiFunction<CommandFacts, Call, Reply> consensusOnlyError) {
         for (CommandFacts facts : table.all()) {
             if (facts.state() == CommandState.RAFT) {
@@ -251,7 +251,9 @@ public final class CommandRegistry {
     /// the command is not supported.
     public @Nullable CommandFacts factsOf(Request request) {
         Registration registration = registrations.get(request.bytesAt(0));
-        return registration == null || registration.isContainer() ? table.findSubcommand(request) : registration.facts();
+        return registration == null || registration.isContainer()
+                ? table.findSubcommand(request)
+                : registration.facts();
     }
 
     /// Returns `entry` if the user's permissions and limits allow the command, or else an entry that rejects it.
@@ -313,7 +315,9 @@ public final class CommandRegistry {
         Registration registration = registrations.get(request.bytesAt(0));
         // A command with subcommands uses its own handler only if it comes without arguments, like `COMMAND`.
         if (registration != null && !(registration.isContainer() && request.size() > 1)) {
-            return registration.facts().acceptsArgumentCount(request.size()) ? registration.entry() : arityErrorEntry(registration.facts());
+            return registration.facts().acceptsArgumentCount(request.size())
+                    ? registration.entry()
+                    : arityErrorEntry(registration.facts());
         }
         CommandFacts facts = table.find(request.bytesAt(0));
         if (facts == null) {
@@ -342,13 +346,16 @@ public final class CommandRegistry {
         } else if (facts == null) {
             return refusal(
                     container.displayName(),
-                    Reply.error("unknown subcommand '" + truncatedArgument(request, 1) + "'. Try " + container.name() + " HELP."));
+                    Reply.error("unknown subcommand '" + truncatedArgument(request, 1) + "'. Try " + container.name()
+                            + " HELP."));
         }
         if (!facts.isServed()) {
             return refusal(facts.displayName(), facts.refusal());
         }
         Registration registration = registrations.get(facts.name());
-        return registration != null && facts.acceptsArgumentCount(request.size()) ? registration.entry() : arityErrorEntry(facts);
+        return registration != null && facts.acceptsArgumentCount(request.size())
+                ? registration.entry()
+                : arityErrorEntry(facts);
     }
 
     private Reply help(CommandFacts container) {

@@ -98,7 +98,8 @@ final class Connection implements Subscriber.Outlet {
         this.session = session;
         this.context = context;
         this.loop = new ConnectionLoop(context.channel());
-        this.input = new InputBuffer(limits, () -> !session.hasLoggedIn(), dependencies.largeArguments(), loop, this::advance);
+        this.input = new InputBuffer(
+                limits, () -> !session.hasLoggedIn(), dependencies.largeArguments(), loop, this::advance);
         this.writer = new ReplyWriter(context, dependencies.statistics().bytesOut(), this::onOutputSent);
         this.pushes = new PushWriter(session, writer);
         this.budgetShare = dependencies.budget().newShare(this::closeAsLargest);
@@ -335,7 +336,8 @@ final class Connection implements Subscriber.Outlet {
                 operation.markNotQueued();
             }
             CausalSession causal = session.causalSession();
-            ClientOperation sessionOperation = causal == null ? operation.operation() : causal.bind(operation.operation());
+            ClientOperation sessionOperation =
+                    causal == null ? operation.operation() : causal.bind(operation.operation());
             dependencies.operations().submit(sessionOperation, remainingMillis, operation);
         }
     }
@@ -458,7 +460,10 @@ final class Connection implements Subscriber.Outlet {
     void logHttpClient(Request request) {
         dependencies.statistics().protocolErrors().increment();
         String commandName = request.text(0);
-        LOG.warn("Closed the connection of {}: it sent {}, perhaps for a web page", session.remoteAddress(), commandName);
+        LOG.warn(
+                "Closed the connection of {}: it sent {}, perhaps for a web page",
+                session.remoteAddress(),
+                commandName);
     }
 
     /// Closes the connection at once because it uses too many resources.

@@ -86,7 +86,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         if (ctx.channel().isWritable()) {
             current.writer().resetUnsentLimit();
             current.advance();
-        // The outbound buffer is full, so the client may have stopped reading.
+            // The outbound buffer is full, so the client may have stopped reading.
         } else if (!isCheckingStall) {
             isCheckingStall = true;
             scheduleStallCheck(ctx, current, current.writer().sentBytes(), 0);

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 /// @param reversedSpans the spans of this operation, in reverse order
 /// @param endNanos the monotonic time at which the outcome was delivered
 record LatencyChain(
-        @Nullable LatencyChain previous, @Nullable PendingOperation operation, List<Span> reversedSpans, long endNanos) {
+        @Nullable LatencyChain previous,
+        @Nullable PendingOperation operation,
+        List<Span> reversedSpans,
+        long endNanos) {
 
     /// Returns the latency breakdown of this operation alone.
     LatencyBreakdown ownBreakdown() {

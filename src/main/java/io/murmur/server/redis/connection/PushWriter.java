@@ -172,7 +172,8 @@ final class PushWriter {
         Subscriber subscriber = session.subscriber();
         return subscriber == null
                 ? 0
-                : subscriber.mailbox().writtenAfterReady() - subscriber.mailbox().written();
+                : subscriber.mailbox().writtenAfterReady()
+                        - subscriber.mailbox().written();
     }
 
     long waitingBytes() {

@@ -92,7 +92,8 @@ final class CrossGroupCommands {
         List<CrossGroup.KeyedCommand> keyedCommands = new ArrayList<>();
         int currentDatabase = database;
         for (Transaction.Queued queued : commands) {
-            keyedCommands.add(new CrossGroup.KeyedCommand(queued.request(), keysOf(queued.facts(), queued.request(), currentDatabase)));
+            keyedCommands.add(new CrossGroup.KeyedCommand(
+                    queued.request(), keysOf(queued.facts(), queued.request(), currentDatabase)));
             currentDatabase = queued.facts().name().equals("SELECT")
                     ? (int) queued.request().number(1)
                     : currentDatabase;
@@ -105,7 +106,8 @@ final class CrossGroupCommands {
             return null;
         }
         boolean isRead = commands.stream().allMatch(one -> one.facts().flags().contains("readonly"));
-        return new CrossGroup(namespace.commit(), keyedCommands, true, watched, groupsOf(keys.stream(), plan), isRead, false);
+        return new CrossGroup(
+                namespace.commit(), keyedCommands, true, watched, groupsOf(keys.stream(), plan), isRead, false);
     }
 
     private static Map<Key, GroupId> groupsOf(Stream<Key> keys, GroupPlan plan) {

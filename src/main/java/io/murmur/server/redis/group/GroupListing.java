@@ -129,7 +129,12 @@ public final class GroupListing implements ClientOperations {
     /// Counts the keys of a group from `fromHash` on, page by page, and adds the total to `sum`. An estimate reads
     /// only one page.
     private void count(
-            GroupId group, ClientOperation.Count count, long fromHash, KeyCounts earlierCounts, int timeoutMs, Sum sum) {
+            GroupId group,
+            ClientOperation.Count count,
+            long fromHash,
+            KeyCounts earlierCounts,
+            int timeoutMs,
+            Sum sum) {
         boolean mayEstimate = count.mayEstimate();
         int rows = mayEstimate && !plans.get().isTogether(group) ? SAMPLE_ROWS : KeyPages.ROWS_MAX;
         var request = new GroupOperation.CountKeys(fromHash, rows, count.databases());

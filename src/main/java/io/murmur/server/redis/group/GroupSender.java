@@ -190,7 +190,8 @@ public final class GroupSender {
     ///     this node's queues
     private List<Span> latencyStages(Served served, long nanos) {
         List<Span> path = new ArrayList<>();
-        Span.addIfNotEmpty(path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));
+        Span.addIfNotEmpty(
+                path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));
         Span.addIfNotEmpty(path, Stage.LINK, served.leader(), served.linkNanos());
         Span.addIfNotEmpty(path, Stage.REPLICA_QUEUE, served.leader(), served.queuedNanos());
         Span.addIfNotEmpty(path, Stage.REPLICA, served.leader(), served.ranNanos());

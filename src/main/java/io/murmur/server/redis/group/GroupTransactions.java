@@ -193,7 +193,8 @@ public final class GroupTransactions {
             return;
         }
         GroupRequest groupRequest = GroupSender.requestOf(call, operation);
-        Consumer<Reply> onGroupReply = new Settlement(sender, call, group, groupRequest).wrap(() -> Settlement.NO_KEY, onExecuted);
+        Consumer<Reply> onGroupReply =
+                new Settlement(sender, call, group, groupRequest).wrap(() -> Settlement.NO_KEY, onExecuted);
         if (operation instanceof GroupOperation.Transaction) {
             sender.sendWithFlushGuard(call, group, groupRequest, onGroupReply);
         } else {

@@ -106,8 +106,11 @@ final class GuardedFlush {
             List<Request> requests = new ArrayList<>(originalRequest.commands());
             requests.addFirst(FlushPermit.of(permittedDatabases));
             List<GroupMessage.Watched> watched =
-                    originalRequest.operation() instanceof GroupOperation.Transaction(_, var keys) ? keys : List.of();
-            sender.send(originalRequest.withOperation(new GroupOperation.Transaction(requests, watched)), this::onReply);
+                    originalRequest.operation() instanceof GroupOperation.Transaction(_, var keys)
+                            ? keys
+                            : List.of();
+            sender.send(
+                    originalRequest.withOperation(new GroupOperation.Transaction(requests, watched)), this::onReply);
         }
     }
 

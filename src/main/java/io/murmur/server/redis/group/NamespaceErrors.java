@@ -37,7 +37,8 @@ public final class NamespaceErrors {
         String reason;
         if (first.protocol() != second.protocol()) {
             reason = "some of the keys are in a namespace with protocol = "
-                    + (first.isLeaderless() ? second : first).protocol().settingName() + ", others are not; not executed";
+                    + (first.isLeaderless() ? second : first).protocol().settingName()
+                    + ", others are not; not executed";
         } else if (first.commit() == CommitProtocol.OFF && second.commit() == CommitProtocol.OFF) {
             reason = Transaction.CROSS_SLOT.message();
         } else {

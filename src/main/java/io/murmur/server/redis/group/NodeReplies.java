@@ -78,7 +78,8 @@ final class NodeReplies implements Call {
             if (replyBytes > BYTES_MAX) {
                 answer(TOO_LARGE);
             } else {
-                runCatchingErrors(() -> registry.entryOf(command.request(), session()).handler().handle(this));
+                runCatchingErrors(() ->
+                        registry.entryOf(command.request(), session()).handler().handle(this));
             }
         }
         isAdvancing = false;

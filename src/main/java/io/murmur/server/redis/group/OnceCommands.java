@@ -74,7 +74,8 @@ final class OnceCommands {
         } else if (facts != null && isSequenced && mayBlock(facts, wrapped)) {
             call.answer(BLOCKING_NOT_ALLOWED);
         } else {
-            Request requestForGroup = isSequenced ? operationOf(call, List.of(wrapped)).wrap(wrapped) : request;
+            Request requestForGroup =
+                    isSequenced ? operationOf(call, List.of(wrapped)).wrap(wrapped) : request;
             entry.handler().handle(new InnerCall(call, wrapped, requestForGroup, (reply, _) -> reply));
         }
     }

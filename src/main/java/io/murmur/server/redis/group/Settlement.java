@@ -45,8 +45,14 @@ record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest req
         return reply -> {
             // A null array is the reply to a transaction whose watched key has changed.
             if (isAborted(reply) || (Sequenced.isOpeningCommand(firstCommand) && reply.equals(Replies.NULL_ARRAY))) {
-                Request storeReplyCommand = Objects.requireNonNull(Sequenced.in(firstCommand)).settleCommand(key.get(), reply);
-                sender.send(call, group, false, request.withOperation(new GroupOperation.Command(storeReplyCommand)), onReply);
+                Request storeReplyCommand =
+                        Objects.requireNonNull(Sequenced.in(firstCommand)).settleCommand(key.get(), reply);
+                sender.send(
+                        call,
+                        group,
+                        false,
+                        request.withOperation(new GroupOperation.Command(storeReplyCommand)),
+                        onReply);
             } else {
                 onReply.accept(reply);
             }

@@ -31,7 +31,8 @@ public final class TransactionCommands {
 
     /// Registers the handlers of these commands and of `KV.ONCE`.
     public void registerIn(CommandRegistry registry) {
-        OnceCommands onceCommands = new OnceCommands(registry, () -> groupTransactions == null || groupTransactions.hasSequencedOnce());
+        OnceCommands onceCommands =
+                new OnceCommands(registry, () -> groupTransactions == null || groupTransactions.hasSequencedOnce());
         registry.serveUnqueued("MULTI", this::begin)
                 .serveUnqueued("EXEC", call -> execute(call, registry, onceCommands))
                 .serveUnqueued("DISCARD", TransactionCommands::discard)

@@ -139,7 +139,7 @@ final class Flush implements KeyWalk.Visitor {
                 call.submit(newDelete(key, object.past()), this::deleted);
                 return;
             }
-        // A `raft` or `paxos` key: a read returns only its type, which is null if the key does not exist.
+            // A `raft` or `paxos` key: a read returns only its type, which is null if the key does not exist.
         } else if (outcome instanceof Outcome.Described(var type, _)) {
             if (type != null) {
                 call.submit(newDelete(key, CausalPast.of(VersionVector.EMPTY)), this::deleted);

@@ -119,13 +119,15 @@ final class KeyWalk {
         for (int i = 0; i < pages.length; i++) {
             int index = i;
             // Only the first partition continues at `hash`. The others start at their beginning.
-            call.submit(new ClientOperation.List(nextPartitions.get(i), i == 0 ? hash : 0, keysWanted, database), outcome -> {
-                pages[index] = outcome;
-                pendingPages[0]--;
-                if (pendingPages[0] == 0) {
-                    deliverPages(nextPartitions, Arrays.asList(pages));
-                }
-            });
+            call.submit(
+                    new ClientOperation.List(nextPartitions.get(i), i == 0 ? hash : 0, keysWanted, database),
+                    outcome -> {
+                        pages[index] = outcome;
+                        pendingPages[0]--;
+                        if (pendingPages[0] == 0) {
+                            deliverPages(nextPartitions, Arrays.asList(pages));
+                        }
+                    });
         }
     }
 

@@ -47,7 +47,8 @@ public final class KeyspaceLines {
     private final DataDependencies dependencies;
     private final ShownClusterCache cluster;
     /// The cached sample of each database, indexed by its number.
-    private final AtomicReferenceArray<@Nullable SampleResult> cachedSamples = new AtomicReferenceArray<>(Key.DATABASES);
+    private final AtomicReferenceArray<@Nullable SampleResult> cachedSamples =
+            new AtomicReferenceArray<>(Key.DATABASES);
 
     public KeyspaceLines(DataDependencies dependencies, ShownClusterCache cluster) {
         this.dependencies = dependencies;
@@ -56,8 +57,8 @@ public final class KeyspaceLines {
 
     /// Builds the lines on behalf of `call`.
     ///
-    /// @param onDone receives the lines, or null if the keys could not be counted. As in Redis, the text is empty if
-    ///     there are no keys
+    /// @param onDone receives the lines, or null if the keys could not be counted. As in Redis, the text is empty
+    ///     if there are no keys
     public void build(Call call, Consumer<@Nullable String> onDone) {
         KeyCount.count(call, cluster.current(), true, outcome -> {
             if (outcome instanceof Outcome.Counted(var keys)) {
@@ -70,7 +71,8 @@ public final class KeyspaceLines {
 
     /// Appends the lines of database `firstDatabase` and all later databases to `lines`, and passes the result to
     /// `onDone`.
-    private void addLines(Call call, KeyCounts counts, int firstDatabase, String lines, Consumer<@Nullable String> onDone) {
+    private void addLines(
+            Call call, KeyCounts counts, int firstDatabase, String lines, Consumer<@Nullable String> onDone) {
         int database = firstDatabase;
         StringBuilder text = new StringBuilder(lines);
         // Uses cached samples, and stops at the first database that needs a new sample.
@@ -145,7 +147,8 @@ public final class KeyspaceLines {
         }
 
         private void readMore() {
-            List<Key> batch = sampledKeys.subList(startedReads, Math.min(startedReads + CONCURRENT_READS_MAX, sampledKeys.size()));
+            List<Key> batch = sampledKeys.subList(
+                    startedReads, Math.min(startedReads + CONCURRENT_READS_MAX, sampledKeys.size()));
             startedReads += batch.size();
             pendingReads = batch.size();
             batch.forEach(key -> call.submit(new ClientOperation.Get(key, 0), outcome -> onRead(key, outcome)));
@@ -168,7 +171,8 @@ public final class KeyspaceLines {
             sampleSize += expiryMillis == Lifetime.PLAIN ? 0 : 1;
             if (expiryMillis != Lifetime.PLAIN && expiryMillis != Expiry.NEVER) {
                 expiring++;
-                totalTtlMillis += Math.max(0, expiryMillis - dependencies.expiryOptions().now());
+                totalTtlMillis +=
+                        Math.max(0, expiryMillis - dependencies.expiryOptions().now());
             }
             pendingReads--;
             if (pendingReads > 0) {

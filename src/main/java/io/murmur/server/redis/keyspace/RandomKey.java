@@ -37,7 +37,10 @@ final class RandomKey implements KeyWalk.Visitor {
                 ? ScanCursor.START
                 : new ScanCursor(
                         null,
-                        assignment.snapshot().partitions().firstSlotOf(partitions.get(random.nextInt(partitions.size()))),
+                        assignment
+                                .snapshot()
+                                .partitions()
+                                .firstSlotOf(partitions.get(random.nextInt(partitions.size()))),
                         random.nextLong());
     }
 

@@ -104,7 +104,8 @@ final class Scan implements KeyWalk.Visitor {
 
     /// Returns whether any key of this cluster can have the type `name`.
     private boolean isSupportedType(String name) {
-        boolean hasConsensusNamespace = !dependencies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
+        boolean hasConsensusNamespace =
+                !dependencies.namespaces().current().all().stream().allMatch(Namespace::isLeaderless);
         return Arrays.stream(KeyType.values()).map(ReadCommands::typeName).anyMatch(name::equals)
                 || (hasConsensusNamespace
                         && Arrays.stream(CollectionType.values())

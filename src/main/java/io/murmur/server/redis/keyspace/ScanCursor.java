@@ -43,13 +43,15 @@ record ScanCursor(@Nullable SlotShare share, int slot, long hash) {
 
     /// Returns the last position at or before the given one that a cursor can represent.
     static ScanCursor roundedDown(SlotShare share, int slot, long hash) {
-        int droppedBits =
-                Long.SIZE - (share.equals(SlotShare.ALL) ? ALL_KEYS_HASH_BITS : BITS_AFTER_SLOT - 2 * bitsPerNodeIndex(share));
+        int droppedBits = Long.SIZE
+                - (share.equals(SlotShare.ALL) ? ALL_KEYS_HASH_BITS : BITS_AFTER_SLOT - 2 * bitsPerNodeIndex(share));
         return new ScanCursor(share, slot, hash >>> droppedBits << droppedBits);
     }
 
     private static int bitsPerNodeIndex(SlotShare share) {
-        return Math.max(share.nodeIndex(), share.unusableNodeIndex()) < 1 << FEW_NODES_BITS ? FEW_NODES_BITS : MANY_NODES_BITS;
+        return Math.max(share.nodeIndex(), share.unusableNodeIndex()) < 1 << FEW_NODES_BITS
+                ? FEW_NODES_BITS
+                : MANY_NODES_BITS;
     }
 
     /// Parses the cursor that a client has sent.

@@ -63,7 +63,9 @@ final class SlotCommands {
             this.collectsKeys = collectsKeys;
             int slotPartition = cluster.current().snapshot().partitions().ofSlot(slot);
             partitions.add(slotPartition);
-            mixedSlotPartitions.get().stream().filter(other -> other != slotPartition).forEach(partitions::add);
+            mixedSlotPartitions.get().stream()
+                    .filter(other -> other != slotPartition)
+                    .forEach(partitions::add);
         }
 
         void requestPage(long fromHash) {
@@ -88,7 +90,7 @@ final class SlotCommands {
             }
             if (partitions.isEmpty() || count >= limit) {
                 answer();
-            // If the timeout cannot be renewed, the connection is closing, so the command ends without a reply.
+                // If the timeout cannot be renewed, the connection is closing, so the command ends without a reply.
             } else if (call.renewTimeout()) {
                 requestPage(isLastPage ? 0 : nextHash);
             }

@@ -68,7 +68,8 @@ public final class KeyEvents {
     /// Publishes the events of `RENAME`, `MOVE`, `PERSIST`, `COPY` and `RESTORE`. Called when a command that has
     /// written gets a reply that is not an error.
     ///
-    /// @param firstKey the key of the command's first write, which is the target if the command copies or moves a key
+    /// @param firstKey the key of the command's first write, which is the target if the command copies or moves a
+    ///     key
     /// @param lastKey the key of the command's last write, which is the source if the command moves a key
     public void onAnswered(Request request, Reply reply, Key firstKey, Key lastKey) {
         if (!broker.wantsEvents('g')) {

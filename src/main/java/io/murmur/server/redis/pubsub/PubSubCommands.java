@@ -51,9 +51,11 @@ public final class PubSubCommands {
                 .serveExclusively("PUBSUB CHANNELS", queryHandler(request -> channels(request, Topic.Kind.CHANNEL)))
                 .serveExclusively(
                         "PUBSUB SHARDCHANNELS", queryHandler(request -> channels(request, Topic.Kind.SHARD_CHANNEL)))
-                .serveExclusively("PUBSUB NUMSUB", queryHandler(request -> subscriberCounts(request, Topic.Kind.CHANNEL)))
                 .serveExclusively(
-                        "PUBSUB SHARDNUMSUB", queryHandler(request -> subscriberCounts(request, Topic.Kind.SHARD_CHANNEL)))
+                        "PUBSUB NUMSUB", queryHandler(request -> subscriberCounts(request, Topic.Kind.CHANNEL)))
+                .serveExclusively(
+                        "PUBSUB SHARDNUMSUB",
+                        queryHandler(request -> subscriberCounts(request, Topic.Kind.SHARD_CHANNEL)))
                 .serveExclusively("PUBSUB NUMPAT", queryHandler(_ -> patternCount()));
     }
 
@@ -69,7 +71,8 @@ public final class PubSubCommands {
 
     /// Changes the subscriptions of a connection. Before the first change, the connection moves to a thread for
     /// subscribers.
-    private void changeSubscriptions(Call call, Function<Subscriber, CompletionStage<List<Reply>>> changeSubscriptions) {
+    private void changeSubscriptions(
+            Call call, Function<Subscriber, CompletionStage<List<Reply>>> changeSubscriptions) {
         if (call.session().subscriber() == null) {
             call.await(call.session().link().moveToSubscribers(), _ -> applyAndConfirm(call, changeSubscriptions));
         } else {
@@ -87,7 +90,8 @@ public final class PubSubCommands {
 
     private void publish(Call call, Topic.Kind kind) {
         Request request = call.request();
-        call.await(broker.publish(topic(request, 1, kind), request.bytesAt(2)), count -> call.answer(Reply.number(count)));
+        call.await(
+                broker.publish(topic(request, 1, kind), request.bytesAt(2)), count -> call.answer(Reply.number(count)));
     }
 
     /// Creates the handler of a `PUBSUB` subcommand. It first waits until the broker knows the subscriptions of

@@ -47,7 +47,9 @@ final class MasterChoice {
     void update(List<Topology.Member> members, boolean isCutOffNow, long nowMillis) {
         List<Topology.Member> previouslyEligible = eligible;
         eligible = members.stream().filter(Topology.Member::isEligible).toList();
-        if (!eligible.isEmpty() && (previouslyEligible.isEmpty() || !previouslyEligible.getFirst().hasSameAddressAs(eligible.getFirst()))) {
+        if (!eligible.isEmpty()
+                && (previouslyEligible.isEmpty()
+                        || !previouslyEligible.getFirst().hasSameAddressAs(eligible.getFirst()))) {
             preferredSinceMillis = nowMillis;
         }
         // Announce every node that stops being eligible. Another sentinel may have named it as the master, and some

@@ -121,7 +121,8 @@ public final class Sentinel {
     }
 
     private void publish(String channel, String message) {
-        broker.deliverLocally(channel.getBytes(StandardCharsets.UTF_8), message.getBytes(StandardCharsets.UTF_8), false);
+        broker.deliverLocally(
+                channel.getBytes(StandardCharsets.UTF_8), message.getBytes(StandardCharsets.UTF_8), false);
     }
 
     /// Closes the connections of the plain port, because most clients ask for the master only when they connect. The

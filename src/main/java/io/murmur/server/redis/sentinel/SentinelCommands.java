@@ -173,7 +173,8 @@ public final class SentinelCommands {
     }
 
     /// Builds the description of one node. As in Redis, all values are strings.
-    private static Reply describeNode(String name, Topology.Member member, String flags, Map<String, Object> extraFields) {
+    private static Reply describeNode(
+            String name, Topology.Member member, String flags, Map<String, Object> extraFields) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", name);
         fields.put("ip", member.node().host());

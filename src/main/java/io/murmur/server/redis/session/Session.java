@@ -76,7 +76,8 @@ public final class Session {
         this.createdMillis = nowMillis;
         this.lastCommandMillis = nowMillis;
         this.link = link;
-        this.mapReader = new MapReader(remoteAddress.substring(0, Math.max(0, remoteAddress.lastIndexOf(':'))), System.nanoTime());
+        this.mapReader = new MapReader(
+                remoteAddress.substring(0, Math.max(0, remoteAddress.lastIndexOf(':'))), System.nanoTime());
     }
 
     /// Resets all settings, for `RESET`. The connection is logged in as the default user afterwards if that user
@@ -142,7 +143,8 @@ public final class Session {
         }
         user = definition;
         // Null lets every command skip the permission checks.
-        restrictedUser = definition.isUnlimited() && definition.mayUseAllChannels() && newUsage == null ? null : definition;
+        restrictedUser =
+                definition.isUnlimited() && definition.mayUseAllChannels() && newUsage == null ? null : definition;
         return true;
     }
 
@@ -555,8 +557,10 @@ public final class Session {
     /// descriptors, so `fd` is -1.
     public String describe(long nowMillis) {
         Transaction openTransaction = transaction;
-        String flags =
-                (isSubscribed() ? "P" : "") + (openTransaction == null ? "" : "x") + (isBlocked ? "b" : "") + trackingFlags();
+        String flags = (isSubscribed() ? "P" : "")
+                + (openTransaction == null ? "" : "x")
+                + (isBlocked ? "b" : "")
+                + trackingFlags();
         return "id=" + id + " addr=" + remoteAddress + " laddr=" + localAddress + " fd=-1 name=" + name + " age="
                 + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastCommandMillis) / 1000
                 + " flags=" + (flags.isEmpty() ? "N" : flags) + " db=" + database + " sub="

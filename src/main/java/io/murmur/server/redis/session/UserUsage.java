@@ -64,6 +64,7 @@ public final class UserUsage {
     private Reply limitReached(String limitDescription) {
         return new Reply.Failure(
                 "OVERLOADED",
-                "user " + user + " has reached its limit of " + limitDescription + "; not executed, try again a little later");
+                "user " + user + " has reached its limit of " + limitDescription
+                        + "; not executed, try again a little later");
     }
 }

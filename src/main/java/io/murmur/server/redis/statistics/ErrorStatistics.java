@@ -21,7 +21,8 @@ public final class ErrorStatistics {
     public void count(String code) {
         LongAdder counter = byCode.get(code);
         if (counter == null) {
-            boolean hasOwnCounter = byCode.size() < CODES_MAX && VALID_CODE.matcher(code).matches();
+            boolean hasOwnCounter =
+                    byCode.size() < CODES_MAX && VALID_CODE.matcher(code).matches();
             counter = byCode.computeIfAbsent(hasOwnCounter ? code : OTHER, _ -> new LongAdder());
         }
         counter.increment();

@@ -87,7 +87,9 @@ public final class CommandSampler {
         int keyIndex = facts.keys().first();
         try {
             // Commands such as EVAL have no fixed key position, so their keys must be parsed.
-            keyIndex = keyIndex > 0 ? keyIndex : facts.keys().positionsIn(request).stream().findFirst().orElse(0);
+            keyIndex = keyIndex > 0
+                    ? keyIndex
+                    : facts.keys().positionsIn(request).stream().findFirst().orElse(0);
         } catch (CommandError _) {
             // The keys cannot be parsed. The client has already received an error for this.
             return null;

@@ -36,10 +36,16 @@ final class LatencyCommands {
             call.answer(Replies.EMPTY_ARRAY);
             return;
         }
-        long maxMillis = entries.stream().mapToLong(LatencyCommands::durationMillis).max().orElse(0);
+        long maxMillis = entries.stream()
+                .mapToLong(LatencyCommands::durationMillis)
+                .max()
+                .orElse(0);
         SlowLog.Entry newest = entries.getFirst();
         call.answer(Reply.array(Reply.array(
-                Reply.bulk(EVENT), timestampSeconds(newest), Reply.number(durationMillis(newest)), Reply.number(maxMillis))));
+                Reply.bulk(EVENT),
+                timestampSeconds(newest),
+                Reply.number(durationMillis(newest)),
+                Reply.number(maxMillis))));
     }
 
     private void history(Call call) {

@@ -27,7 +27,12 @@ public final class SlowLog {
     /// @param client the address of the client
     /// @param clientName the name that the client has set; may be empty
     record Entry(
-            long id, long wallMillis, List<String> arguments, String client, String clientName, LatencyBreakdown latency) {}
+            long id,
+            long wallMillis,
+            List<String> arguments,
+            String client,
+            String clientName,
+            LatencyBreakdown latency) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(SlowLog.class);
 
@@ -61,7 +66,8 @@ public final class SlowLog {
     public synchronized void add(Request request, Session session, LatencyBreakdown latency) {
         long now = clock.millis();
         lastId++;
-        Entry entry = new Entry(lastId, now, truncatedArguments(request), session.remoteAddress(), session.name(), latency);
+        Entry entry =
+                new Entry(lastId, now, truncatedArguments(request), session.remoteAddress(), session.name(), latency);
         entries.addFirst(entry);
         if (entries.size() > ENTRIES_MAX) {
             entries.removeLast();
@@ -98,7 +104,9 @@ public final class SlowLog {
 
     private static String truncatedArgument(Request request, int index) {
         int excessBytes = request.bytesAt(index).length - ARGUMENT_BYTES_MAX;
-        return excessBytes <= 0 ? request.text(index) : request.text(index, ARGUMENT_BYTES_MAX) + "... (" + excessBytes + " more bytes)";
+        return excessBytes <= 0
+                ? request.text(index)
+                : request.text(index, ARGUMENT_BYTES_MAX) + "... (" + excessBytes + " more bytes)";
     }
 
     /// Returns at most `count` entries, newest first.

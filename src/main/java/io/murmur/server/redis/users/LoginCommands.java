@@ -77,8 +77,8 @@ final class LoginCommands {
     /// The parsed arguments of `HELLO`.
     ///
     /// @param name the client name for the connection
-    /// @param userIndex the index of the user name in the request, which the password follows; 0 if the request has no
-    ///     `AUTH` option
+    /// @param userIndex the index of the user name in the request, which the password follows; 0 if the request has
+    ///     no `AUTH` option
     private record HelloOptions(RespVersion protocol, String name, int userIndex) {}
 
     /// Implements `HELLO [version [AUTH user password] [SETNAME name]]`. If any argument is invalid, the connection
@@ -88,7 +88,8 @@ final class LoginCommands {
         Session session = call.session();
         RespVersion protocol = session.protocol();
         if (request.size() > 1) {
-            RespVersion requestedProtocol = protocolOf(request.number(1, "Protocol version is not an integer or out of range"));
+            RespVersion requestedProtocol =
+                    protocolOf(request.number(1, "Protocol version is not an integer or out of range"));
             if (requestedProtocol == null) {
                 call.answer(UNSUPPORTED_PROTOCOL);
                 return;

@@ -82,8 +82,8 @@ final class DispatcherTest {
         Attempt first = nodes.submit(nodes.callOf(request));
         nodes.pass(ScriptedTransport.TIMEOUT_MILLIS);
 
-        nodes.submit(nodes.callOf(request)
-                .asRetryOf(Objects.requireNonNull(outcome().retry())));
+        nodes.submit(
+                nodes.callOf(request).asRetryOf(Objects.requireNonNull(outcome().retry())));
         nodes.pass(100);
         assertEquals(List.of(first), nodes.sent);
 

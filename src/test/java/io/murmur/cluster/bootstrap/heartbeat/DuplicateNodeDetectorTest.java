@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class DuplicateNodeDetectorTest {
 
     private static final NodeId NODE = new NodeId(0xA);
-    private static final DataDirectoryStarts PAST = DataDirectoryStarts.NONE.append(new DataDirectoryStarts.Start(1, 0));
+    private static final DataDirectoryStarts PAST =
+            DataDirectoryStarts.NONE.append(new DataDirectoryStarts.Start(1, 0));
 
     private record Life(DuplicateNodeDetector detector, DataDirectoryStarts starts) {
         static Life at(String address, long boot, long startedMillis, DataDirectoryStarts before) {
@@ -34,8 +35,9 @@ class DuplicateNodeDetectorTest {
                 .onOtherNodeAnnounced(newcomer.detector().self(), "home");
         while (step instanceof Action.Forward || step instanceof Action.Reply) {
             String to = step instanceof Action.Forward(var address, _) ? address : ((Action.Reply) step).address();
-            ObservedAddress observed =
-                    step instanceof Action.Forward(_, var sighting) ? sighting : ((Action.Reply) step).announcement();
+            ObservedAddress observed = step instanceof Action.Forward(_, var sighting)
+                    ? sighting
+                    : ((Action.Reply) step).announcement();
             Life receiver = to.equals("home") ? home : newcomer;
             step = receiver.detector().onOwnIdAnnounced(observed, receiver.starts());
             if (step instanceof Action.Stop) {
@@ -71,7 +73,8 @@ class DuplicateNodeDetectorTest {
         DuplicateNodeDetector other = Life.at("peer", 9, 0, PAST).detector();
         assertInstanceOf(
                 Action.Nothing.class,
-                other.onOtherNodeAnnounced(Life.at("home", 3, 200, PAST).detector().self(), "home"));
+                other.onOtherNodeAnnounced(
+                        Life.at("home", 3, 200, PAST).detector().self(), "home"));
     }
 
     /// Other nodes know this node's address under another name, so a message sent there reaches the node
@@ -79,8 +82,11 @@ class DuplicateNodeDetectorTest {
     @Test
     void findsItselfAtTheAddressThatOthersUse() {
         Life home = Life.at("127.0.0.1:1", 2, 100, PAST);
-        assertInstanceOf(Action.Found.class, home.detector().onOwnIdAnnounced(home.detector().self(), home.starts()));
         assertInstanceOf(
-                Action.Misplaced.class, home.detector().onOwnIdAnnounced(home.detector().self().withAddress("elsewhere"), home.starts()));
+                Action.Found.class,
+                home.detector().onOwnIdAnnounced(home.detector().self(), home.starts()));
+        assertInstanceOf(
+                Action.Misplaced.class,
+                home.detector().onOwnIdAnnounced(home.detector().self().withAddress("elsewhere"), home.starts()));
     }
 }

@@ -91,7 +91,8 @@ class HeartbeatCheckTest {
     void refusesASecondProcessOnACopyOfADataDirectory() {
         assertRefused(HeartbeatVerdict.Reason.COPIED_VOLUME, judge(new Introduction("a", A, 1, 11), null));
         assertRefused(
-                HeartbeatVerdict.Reason.COPIED_VOLUME, judge(bee(2, 21), new HeartbeatCheck.KnownProcess(bee(2, 20), true)));
+                HeartbeatVerdict.Reason.COPIED_VOLUME,
+                judge(bee(2, 21), new HeartbeatCheck.KnownProcess(bee(2, 20), true)));
     }
 
     @Test

@@ -65,7 +65,9 @@ class ScanCursorTest {
             int slot = 64 * random.nextInt(256);
             long hash = random.nextLong() >>> 14 << 14;
             String earlier = Long.toUnsignedString((long) slot << 50 | hash >>> 14);
-            assertEquals(ScanCursor.roundedDown(SlotShare.ALL, slot, hash), slot + hash == 0 ? null : ScanCursor.parse(earlier));
+            assertEquals(
+                    ScanCursor.roundedDown(SlotShare.ALL, slot, hash),
+                    slot + hash == 0 ? null : ScanCursor.parse(earlier));
             long later = 1L << 52 | (long) slot << 38 | hash >>> 26;
             assertEquals(ScanCursor.roundedDown(SlotShare.ALL, slot, hash), ScanCursor.parse(Long.toString(later)));
         }
@@ -89,7 +91,9 @@ class ScanCursorTest {
     @Test
     void beginsAndEndsWithZero() {
         assertEquals("0", ScanCursor.END.toString());
-        assertEquals("0", ScanCursor.roundedDown(SlotShare.ALL, ScanCursor.END_SLOT, 0).toString());
+        assertEquals(
+                "0",
+                ScanCursor.roundedDown(SlotShare.ALL, ScanCursor.END_SLOT, 0).toString());
         assertEquals(ScanCursor.START_OF_ALL, ScanCursor.parse(ScanCursor.START_OF_ALL.toString()));
         assertEquals(ScanCursor.START, ScanCursor.parse("0"));
         assertEquals(ScanCursor.START_OF_ALL, ScanCursor.parse("1"), "for clients that may not get 0 yet");

@@ -83,8 +83,10 @@ public record AddToElement(
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         RunningTotal currentTotal = ElementSum.currentTotalOf(current, element(), terms.self(), terms.wallMillis());
-        boolean isAlreadyCounted = ElementSum.isCounted(current, element(), currentTotal, before) && terms.isEnabled(Safeguard.ADD_ONCE);
-        Amount newTotal = Amount.afterIncrement(currentTotal, isAlreadyCounted ? 0 : amount, events.first(), terms.wallMillis());
+        boolean isAlreadyCounted =
+                ElementSum.isCounted(current, element(), currentTotal, before) && terms.isEnabled(Safeguard.ADD_ONCE);
+        Amount newTotal =
+                Amount.afterIncrement(currentTotal, isAlreadyCounted ? 0 : amount, events.first(), terms.wallMillis());
         return List.of(new Sibling(
                 events.first(),
                 events.hybridTime(),

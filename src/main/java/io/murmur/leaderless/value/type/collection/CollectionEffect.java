@@ -34,8 +34,8 @@ record CollectionEffect(ElementChange change, Effect effect) {
         Set<Value> previouslyExisting = namesOnOtherReplicas(filter);
         previouslyExisting.addAll(found);
         // An element may have expired on the coordinator's replica although another replica has extended its expiry.
-        previouslyExisting.addAll(
-                namesWithOlderEvents(effect.mergedState(), element -> effect.mergedState().expiryTimeOf(element) > effect.wallMillis()));
+        previouslyExisting.addAll(namesWithOlderEvents(
+                effect.mergedState(), element -> effect.mergedState().expiryTimeOf(element) > effect.wallMillis()));
         return previouslyExisting;
     }
 

@@ -43,7 +43,8 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         StoredObject after = terms.merge()
                 .applyElementChange(
                         current,
-                        sibling -> sibling.isRemoval() || superseded.test(sibling) || isHiddenByLastWriter.test(sibling),
+                        sibling ->
+                                sibling.isRemoval() || superseded.test(sibling) || isHiddenByLastWriter.test(sibling),
                         effectiveChange.createSiblings(current, adjustedEvents, terms));
         return new Changed(current, after, List.copyOf(existingElements(names)));
     }

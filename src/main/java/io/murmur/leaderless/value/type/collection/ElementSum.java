@@ -40,7 +40,9 @@ public final class ElementSum {
         RunningTotal amount = sibling.elementTotal();
         if (amount != null) {
             sum += amount.total()
-                    - object.superseded().ofElements().supersededTotal(element, sibling.dot().actor(), amount.since());
+                    - object.superseded()
+                            .ofElements()
+                            .supersededTotal(element, sibling.dot().actor(), amount.since());
             last = last == null ? sibling : Sibling.lastWriter(last, sibling);
         }
     }
@@ -85,7 +87,8 @@ public final class ElementSum {
 
     /// Returns the writer's latest count that has not expired, which the next increment continues. Returns null if
     /// the next increment starts a new count.
-    public static @Nullable RunningTotal currentTotalOf(StoredObject object, Element element, ActorId self, long wallMillis) {
+    public static @Nullable RunningTotal currentTotalOf(
+            StoredObject object, Element element, ActorId self, long wallMillis) {
         RunningTotal last = null;
         for (Sibling sibling : object.siblings()) {
             RunningTotal amount = sibling.elementTotal();

@@ -59,13 +59,16 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
     /// Returns the number of removed elements.
     @Override
     public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
-        return new CollectionEffect(this, effect).previouslyExisting(existingElements, _ -> true).size();
+        return new CollectionEffect(this, effect)
+                .previouslyExisting(existingElements, _ -> true)
+                .size();
     }
 
     /// Returns the number of elements that the coordinator's replica has found in both rounds. In the second round it
     /// also finds the elements that only other replicas held, unless another removal came first.
     @Override
-    public long replyNumberAfterSecondRound(long firstRoundNumber, Effect effect, ConflictRule rule, Collection<Value> existingElements) {
+    public long replyNumberAfterSecondRound(
+            long firstRoundNumber, Effect effect, ConflictRule rule, Collection<Value> existingElements) {
         return existingElements.size();
     }
 

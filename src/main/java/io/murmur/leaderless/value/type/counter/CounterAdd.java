@@ -77,7 +77,10 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
         Sibling currentCount = currentCountOf(current, terms);
         boolean isAlreadyCounted = isAlreadyCounted(current, terms);
         Amount newTotal = Amount.afterIncrement(
-                currentCount == null ? null : currentCount.keyTotal(), isAlreadyCounted ? 0 : amount, events.first(), terms.wallMillis());
+                currentCount == null ? null : currentCount.keyTotal(),
+                isAlreadyCounted ? 0 : amount,
+                events.first(),
+                terms.wallMillis());
         Sibling newSibling = new Sibling(
                 events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), newTotal);
         StoredObject base = isAlreadyCounted ? current : withoutCountOf(before, current);

@@ -43,7 +43,9 @@ public final class CounterView {
     /// number.
     public static @Nullable Long visibleNumber(StoredObject object, ConflictRule rule, long wallMillis) {
         List<Sibling> visible = object.visible(rule, wallMillis);
-        return visible.isEmpty() ? Long.valueOf(0) : parseNumber(visible.getFirst().value());
+        return visible.isEmpty()
+                ? Long.valueOf(0)
+                : parseNumber(visible.getFirst().value());
     }
 
     /// Parses the value as a number. Returns null unless the value has exactly the form that `Long.toString` writes.

@@ -74,7 +74,8 @@ public record HyperLogLogAdd(HyperLogLog sketch) implements TypeChange {
         return new Changed(
                 current,
                 terms.merge()
-                        .applyElementChange(current, sibling -> sibling.isRemoval() || superseded.test(sibling), List.of(written)));
+                        .applyElementChange(
+                                current, sibling -> sibling.isRemoval() || superseded.test(sibling), List.of(written)));
     }
 
     /// Returns the object without collections and counters, whose expiry does not apply to a HyperLogLog. Expiry
@@ -107,7 +108,9 @@ public record HyperLogLogAdd(HyperLogLog sketch) implements TypeChange {
     public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
         StoredObject before = effect.stateBeforeChange();
         HyperLogLog visibleSketch = HyperLogLogView.of(before, rule, effect.wallMillis());
-        return !before.isAliveAt(effect.wallMillis()) || (visibleSketch != null && !visibleSketch.includes(sketch)) ? 1 : 0;
+        return !before.isAliveAt(effect.wallMillis()) || (visibleSketch != null && !visibleSketch.includes(sketch))
+                ? 1
+                : 0;
     }
 
     @Override

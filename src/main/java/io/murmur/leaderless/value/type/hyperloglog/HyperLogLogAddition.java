@@ -73,7 +73,9 @@ public record HyperLogLogAddition(HyperLogLog sketch) implements Part {
         }
         // A plain value may be a HyperLogLog in Redis's format, for example after a `SET`.
         HyperLogLog plainSketch = RedisForm.read(plainValue.bytes());
-        return plainSketch == null ? null : Value.ofOwned(RedisForm.write(HyperLogLog.union(List.of(plainSketch, added))));
+        return plainSketch == null
+                ? null
+                : Value.ofOwned(RedisForm.write(HyperLogLog.union(List.of(plainSketch, added))));
     }
 
     @Override

@@ -87,7 +87,8 @@ final class HashCommands {
     void fieldNames(Call call) {
         hashes.read(
                 call,
-                elements -> new Reply.Array(ElementReplies.bulkStrings(elements.all().keySet())));
+                elements -> new Reply.Array(
+                        ElementReplies.bulkStrings(elements.all().keySet())));
     }
 
     void values(Call call) {

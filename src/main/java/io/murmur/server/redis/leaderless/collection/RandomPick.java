@@ -55,7 +55,9 @@ public record RandomPick(boolean isSingle, int count, boolean withValues) {
             SortedMap<Value, Sibling> elements, Function<Sibling, Reply> valueToReply, RespVersion protocol) {
         List<Map.Entry<Value, Sibling>> candidates = new ArrayList<>(elements.entrySet());
         if (isSingle) {
-            return candidates.isEmpty() ? Replies.NULL : Reply.bulk(pickOne(candidates).getKey().bytes());
+            return candidates.isEmpty()
+                    ? Replies.NULL
+                    : Reply.bulk(pickOne(candidates).getKey().bytes());
         }
         List<Reply> replies = new ArrayList<>();
         for (Map.Entry<Value, Sibling> picked : count < 0 ? pickWithRepeats(candidates) : pickDistinct(candidates)) {

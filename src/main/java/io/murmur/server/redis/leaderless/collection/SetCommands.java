@@ -42,7 +42,8 @@ final class SetCommands {
     void members(Call call) {
         sets.read(
                 call,
-                elements -> new Reply.Set(ElementReplies.bulkStrings(elements.all().keySet())));
+                elements ->
+                        new Reply.Set(ElementReplies.bulkStrings(elements.all().keySet())));
     }
 
     void size(Call call) {

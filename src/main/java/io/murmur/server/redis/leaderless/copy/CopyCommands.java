@@ -81,7 +81,8 @@ public final class CopyCommands {
                 call.answer(Replies.ZERO);
             } else {
                 // The write supersedes only what this read saw, so a value that is written concurrently survives.
-                ContentWriter.write(call, dependencies, new ContentWriter.Target(targetKey, content, existing.past()), onDone);
+                ContentWriter.write(
+                        call, dependencies, new ContentWriter.Target(targetKey, content, existing.past()), onDone);
             }
         });
     }

@@ -44,7 +44,9 @@ public final class DataCommands {
                 .serve("DECRBY", counterCommands::decrementBy);
         registerExpiryCommands(registry);
         var contextCommands = new ContextCommands(dependencies, cluster);
-        registry.serve("KV.GET", contextCommands::get).serve("KV.SET", contextCommands::set).serve("KV.DEL", contextCommands::delete);
+        registry.serve("KV.GET", contextCommands::get)
+                .serve("KV.SET", contextCommands::set)
+                .serve("KV.DEL", contextCommands::delete);
         new BitCommands(dependencies).registerIn(registry);
         new HyperLogLogCommands(dependencies).registerIn(registry);
         new ObjectCommands(dependencies).registerIn(registry);

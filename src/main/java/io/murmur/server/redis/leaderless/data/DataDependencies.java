@@ -140,7 +140,10 @@ public record DataDependencies(
         return error instanceof Reply.Failure(var code, var message)
                 ? new Reply.Failure(
                         code,
-                        message + " " + namespaces.of(Key.inDatabase(0, request.bytesAt(keyIndex))).errorSuffix())
+                        message + " "
+                                + namespaces
+                                        .of(Key.inDatabase(0, request.bytesAt(keyIndex)))
+                                        .errorSuffix())
                 : error;
     }
 }

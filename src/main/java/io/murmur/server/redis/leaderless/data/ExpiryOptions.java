@@ -76,7 +76,8 @@ public record ExpiryOptions(ClusterView cluster) {
         long number = request.number(index);
         long baseMillis = unit.isRelative ? relativeBaseMillis() : 0;
         // Rejects values for which the sum below would overflow, or reach Long.MAX_VALUE.
-        if (number > (Long.MAX_VALUE - 1 - baseMillis) / unit.millisPerUnit || number < -(Long.MAX_VALUE / unit.millisPerUnit)) {
+        if (number > (Long.MAX_VALUE - 1 - baseMillis) / unit.millisPerUnit
+                || number < -(Long.MAX_VALUE / unit.millisPerUnit)) {
             throw invalidExpiryError(request);
         }
         return baseMillis + number * unit.millisPerUnit;

@@ -44,7 +44,10 @@ final class HyperLogLogCommands {
     }
 
     private void count(Call call) {
-        readAll(call, 1, sketches -> call.answer(Reply.number(HyperLogLog.union(sketches).estimate())));
+        readAll(
+                call,
+                1,
+                sketches -> call.answer(Reply.number(HyperLogLog.union(sketches).estimate())));
     }
 
     /// Implements `PFMERGE`: reads all source keys, and adds their registers to the target key. The target key does

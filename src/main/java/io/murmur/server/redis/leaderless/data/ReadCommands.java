@@ -145,7 +145,8 @@ public final class ReadCommands {
             }
             pending--;
             if (pending == 0) {
-                call.answer(firstFailure == null ? combine.apply(Arrays.asList(replies)) : FailureReplies.of(firstFailure));
+                call.answer(
+                        firstFailure == null ? combine.apply(Arrays.asList(replies)) : FailureReplies.of(firstFailure));
             }
         }
     }

@@ -23,8 +23,8 @@ record RequestQuorums(NamespaceSource namespaces, ShownClusterCache cluster) {
         Namespace namespace = namespaces.of(key);
         boolean overlaps = readQuorum + namespace.writeQuorum() > replicaCount();
         if (!overlaps && readQuorum < namespace.readQuorum() && !isWeak) {
-            throw new CommandError("R " + readQuorum + " with write-quorum " + namespace.writeQuorum() + " of " + replicaCount()
-                    + " replicas may miss acknowledged writes; add WEAK after it to accept that");
+            throw new CommandError("R " + readQuorum + " with write-quorum " + namespace.writeQuorum() + " of "
+                    + replicaCount() + " replicas may miss acknowledged writes; add WEAK after it to accept that");
         }
     }
 

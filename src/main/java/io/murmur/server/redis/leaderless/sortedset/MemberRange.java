@@ -14,7 +14,8 @@ sealed interface MemberRange {
 
     /// Parses the bounds of a score range: `1.5` (inclusive), `(1.5` (exclusive), `-inf` or `+inf`.
     static MemberRange parseScoreRange(Request request, int lowIndex, int highIndex) {
-        return new ScoreRange(ScoreBound.parse(request.bytesAt(lowIndex)), ScoreBound.parse(request.bytesAt(highIndex)));
+        return new ScoreRange(
+                ScoreBound.parse(request.bytesAt(lowIndex)), ScoreBound.parse(request.bytesAt(highIndex)));
     }
 
     /// Parses the bounds of a lexicographic range: `[a` (inclusive), `(a` (exclusive), `-` or `+`.
@@ -29,7 +30,8 @@ sealed interface MemberRange {
         public boolean includes(ScoredMember candidate) {
             int lowComparison = Double.compare(candidate.score(), low.score);
             int highComparison = Double.compare(candidate.score(), high.score);
-            return (low.isExclusive ? lowComparison > 0 : lowComparison >= 0) && (high.isExclusive ? highComparison < 0 : highComparison <= 0);
+            return (low.isExclusive ? lowComparison > 0 : lowComparison >= 0)
+                    && (high.isExclusive ? highComparison < 0 : highComparison <= 0);
         }
     }
 
@@ -53,7 +55,8 @@ sealed interface MemberRange {
             // Here the bound is compared with the member, so the signs are the reverse of those in a score range.
             int lowComparison = low.compareTo(candidate.member());
             int highComparison = high.compareTo(candidate.member());
-            return (low.isExclusive ? lowComparison < 0 : lowComparison <= 0) && (high.isExclusive ? highComparison > 0 : highComparison >= 0);
+            return (low.isExclusive ? lowComparison < 0 : lowComparison <= 0)
+                    && (high.isExclusive ? highComparison > 0 : highComparison >= 0);
         }
     }
 

@@ -50,7 +50,9 @@ final class RangeCommands {
         boolean withScores = query.options().withScores();
         RespVersion protocol = call.session().protocol();
         sortedSets.read(
-                call, elements -> ScoredMember.reply(query.select(ScoredMember.sortedMembers(elements)), withScores, protocol));
+                call,
+                elements ->
+                        ScoredMember.reply(query.select(ScoredMember.sortedMembers(elements)), withScores, protocol));
     }
 
     void countByScore(Call call) {

@@ -57,11 +57,13 @@ record RangeQuery(@Nullable MemberRange range, long start, long stop, Options op
     }
 
     private static RangeQuery scoreQuery(Request request, Options options) {
-        return new RangeQuery(MemberRange.parseScoreRange(request, options.lowIndex(), options.highIndex()), 0, -1, options);
+        return new RangeQuery(
+                MemberRange.parseScoreRange(request, options.lowIndex(), options.highIndex()), 0, -1, options);
     }
 
     private static RangeQuery lexQuery(Request request, Options options) {
-        return new RangeQuery(MemberRange.parseLexRange(request, options.lowIndex(), options.highIndex()), 0, -1, options);
+        return new RangeQuery(
+                MemberRange.parseLexRange(request, options.lowIndex(), options.highIndex()), 0, -1, options);
     }
 
     /// Returns the members in the range, in the requested order.

@@ -118,7 +118,8 @@ public final class SortedSetCommands {
         ElementScan scan = ElementScan.parse(call.request());
         sortedSets.read(
                 call,
-                elements -> scan.reply(elements.all(), member -> Reply.bulk(new Reply.Real(Score.decode(member)).text())));
+                elements ->
+                        scan.reply(elements.all(), member -> Reply.bulk(new Reply.Real(Score.decode(member)).text())));
     }
 
     private void random(Call call) {

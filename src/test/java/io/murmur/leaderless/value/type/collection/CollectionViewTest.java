@@ -48,7 +48,8 @@ class CollectionViewTest {
     private StoredObject put(StoredObject object, Sibling... elements) {
         StoredObject after = object;
         for (Sibling element : elements) {
-            after = merge.applyElementChange(after, before -> Objects.equals(element.part(), before.part()), List.of(element));
+            after = merge.applyElementChange(
+                    after, before -> Objects.equals(element.part(), before.part()), List.of(element));
         }
         return after;
     }

@@ -57,7 +57,10 @@ class CounterViewTest {
         StoredObject two = set(StoredObject.ABSENT, new Dot(B, 1), "-3");
         StoredObject added = merge.applyIncrement(merge.merge(one, two), amount(new Dot(A, 2), 5, 2), NOW);
         assertEquals(List.of("2", "15"), shown(added));
-        assertEquals(2, CounterView.visibleNumber(added, ConflictRule.SIBLINGS, NOW), "a plain reader sees the last writer's");
+        assertEquals(
+                2,
+                CounterView.visibleNumber(added, ConflictRule.SIBLINGS, NOW),
+                "a plain reader sees the last writer's");
         assertEquals(2, CounterView.visibleNumber(added, ConflictRule.LAST_WRITER, NOW));
     }
 
@@ -65,7 +68,8 @@ class CounterViewTest {
     void showsTheSumOfIncrementsIfThereIsNoValue() {
         StoredObject added = merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(A, 1), -4, 1), NOW);
         assertEquals(List.of("-4"), shown(added));
-        StoredObject both = merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
+        StoredObject both =
+                merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
         assertEquals(List.of("2"), shown(both));
         assertTrue(both.isAlive());
         assertEquals(0, CounterView.visibleNumber(StoredObject.ABSENT, ConflictRule.SIBLINGS, NOW));
@@ -76,7 +80,8 @@ class CounterViewTest {
     void showsValuesThatAreNoNumbersUnchanged() {
         for (String value : List.of("x", "", "1.5", " 1", "+1", "01", "-0", "9223372036854775808", "1".repeat(50))) {
             StoredObject object = set(StoredObject.ABSENT, new Dot(A, 1), value);
-            StoredObject added = merge.merge(object, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
+            StoredObject added =
+                    merge.merge(object, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
             assertEquals(List.of(value), shown(added));
             assertNull(CounterView.visibleNumber(added, ConflictRule.SIBLINGS, NOW));
         }
@@ -87,7 +92,8 @@ class CounterViewTest {
         StoredObject object = set(StoredObject.ABSENT, new Dot(A, 1), Long.toString(Long.MAX_VALUE));
         StoredObject added = merge.applyIncrement(object, amount(new Dot(A, 2), 1, 2), NOW);
         assertEquals(List.of(Long.toString(Long.MIN_VALUE)), shown(added));
-        StoredObject back = merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), -1, 1), NOW));
+        StoredObject back =
+                merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), -1, 1), NOW));
         assertEquals(List.of(Long.toString(Long.MAX_VALUE)), shown(back), "what comes back into range is right");
     }
 
