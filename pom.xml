@@ -605,6 +605,26 @@
 
   <profiles>
     <profile>
+      <!-- "mvn test -Pquick" leaves out the tests that start clusters, and the two slow checks of the source. -->
+      <id>quick</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludes combine.children="append">
+                <exclude>**/*PathTest.java</exclude>
+                <exclude>**/RunningNodesAdviceTest.java</exclude>
+                <exclude>**/rules/lint/LinterTest.java</exclude>
+                <exclude>**/rules/format/FormatTest.java</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- "mvn -Pimage -DskipTests package" builds target/murmur-image.tar, for "docker load" or a registry. -->
       <id>image</id>
       <properties>
