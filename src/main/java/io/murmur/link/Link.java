@@ -46,8 +46,8 @@ final class Link {
     ///
     /// @param name the name of the node, for the log
     /// @param tls encrypts the connection; null if it is not encrypted
-    /// @param isTrial whether the node has not announced that it accepts links at this address
-    /// @param unverifiedMillisMax how long a connection is kept that may lead to the wrong node
+    /// @param isTrial whether the address is a guess, because the other node has not announced it
+    /// @param unverifiedMillisMax how long to keep a connection until the node at its other end is verified
     Link(String name, Bootstrap bootstrap, @Nullable NodeTls tls, boolean isTrial, long unverifiedMillisMax) {
         this.name = name;
         this.bootstrap = bootstrap;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The write-ahead log of the shard: a sequence of byte records, numbered from 1 and stored in preallocated segment
 /// files. A record is durable once [Listener#synced] has reported its number. Not thread-safe.
 ///
-/// [#append] writes a record and [#sync] makes it durable, so the caller can send messages to other nodes in between.
+/// [#append] writes a record and [#sync] makes it durable.
 /// Opening the log replays, in order, the records that were not released with [#release].
 ///
 /// State changes:

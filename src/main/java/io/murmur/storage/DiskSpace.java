@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// - Below the reserve, the node rejects new writes until there is enough space again. This limit is checked twice a
 ///   second.
-/// - Below a quarter of the reserve, the committer also rejects writes that are already queued. This limit is checked
-///   before each write.
+/// - Below a quarter of the reserve, the thread that writes to RocksDB also rejects writes that are already queued.
+///   This limit is checked before each write.
 ///
 /// If another process fills the disk suddenly, the second check rejects a write that would otherwise fail and stop
 /// the node. The last quarter of the reserve is left for running flushes and compactions.

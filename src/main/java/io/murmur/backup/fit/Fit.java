@@ -53,8 +53,8 @@ public final class Fit {
         TargetNamespace namespace = cluster.namespaceOf(key);
         if (key.database() >= cluster.databases()) {
             return "a database that is switched off; run murmur databases --on";
-            // The first namespace is the default namespace.
         } else if (!allowsNamespaces && !namespace.equals(cluster.namespaces().getFirst())) {
+            // The first namespace is the default namespace.
             return "a prefix that selects " + describe(namespace) + "; if that is intended, add --use-namespaces";
         }
         return isShortEnough(key) ? null : "a key that is longer than murmur.redis.key-bytes-max";

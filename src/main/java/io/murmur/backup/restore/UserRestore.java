@@ -44,8 +44,8 @@ final class UserRestore {
                 return;
             } else if (currentRules.containsKey(name) && !replaces) {
                 keptWithoutReplace.add(name);
-                // For a user that the cluster lacks, both sides test the same rules, so the user is created.
             } else if (needsNoPassword(rules) && !needsNoPassword(currentRules.getOrDefault(name, rules))) {
+                // For a user that the cluster lacks, both sides test the same rules, so the user is created.
                 keptToProtectPassword.add(name);
             } else {
                 rulesToApply.put(name, rules);

@@ -55,8 +55,8 @@ final class SelectionOptions {
         } else if (namespace != null && newName != null && (newName.isEmpty() || newName.contains(":"))) {
             throw new ParameterException(
                     command, "With --namespace, --as takes the name of a namespace, without a colon.");
-            // An empty prefix is useful only with `--as`, which then adds a prefix to every key.
         } else if ("".equals(prefix) && (newName == null || newName.isEmpty())) {
+            // An empty prefix is useful only with `--as`, which then adds a prefix to every key.
             throw new ParameterException(command, "--prefix is empty. Leave it out to restore all keys.");
         } else if (key != null && "".equals(newName)) {
             throw new ParameterException(command, "--as is empty.");

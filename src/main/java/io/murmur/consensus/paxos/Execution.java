@@ -46,7 +46,8 @@ final class Execution {
     /// @param blocked the keys that the command waits for, if it is a blocking command that has found nothing
     record Outcome(Reply reply, boolean hasEffect, @Nullable Blocked blocked) {}
 
-    /// The side effects of a batch, which are published or counted only when its value is chosen.
+    /// The side effects of the commands in one proposal. They are published or counted only when the proposal is
+    /// chosen.
     record Effects(List<Notice> notices, List<Lookups> lookups) {
         Effects() {
             this(new ArrayList<>(), new ArrayList<>());

@@ -127,8 +127,8 @@ final class ClaimCommand {
         if (!group.stream.contains(id)) {
             group.acknowledge(id);
             deleted.add(id.toReply());
-            // An entry that is not pending is claimed only with FORCE. A pending one must have been idle long enough.
         } else if (previousDelivery == null ? isForced : previousDelivery.idleMillis(nowMillis) >= idleMillisMin) {
+            // An entry that is not pending is claimed only with FORCE. A pending one must have been idle long enough.
             // JUSTID does not count as a delivery.
             long deliveryCount = (previousDelivery == null ? 1 : previousDelivery.count()) + (isJustId ? 0 : 1);
             group.deliver(id, consumer, deliveredMillis, retryCount < 0 ? deliveryCount : retryCount);

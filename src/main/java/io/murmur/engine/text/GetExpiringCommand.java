@@ -22,8 +22,8 @@ final class GetExpiringCommand {
             Expiry option = Expiry.parseOption(request, i);
             if (request.is(i, "PERSIST") && unit == null) {
                 persists = true;
-                // As in Redis, the same option may be repeated, but different ones may not be combined.
             } else if (option != null && !persists && (unit == null || unit == option) && i + 1 < request.size()) {
+                // As in Redis, the same option may be repeated, but different ones may not be combined.
                 unit = option;
                 timeIndex = ++i;
             } else {

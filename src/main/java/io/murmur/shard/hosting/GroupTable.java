@@ -32,8 +32,8 @@ public final class GroupTable {
 
     private static final int TICK_MILLIS = 10;
 
-    /// Replicas get only one in this number of ticks. Their timeouts are longer than that interval, and there may
-    /// be many replicas.
+    /// The number of shard ticks per tick of the replicas. Replicas tick less often, because their timeouts are
+    /// long and there may be many of them.
     private static final int REPLICA_TICKS = 4;
 
     public final Audits audits;
@@ -135,7 +135,7 @@ public final class GroupTable {
 
     /// Applies a new partition map.
     ///
-    /// @param hasLostData whether the node may once have had replicas that its files do not mention. New replicas
+    /// @param hasLostData whether this node may have lost replicas with an earlier disk. New replicas
     ///     then start as learners
     public void updatePartitionMap(SortedMap<GroupId, Replicas> replicasByGroup, boolean hasLostData) {
         SortedMap<GroupId, Replicas> previous = peers.replicas();
@@ -222,7 +222,7 @@ public final class GroupTable {
 
     // Messages and time.
 
-    /// Returns the caller for a group, or null if the group no longer exists.
+    /// Returns the sending side of a group on this node, or null if the group no longer exists.
     public @Nullable CalledGroup called(GroupId group) {
         return called.get(group);
     }
@@ -279,8 +279,8 @@ public final class GroupTable {
     /// Makes the replicas delete their expired keys.
     ///
     /// If a leader has no expired keys now but a key expires before the next call, this method schedules that
-    /// deletion for the exact time. In all other cases a replica waits for the next call, so that keys which expire
-    /// continuously share their log entries.
+    /// deletion for the exact time. In all other cases a replica waits for the next call, so that a steady stream
+    /// of expiring keys is deleted in few log entries.
     ///
     /// @param periodMillis the time until the next call
     public void expire(int periodMillis) {

@@ -22,7 +22,7 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
 
-/// The journal plug-in for Pekko Persistence. Each atomic write becomes one request to the
+/// The journal plug-in for Pekko Persistence. The atomic writes of one call become one request to the
 /// [io.murmur.storage.rocks.Committer], which groups requests into one synced write to the disk.
 ///
 /// An event that cannot be serialized rejects its atomic write only. A failed write to the disk fails all requests,

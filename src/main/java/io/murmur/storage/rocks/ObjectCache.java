@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// An off-heap cache of the rows of small objects that were recently written or read. Thread-safe.
 ///
 /// Every write of a key first reads its object. RocksDB's block cache helps little with these reads. Rows are sorted
-/// by hash, so the neighbors of a hot key are not hot, and finding even a cached block takes several searches.
+/// by hash, so a block with one hot key is mostly filled with cold ones. Also, finding a cached block takes several
+/// searches.
 ///
 /// Invariant: a cached row equals the row that was last written to the database. A write removes its rows from the
 /// cache before it begins, and adds them after it has succeeded. A read adds its row only if no write to the same

@@ -78,8 +78,8 @@ public record ClusterTerms(List<String> nodes, List<String> leftOut, int replica
             String name = names.get(index);
             if (name.isBlank() || name.length() > NAME_LENGTH_MAX) {
                 return key + " has the name \"" + name + "\"; names have 1 to " + NAME_LENGTH_MAX + " characters";
-                // The names are sorted, so duplicates are neighbours.
             } else if (index > 0 && name.equals(names.get(index - 1))) {
+                // The names are sorted, so duplicates are neighbours.
                 return key + " is " + names + "; it names " + name + " twice, but each name must be unique";
             }
         }

@@ -37,8 +37,8 @@ public final class WriteAnswer {
         if (isFirst) {
             firstEffect = effect;
             replyNumber = effect.replyNumber(rule, existingElements);
-            // If the first event still counts after the second round, its number remains correct.
         } else if (firstEffect == null || !firstEffect.isStillCountedIn(effect)) {
+            // If the first event still counts after the second round, its number remains correct.
             replyNumber = effect.replyNumberAfterSecondRound(replyNumber, rule, existingElements);
         }
     }

@@ -86,8 +86,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter implem
         if (ctx.channel().isWritable()) {
             current.writer().resetUnsentLimit();
             current.advance();
-            // The outbound buffer is full, so the client may have stopped reading.
         } else if (!isCheckingStall) {
+            // The outbound buffer is full, so the client may have stopped reading.
             isCheckingStall = true;
             scheduleStallCheck(ctx, current, current.writer().sentBytes(), 0);
         }

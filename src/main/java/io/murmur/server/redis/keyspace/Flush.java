@@ -103,7 +103,7 @@ final class Flush implements KeyWalk.Visitor {
     public void onKeys(List<Key> keys) {
         keys.stream().filter(mustKeep.negate()).forEach(batch::add);
         if (batch.isEmpty() && !keys.isEmpty()) {
-            // Any number of kept keys may come before the next batch, so release their memory and renew the timeout.
+            // This page has no key to delete, and many such pages may follow. Free it and renew the timeout.
             call.setRetainedBytes(0);
             shouldStop |= !call.renewTimeout();
         }
@@ -139,8 +139,8 @@ final class Flush implements KeyWalk.Visitor {
                 call.submit(newDelete(key, object.past()), this::deleted);
                 return;
             }
-            // A `raft` or `paxos` key: a read returns only its type, which is null if the key does not exist.
         } else if (outcome instanceof Outcome.Described(var type, _)) {
+            // A `raft` or `paxos` key: a read returns only its type, which is null if the key does not exist.
             if (type != null) {
                 call.submit(newDelete(key, CausalPast.of(VersionVector.EMPTY)), this::deleted);
                 return;

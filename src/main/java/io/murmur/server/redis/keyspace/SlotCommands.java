@@ -90,8 +90,8 @@ final class SlotCommands {
             }
             if (partitions.isEmpty() || count >= limit) {
                 answer();
-                // If the timeout cannot be renewed, the connection is closing, so the command ends without a reply.
             } else if (call.renewTimeout()) {
+                // If the timeout cannot be renewed, the connection is closing, so the command ends without a reply.
                 requestPage(isLastPage ? 0 : nextHash);
             }
         }

@@ -83,7 +83,7 @@ public final class ServerStatistics {
         return evictedConnections;
     }
 
-    /// Returns the programs that tried to select a database that is not enabled.
+    /// Returns the clients that tried to select a database that is not enabled.
     public RefusedSelects refusedSelects() {
         return refusedSelects;
     }
