@@ -107,7 +107,7 @@ final class ContextCommands {
         if (expectedHash != null && expectedHash != hashOf(call)) {
             throw new CommandError(
                     "CONFLICT",
-                    "the value of the key does not match the context; not executed. Read it again with KV.GET.");
+                    "the key's value does not match the context; not executed. Read it again with KV.GET.");
         }
         if (call.request().size() > 2) {
             call.set(call.key(1), call.request().bytesAt(2), expiresAt);
