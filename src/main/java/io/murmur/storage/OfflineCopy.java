@@ -312,7 +312,9 @@ public final class OfflineCopy {
         try {
             byte[] stored = new DurableFile(directory.resolve(MANIFEST)).read();
             if (stored == null) {
-                String reason = Files.exists(directory) ? "it has no manifest. Make it again." : "it does not exist.";
+                String reason = Files.exists(directory)
+                        ? "it has no manifest. Check the path. If a copy was interrupted there, make it again."
+                        : "it does not exist.";
                 return new Outcome.Refused(directory + " is not a complete copy: " + reason);
             }
             int format = Manifest.formatOf(stored);
