@@ -59,7 +59,7 @@ final class ContextCommands {
 
     /// Executes `KV.SET key value [option...]` or `KV.DEL key [option...]`.
     ///
-    /// @param optionsIndex the index of the first option: 3 for `KV.SET`, and 2 for `KV.DEL`
+    /// @param optionsAt the index of the first option: 3 for `KV.SET`, and 2 for `KV.DEL`
     private static Reply write(Invocation call, int optionsIndex) {
         Request request = call.request();
         int contextIndex = 0;
@@ -106,8 +106,7 @@ final class ContextCommands {
     private static Reply replace(Invocation call, @Nullable Long expectedHash, long expiresAt) {
         if (expectedHash != null && expectedHash != hashOf(call)) {
             throw new CommandError(
-                    "CONFLICT",
-                    "the key's value does not match the context; not executed. Read it again with KV.GET.");
+                    "CONFLICT", "the key's value does not match the context; not executed. Read it again with KV.GET.");
         }
         if (call.request().size() > 2) {
             call.set(call.key(1), call.request().bytesAt(2), expiresAt);
