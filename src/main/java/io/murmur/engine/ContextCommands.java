@@ -59,7 +59,7 @@ final class ContextCommands {
 
     /// Executes `KV.SET key value [option...]` or `KV.DEL key [option...]`.
     ///
-    /// @param optionsAt the index of the first option: 3 for `KV.SET`, and 2 for `KV.DEL`
+    /// @param optionsIndex the index of the first option: 3 for `KV.SET`, and 2 for `KV.DEL`
     private static Reply write(Invocation call, int optionsIndex) {
         Request request = call.request();
         int contextIndex = 0;
