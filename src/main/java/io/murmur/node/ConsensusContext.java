@@ -152,6 +152,16 @@ public record ConsensusContext(
             }
 
             @Override
+            public boolean hasQuorumShortcuts() {
+                return features.has(Feature.QUORUM_SHORTCUTS);
+            }
+
+            @Override
+            public boolean reportsLogIndex() {
+                return features.has(Feature.LOCAL_READS);
+            }
+
+            @Override
             public boolean hasLocks() {
                 return features.has(Feature.LOCKS);
             }

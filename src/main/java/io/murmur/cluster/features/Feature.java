@@ -56,10 +56,19 @@ public enum Feature {
     FIELD_EXPIRY(9),
 
     /// All groups execute a transaction at the same time, and a flush takes effect between transactions.
-    TRANSACTION_TIME(10);
+    TRANSACTION_TIME(10),
+
+    /// The replica on a client's node confirms that client's reads and completes its writes, in `raft` and `paxos`.
+    QUORUM_SHORTCUTS(11),
+
+    /// An epoch can say where leaders and proposers should be, and a namespace can name its preferred leaders.
+    LEADER_PLACEMENT(11),
+
+    /// Replies name their log index, and sessions and stale reads can use the replica on the client's node.
+    LOCAL_READS(11);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 10;
+    static final int OWN_LEVEL = 11;
 
     private final int level;
 

@@ -28,4 +28,10 @@ public interface RaftStep {
 
     /// Reports that the replica has taken a new role. The replica does no I/O, so it cannot write a log line itself.
     default void roleChanged(RaftRole role, long term) {}
+
+    /// Returns the measured round trip time of the link to `node`, without queueing. It is 0 for this node, and while
+    /// there is no measurement. It affects only timing, and safety never depends on it.
+    default long roundTripNanos(NodeId node) {
+        return 0;
+    }
 }

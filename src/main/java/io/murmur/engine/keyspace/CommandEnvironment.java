@@ -91,6 +91,17 @@ public interface CommandEnvironment {
         return false;
     }
 
+    /// Returns whether all nodes know the messages with which the replica on a client's node confirms reads and
+    /// completes writes.
+    default boolean hasQuorumShortcuts() {
+        return true;
+    }
+
+    /// Returns whether replies to other nodes may name the log index that they reflect.
+    default boolean reportsLogIndex() {
+        return true;
+    }
+
     /// Returns whether all nodes support locks and fencing tokens.
     default boolean hasLocks() {
         return true;

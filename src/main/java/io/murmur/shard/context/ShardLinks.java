@@ -11,4 +11,10 @@ public interface ShardLinks {
     /// Returns whether a node has been heard from recently. This node itself is reachable if it is allowed to take
     /// part in the cluster.
     boolean isReachable(NodeId node);
+
+    /// Returns the measured round trip time of the link to `node`, without queueing. It is 0 for this node, and while
+    /// there is no measurement. It affects only timing, and safety never depends on it.
+    default long roundTripNanos(NodeId node) {
+        return 0;
+    }
 }

@@ -42,4 +42,7 @@ public interface ShardView {
     /// Returns whether a majority of the voters of a group is connected, but too few of them have disk space for a
     /// write.
     boolean lacksDiskSpace(GroupId group);
+
+    /// See [ShardLinks#roundTripNanos].
+    long roundTripNanos(NodeId node);
 }

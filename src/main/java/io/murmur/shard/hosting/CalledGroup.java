@@ -96,6 +96,11 @@ public final class CalledGroup implements CallerStep, Ticking {
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return view.roundTripNanos(node);
+    }
+
+    @Override
     public boolean isReachable(NodeId node) {
         return view.isReachable(node);
     }

@@ -110,6 +110,11 @@ public final class Peers implements ShardView {
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return links.roundTripNanos(node);
+    }
+
+    @Override
     public boolean isReachable(NodeId node) {
         return isConnected(node) && takesPart(node);
     }

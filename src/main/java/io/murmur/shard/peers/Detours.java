@@ -77,6 +77,11 @@ public final class Detours implements ShardLinks {
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return direct.roundTripNanos(node);
+    }
+
+    @Override
     public boolean isReachable(NodeId node) {
         if (direct.isReachable(node)) {
             return true;

@@ -288,6 +288,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return view.roundTripNanos(node);
+    }
+
+    @Override
     public boolean isReachable(NodeId node) {
         return view.isReachable(node);
     }

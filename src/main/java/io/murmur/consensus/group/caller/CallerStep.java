@@ -48,4 +48,10 @@ public interface CallerStep {
 
     /// Delivers a published message or a keyspace event to the subscribers on this node.
     void deliver(Notice notice);
+
+    /// Returns the measured round trip time of the link to `node`, without queueing. It is 0 for this node, and while
+    /// there is no measurement. It affects only timing, and safety never depends on it.
+    default long roundTripNanos(NodeId node) {
+        return 0;
+    }
 }

@@ -13,12 +13,19 @@ import java.util.List;
 /// @param ranNanos the part of `nanos` in which the command was executed
 /// @param linkNanos the network time to the leader and back
 /// @param rounds the named protocol rounds within `nanos`, in order. Empty for a command of a single Raft group
-public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos, long linkNanos, List<Span> rounds) {
+/// @param logIndex a committed index of the group's Raft log that includes everything that the command read or wrote.
+///     It is 0 for Paxos and across groups, and while the cluster has nodes of earlier releases
+public record Served(
+        NodeId leader, long nanos, long queuedNanos, long ranNanos, long linkNanos, List<Span> rounds, long logIndex) {
 
     private static final long NANOS_PER_MICRO = 1_000;
 
     public Served {
         rounds = List.copyOf(rounds);
+    }
+
+    public Served(NodeId leader, long nanos, long queuedNanos, long ranNanos, long linkNanos, List<Span> rounds) {
+        this(leader, nanos, queuedNanos, ranNanos, linkNanos, rounds, 0);
     }
 
     public Served(NodeId leader, long nanos, long queuedNanos, long ranNanos, long linkNanos) {
@@ -36,7 +43,9 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
                 answered.micros() * NANOS_PER_MICRO,
                 answered.queuedMicros() * NANOS_PER_MICRO,
                 answered.ranMicros() * NANOS_PER_MICRO,
-                0);
+                0,
+                List.of(),
+                answered.logIndex());
     }
 
     /// Returns a copy that includes the network time to a leader on another node. A busy leader can only estimate how
@@ -49,8 +58,8 @@ public record Served(NodeId leader, long nanos, long queuedNanos, long ranNanos,
         long cappedRanNanos = Math.min(ranNanos, leaderNanos);
         // The excess is taken from the queueing time, because that is the part that the leader has estimated.
         long cappedQueuedNanos = Math.max(0, queuedNanos - (nanos - leaderNanos));
-        return new Served(
-                leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, Math.max(0, roundTripNanos - leaderNanos));
+        long networkNanos = Math.max(0, roundTripNanos - leaderNanos);
+        return new Served(leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, networkNanos, rounds, logIndex);
     }
 
     /// Returns the time spent waiting for a majority, either to persist the command's changes or to confirm the

@@ -37,6 +37,8 @@ final class PendingReplies {
         /// The log index that must be committed first: that of the command's own entry, or of the last entry that it
         /// read.
         private long requiredIndex;
+        /// An index that includes everything that the command read or wrote, see [Answered#logIndex].
+        private long logIndex;
         /// The round in which a majority must confirm that this replica still led when it executed the command, or 0
         /// if no confirmation is needed.
         private long confirmationRound;
@@ -74,6 +76,7 @@ final class PendingReplies {
     /// Adds a reply that is stored in the entry at `requiredIndex`.
     void addLogged(Pending pending, long requiredIndex) {
         pending.requiredIndex = requiredIndex;
+        pending.logIndex = requiredIndex;
         writes.add(pending);
         batchWrites.add(pending);
     }
@@ -81,6 +84,7 @@ final class PendingReplies {
     /// Adds the reply of a command that changed nothing, and that read changes of entries up to `requiredIndex`.
     void addRead(Pending pending, long requiredIndex) {
         pending.requiredIndex = requiredIndex;
+        pending.logIndex = Math.max(requiredIndex, raft.commitIndex());
         batchReads.add(pending);
     }
 
@@ -128,14 +132,13 @@ final class PendingReplies {
             long queuedNanos = totalNanos - pending.ranNanos - majorityNanos;
             step.send(
                     pending.attemptId.caller().node(),
-                    isDetailed
-                            ? new Answered(
-                                    pending.attemptId,
-                                    pending.reply,
-                                    microsOf(totalNanos),
-                                    microsOf(queuedNanos),
-                                    microsOf(pending.ranNanos))
-                            : new Answered(pending.attemptId, pending.reply, microsOf(totalNanos)));
+                    new Answered(
+                            pending.attemptId,
+                            pending.reply,
+                            microsOf(totalNanos),
+                            isDetailed ? microsOf(queuedNanos) : 0,
+                            isDetailed ? microsOf(pending.ranNanos) : 0,
+                            environment.reportsLogIndex() ? pending.logIndex : 0));
         }
     }
 

@@ -51,6 +51,7 @@ public final class GroupFormat {
     private static final int ANSWERED_IN_DETAIL = 11;
     private static final int IN_DOUBT = 20;
     private static final int DECIDED = 21;
+    private static final int ANSWERED_WITH_INDEX = 22;
 
     // Flag bits of Submit and Declined.
     private static final int MAY_HAVE_RUN = 1;
@@ -70,15 +71,7 @@ public final class GroupFormat {
             case GroupMessage.Woken(var waiter) -> out.u8(WOKEN).varint(waiter);
             case GroupMessage.Announced(var index, var term, var notices) ->
                 Notice.write(notices, out.u8(ANNOUNCED).varint(index).varint(term));
-            case Answered(var attemptId, var reply, var micros, var queuedMicros, var ranMicros) -> {
-                boolean isDetailed = queuedMicros != 0 || ranMicros != 0;
-                writeHeader(isDetailed ? ANSWERED_IN_DETAIL : ANSWERED, attemptId, out);
-                ReplyFormat.write(reply, out);
-                out.varint(micros);
-                if (isDetailed) {
-                    out.varint(queuedMicros).varint(ranMicros);
-                }
-            }
+            case Answered answered -> writeAnswered(answered, out);
             case GroupMessage.Decided decided -> writeDecided(decided, out);
             case GroupMessage.Outdated(var attemptId, var mayHaveRun, var start) -> {
                 // Encoded as a reply to attempt 0, which earlier releases ignore. The sign carries mayHaveRun.
@@ -108,6 +101,22 @@ public final class GroupFormat {
             case AskLeader() -> out.u8(ASK_LEADER);
             case KnownLeader(var leader) -> out.u8(KNOWN_LEADER).i64(leader.bits());
             case GroupMessage.AuditMessage audit -> AuditFormat.write(audit, out.u8(AUDIT));
+        }
+    }
+
+    /// Uses the oldest of three encodings that can hold the reply.
+    private static void writeAnswered(Answered answered, BytesWriter out) {
+        boolean hasIndex = answered.logIndex() != 0;
+        boolean isDetailed = hasIndex || answered.queuedMicros() != 0 || answered.ranMicros() != 0;
+        int typeWithoutIndex = isDetailed ? ANSWERED_IN_DETAIL : ANSWERED;
+        writeHeader(hasIndex ? ANSWERED_WITH_INDEX : typeWithoutIndex, answered.attemptId(), out);
+        ReplyFormat.write(answered.reply(), out);
+        out.varint(answered.micros());
+        if (isDetailed) {
+            out.varint(answered.queuedMicros()).varint(answered.ranMicros());
+        }
+        if (hasIndex) {
+            out.varint(answered.logIndex());
         }
     }
 
@@ -285,6 +294,8 @@ public final class GroupFormat {
                         : new Answered(attemptId, ReplyFormat.read(in), in.varint());
             case ANSWERED_IN_DETAIL ->
                 new Answered(attemptId, ReplyFormat.read(in), in.varint(), in.varint(), in.varint());
+            case ANSWERED_WITH_INDEX ->
+                new Answered(attemptId, ReplyFormat.read(in), in.varint(), in.varint(), in.varint(), in.varint());
             case DECIDED ->
                 new GroupMessage.Decided(
                         attemptId,

@@ -72,8 +72,14 @@ public sealed interface GroupMessage extends Message {
     /// @param queuedMicros the part of `micros` in which the command waited, see `Served`. It is 0, like
     ///     `ranMicros`, while the cluster has nodes of earlier releases
     /// @param ranMicros the part of `micros` in which the command was executed
-    record Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros)
+    /// @param logIndex a committed index that includes everything that the command read or wrote. It is also 0 while
+    ///     the cluster has nodes of earlier releases
+    record Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros, long logIndex)
             implements ToCaller {
+        public Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros) {
+            this(attemptId, reply, micros, queuedMicros, ranMicros, 0);
+        }
+
         public Answered(AttemptId attemptId, Reply reply, long micros) {
             this(attemptId, reply, micros, 0, 0);
         }
