@@ -13,6 +13,7 @@ import io.murmur.cluster.gossip.message.NodeCondition;
 import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
@@ -244,6 +245,11 @@ final class ClusterTracker implements ClusterView {
 
     FormedCluster formed() {
         return formed;
+    }
+
+    /// Returns the measured round trip times between all pairs of nodes.
+    LinkTimes linkTimes() {
+        return cluster.get().linkTimes();
     }
 
     /// Returns the latest view from the membership actor, or null before the first view.

@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.NodeId;
 import java.util.List;
@@ -51,6 +52,11 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
         if (nodes.stream().anyMatch(node -> previous.isReachable(node) != state.isReachable(node))) {
             changeCount++;
         }
+    }
+
+    /// Applies the latest times of the links.
+    synchronized void update(LinkTimes linkTimes) {
+        state = state.withLinkTimes(linkTimes);
     }
 
     /// Returns a counter that increases whenever the epoch changes or another node becomes reachable or unreachable.

@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A node's knowledge of its cluster at one moment: the partition map, and the incarnation, process and reachability
-/// of each node. Immutable.
+/// A node's knowledge of its cluster at one moment: the partition map, the incarnation, process and reachability of
+/// each node, and the times of the links. Immutable.
 ///
 /// A [ClusterMachine] receives the current state with each input, and does not keep it for the next. A request in
 /// flight counts only replies of one epoch, and replicas at another epoch reject it.
 ///
-/// Reachability is a hint. No safety argument may depend on it.
+/// Reachability and link times are hints. No safety argument may depend on them.
 public final class ClusterState {
 
     /// The value of [Member#processId] for a node from which no messages arrive.
@@ -71,11 +71,14 @@ public final class ClusterState {
     private final Topology topology;
     private final List<List<NodeId>> contacts;
     private final Map<NodeId, Member> members;
+    private final LinkTimes linkTimes;
 
-    private ClusterState(Topology topology, List<List<NodeId>> contacts, Map<NodeId, Member> members) {
+    private ClusterState(
+            Topology topology, List<List<NodeId>> contacts, Map<NodeId, Member> members, LinkTimes linkTimes) {
         this.topology = topology;
         this.contacts = contacts;
         this.members = members;
+        this.linkTimes = linkTimes;
     }
 
     /// Returns the state before `self` has received a heartbeat from any node.
@@ -87,7 +90,7 @@ public final class ClusterState {
     ///
     /// @param lost the nodes whose data is permanently gone
     public ClusterState withPartitionMap(PartitionMap newMap, Set<NodeId> lost) {
-        return of(self(), newMap, lost, members);
+        return of(self(), newMap, lost, members).withLinkTimes(linkTimes);
     }
 
     private static ClusterState of(
@@ -95,19 +98,29 @@ public final class ClusterState {
         List<List<NodeId>> contacts = partitionMap.replicaSets().stream()
                 .map(PartitionMap.ReplicaSet::nodes)
                 .toList();
-        return new ClusterState(Topology.of(self, partitionMap, lost), contacts, members);
+        return new ClusterState(Topology.of(self, partitionMap, lost), contacts, members, LinkTimes.NONE);
     }
 
     /// Returns a copy with new states of the nodes.
     public ClusterState withMembers(Map<NodeId, Member> newMembers) {
-        return new ClusterState(topology, contacts, new TreeMap<>(newMembers));
+        return new ClusterState(topology, contacts, new TreeMap<>(newMembers), linkTimes);
     }
 
     /// Returns a copy with another order in which clients are sent to replicas.
     ///
     /// @param order the replicas of each partition
     public ClusterState withContactOrder(List<List<NodeId>> order) {
-        return new ClusterState(topology, order, members);
+        return new ClusterState(topology, order, members, linkTimes);
+    }
+
+    /// Returns a copy with new times of the links.
+    public ClusterState withLinkTimes(LinkTimes newTimes) {
+        return new ClusterState(topology, contacts, members, newTimes);
+    }
+
+    /// Returns the measured round trip times between all pairs of nodes.
+    public LinkTimes linkTimes() {
+        return linkTimes;
     }
 
     /// Returns the id of this node.
