@@ -1,6 +1,7 @@
 package io.murmur.cluster.namespace;
 
 import io.murmur.machine.Invariant;
+import java.util.List;
 
 /// The settings of a namespace. They are the same on every node of the cluster.
 ///
@@ -16,6 +17,7 @@ import io.murmur.machine.Invariant;
 ///     may use any of them. Otherwise the keys are spread over the cluster, and the keys of one command must share a
 ///     slot
 /// @param commit how a spread `raft` namespace commits a transaction across groups; off for all other namespaces
+/// @param locality where the commands of a `raft` or `paxos` namespace are executed
 public record Namespace(
         String name,
         int writeQuorum,
@@ -26,7 +28,34 @@ public record Namespace(
         ReadRepair repair,
         boolean sloppy,
         boolean together,
-        CommitProtocol commit) {
+        CommitProtocol commit,
+        Locality locality) {
+
+    /// Creates a namespace with automatic placement and linearizable reads.
+    public Namespace(
+            String name,
+            int writeQuorum,
+            int readQuorum,
+            ConflictRule conflict,
+            boolean synced,
+            ReplicationProtocol protocol,
+            ReadRepair repair,
+            boolean sloppy,
+            boolean together,
+            CommitProtocol commit) {
+        this(
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                sloppy,
+                together,
+                commit,
+                Locality.DEFAULT);
+    }
 
     /// Creates a leaderless namespace.
     public Namespace(
@@ -74,6 +103,27 @@ public record Namespace(
                 false,
                 together,
                 commit);
+    }
+
+    /// Returns a copy with other preferred leaders and read settings.
+    public Namespace withLocality(Locality next) {
+        return new Namespace(
+                name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, together, commit, next);
+    }
+
+    /// Returns the zones or node names that should lead or propose, best first. Empty if the cluster chooses.
+    public List<String> leaders() {
+        return locality.leaders();
+    }
+
+    /// Returns whether reads are stale unless a connection chooses otherwise (`reads = stale`).
+    public boolean readsStale() {
+        return locality.readsStale();
+    }
+
+    /// Returns the maximum age of a stale read, or 0 if it is unbounded.
+    public long maxStalenessMillis() {
+        return locality.maxStalenessMillis();
     }
 
     public NamespaceKind kind() {
