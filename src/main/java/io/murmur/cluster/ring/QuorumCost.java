@@ -1,0 +1,32 @@
+package io.murmur.cluster.ring;
+
+import io.murmur.machine.NodeId;
+import io.murmur.machine.dialogue.Quorums;
+import java.util.Arrays;
+import java.util.List;
+
+/// Computes how long a linearizable read or write waits for the network. Processing and disks are not included. The
+/// client is assumed to be next to the node to which it is connected, and all voters to be reachable.
+public final class QuorumCost {
+
+    private QuorumCost() {}
+
+    /// Returns the time that a client at the node `client` needs to hear from a majority of `voters`. No protocol
+    /// that works without clocks can be faster.
+    public static long lowerBoundMicros(LinkTimes times, NodeId client, List<NodeId> voters) {
+        long[] roundTrips = new long[voters.size()];
+        Arrays.setAll(roundTrips, index -> times.roundTripMicros(client, voters.get(index)));
+        Arrays.sort(roundTrips);
+        return roundTrips[Quorums.majorityOf(voters.size()) - 1];
+    }
+
+    /// Returns the time that a client at the node `client` waits if `leader` is the leader or proposer of `voters`.
+    ///
+    /// If the client's node and the leader are a majority, one round trip between them is enough. Otherwise the leader
+    /// also has to hear from a majority.
+    public static long waitMicros(LinkTimes times, NodeId client, NodeId leader, List<NodeId> voters) {
+        boolean hasShortcut =
+                !client.equals(leader) && Quorums.majorityOf(voters.size()) <= 2 && voters.contains(client);
+        return times.roundTripMicros(client, leader) + (hasShortcut ? 0 : lowerBoundMicros(times, leader, voters));
+    }
+}
