@@ -22,15 +22,31 @@ final class RaftNetwork {
     private static final long SILENCE_NANOS = 1_500 * World.MILLI;
     private static final long HEARTBEAT_NANOS = 250 * World.MILLI;
 
+    private static final long DISTANCE_NANOS_MAX = 8 * World.MILLI;
+
+    /// The kinds of network.
+    private enum Links {
+        /// One data centre.
+        NEAR,
+        /// One data centre whose links are measured as far, so that the shortcuts are used at a high rate of commands.
+        SEEMINGLY_FAR,
+        /// Each link has its own length.
+        UNEQUAL
+    }
+
     private final World world;
     private final RaftOptions options;
     private final SplittableRandom random;
     private final boolean[][] linkDown;
     private final long[][] heardNanos;
     private final long[] starts;
+    /// The one-way delay that each link adds to that of a data centre.
+    private final long[][] distanceNanos;
+
+    private final Links links;
     private boolean hasFaults = true;
 
-    RaftNetwork(World world, RaftOptions options) {
+    RaftNetwork(World world, RaftOptions options, long seed) {
         this.world = world;
         this.options = options;
         this.random = world.stream();
@@ -40,7 +56,26 @@ final class RaftNetwork {
         for (long[] row : heardNanos) {
             Arrays.fill(row, -SILENCE_NANOS);
         }
+        SplittableRandom geography = new SplittableRandom(~seed);
+        this.links = Links.values()[geography.nextInt(Links.values().length)];
+        this.distanceNanos = new long[options.nodes()][options.nodes()];
+        for (int from = 0; from < starts.length && links == Links.UNEQUAL; from++) {
+            for (int to = 0; to < from; to++) {
+                distanceNanos[from][to] = geography.nextLong(DISTANCE_NANOS_MAX >> geography.nextInt(3));
+                distanceNanos[to][from] = distanceNanos[from][to];
+            }
+        }
         beat();
+    }
+
+    /// Returns the round trip time that a node has measured for a link.
+    long roundTripNanos(int from, int to) {
+        return from == to || links == Links.NEAR ? 0 : World.MILLI + 2 * distanceNanos[from][to];
+    }
+
+    /// Returns whether the nodes are so far apart that the preferred leaders would change.
+    boolean hasRegions() {
+        return links != Links.NEAR;
     }
 
     private void beat() {
@@ -112,7 +147,7 @@ final class RaftNetwork {
     private void deliver(int from, int to, boolean isForProcess, Runnable arrival) {
         long start = starts[to];
         long late = from != to && chance(options.latePercent()) ? random.nextLong(LATE_NANOS) : 0;
-        long delay = from == to ? 0 : 50_000 + random.nextLong(World.MILLI);
+        long delay = from == to ? 0 : 50_000 + distanceNanos[from][to] + random.nextLong(World.MILLI);
         world.after(late + delay, () -> {
             if (starts[to] > 0 && (from == to || !linkDown[from][to]) && (!isForProcess || starts[to] == start)) {
                 arrival.run();

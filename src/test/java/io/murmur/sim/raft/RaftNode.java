@@ -346,6 +346,11 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return simulation.network().roundTripNanos(place, members.indexOf(node));
+    }
+
+    @Override
     public boolean isReachable(NodeId node) {
         return simulation.network().isReachable(place, members.indexOf(node));
     }

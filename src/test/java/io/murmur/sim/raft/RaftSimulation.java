@@ -51,7 +51,7 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
                 .findFirst()
                 .orElseThrow();
         this.random = world.stream();
-        this.network = new RaftNetwork(world, options);
+        this.network = new RaftNetwork(world, options, seed);
         this.members = IntStream.range(0, options.nodes())
                 .mapToObj(place -> new NodeId(0x100 + place))
                 .toList();

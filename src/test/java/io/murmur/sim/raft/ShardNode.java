@@ -285,6 +285,11 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return simulation.network.roundTripNanos(place, simulation.members.indexOf(node));
+    }
+
+    @Override
     public boolean isReachable(NodeId node) {
         return simulation.network.isReachable(place, simulation.members.indexOf(node));
     }
@@ -348,6 +353,17 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     @Override
     public void follow(FormedCluster formed) {
+        update(formed);
+    }
+
+    /// Adopts the current order of each group's voters.
+    void followPlacement() {
+        if (process != null) {
+            update(steward == null ? null : steward.formed());
+        }
+    }
+
+    private void update(@Nullable FormedCluster formed) {
         onShard(there -> there.updatePartitionMap(
                 simulation.groupsOf(formed), settings(Objects.requireNonNull(process)), lacksData()));
     }

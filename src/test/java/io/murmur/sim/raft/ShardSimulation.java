@@ -22,6 +22,7 @@ import io.murmur.sim.Verdicts;
 import io.murmur.sim.World;
 import io.murmur.sim.epochs.SimEpochs;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -99,6 +100,9 @@ final class ShardSimulation {
     private @Nullable RetryWorkload retries;
     private boolean mayLoseDisk;
 
+    /// The number of places by which the order of each group's voters is rotated.
+    private int rotation;
+
     /// The node that is not started again during the liveness phase.
     private @Nullable ShardNode broken;
 
@@ -113,7 +117,7 @@ final class ShardSimulation {
                 .filter(drawn -> !moves || drawn.nodes() == MOVING_NODES)
                 .findFirst()
                 .orElseThrow();
-        this.network = new RaftNetwork(world, options);
+        this.network = new RaftNetwork(world, options, seed);
         this.members = IntStream.range(0, options.nodes())
                 .mapToObj(place -> new NodeId(0x100 + place))
                 .toList();
@@ -174,9 +178,23 @@ final class ShardSimulation {
                                 .mapToObj(place -> members.get(place % members.size()))
                                 .toList()))
                 .toList();
-        return new GroupPlan(
+        SortedMap<GroupId, Replicas> result = new TreeMap<>(new GroupPlan(
                         NAMESPACES, formed == null ? new PartitionMap(1, PARTITIONS, fixed) : formed.partitionMap())
-                .replicas();
+                .replicas());
+        result.replaceAll((_, replicas) -> rotated(replicas));
+        return result;
+    }
+
+    private Replicas rotated(Replicas replicas) {
+        List<NodeId> voters = new ArrayList<>(replicas.voters());
+        Collections.rotate(voters, rotation);
+        return new Replicas(replicas.epoch(), voters, replicas.joining(), replicas.leaving(), replicas.isJoint());
+    }
+
+    /// Changes the preferred leader of each group. The nodes learn of that at different times.
+    private void changePlacement() {
+        rotation++;
+        nodes.forEach(node -> world.after(random.nextLong(STEP_NANOS), node::followPlacement));
     }
 
     private RaftResult run(String test) {
@@ -247,6 +265,9 @@ final class ShardSimulation {
             duringFaults(node -> node.pause(random.nextLong(3_000 * World.MILLI)));
         }
         nodes.forEach(node -> world.after(random.nextLong(FAULTS_NANOS), node::takeBackup));
+        for (int i = 0; i < 2 && network.hasRegions(); i++) {
+            world.after(random.nextLong(FAULTS_NANOS), this::changePlacement);
+        }
         if (epochs != null) {
             // A run loses a node or a disk, not both.
             epochs.operate(FAULTS_NANOS, new SimEpochs.Liberties(true, !mayLoseDisk));
