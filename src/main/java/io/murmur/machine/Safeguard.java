@@ -431,6 +431,18 @@ public enum Safeguard {
     /// Before a replica is filled, a majority must reject all earlier ballots, because that replica may have lost
     /// promises. Protects: durability.
     NEW_ERA_BEFORE_FILL,
+    /// A Paxos shortcut counts an acceptance only when it is on disk, at both nodes. Protects: durability.
+    PAIR_HAS_SYNCED,
+    /// A Paxos shortcut requires equal ballots at both nodes, including the step. Protects: linearizability.
+    PAIR_HOLDS_SAME_STEP,
+    /// A Paxos shortcut requires that its two nodes are a majority of each list of replicas. Protects:
+    /// linearizability.
+    PAIR_IS_MAJORITY,
+    /// The ballot that a caller's node has sampled confirms only the attempt for which it was taken. Protects:
+    /// linearizability.
+    SAMPLE_PER_ATTEMPT,
+    /// A Paxos proposer does not execute an attempt again once it has offered the reply. Protects: linearizability.
+    OFFER_IS_FINAL,
     /// A node invalidates all keys that its clients cache when it has missed a change. Protects: bounded staleness.
     RESET_AFTER_GAP,
     /// A node invalidates all keys that its clients cache once a second while a member does not reply. Protects:

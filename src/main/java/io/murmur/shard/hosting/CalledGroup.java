@@ -8,6 +8,7 @@ import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -16,6 +17,8 @@ import io.murmur.shard.context.ShardClients;
 import io.murmur.shard.context.ShardContext;
 import io.murmur.shard.context.ShardView;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The sending side of one group on this node. It passes the commands of this node's clients to the group's
 /// [Requester], which sends them to the leader or proposer and retries them. It also connects the requester to the
@@ -30,6 +33,10 @@ public final class CalledGroup implements CallerStep, Ticking {
     private final Batch batch;
     private final ShardClients clients;
     private final ShardContext context;
+
+    /// Returns this node's replica of the group, or null if the node has none that takes part.
+    private final Supplier<@Nullable HostedGroup> localReplica;
+
     private List<NodeId> voters;
 
     CalledGroup(
@@ -39,7 +46,8 @@ public final class CalledGroup implements CallerStep, Ticking {
             ShardView view,
             Batch batch,
             ShardClients clients,
-            ShardContext context) {
+            ShardContext context,
+            Supplier<@Nullable HostedGroup> localReplica) {
         this.group = group;
         this.voters = voters;
         this.caller = caller;
@@ -47,6 +55,7 @@ public final class CalledGroup implements CallerStep, Ticking {
         this.batch = batch;
         this.clients = clients;
         this.context = context;
+        this.localReplica = localReplica;
     }
 
     public List<NodeId> voters() {
@@ -113,6 +122,14 @@ public final class CalledGroup implements CallerStep, Ticking {
     @Override
     public void send(NodeId to, Message message) {
         batch.send(group, to, (GroupMessage) message);
+    }
+
+    @Override
+    public void sendSample(NodeId proposer, GroupMessage.AttemptId attemptId, Key key) {
+        HostedGroup replica = localReplica.get();
+        if (replica != null) {
+            replica.sendSample(proposer, attemptId, key);
+        }
     }
 
     @Override

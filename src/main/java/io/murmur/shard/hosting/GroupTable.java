@@ -167,10 +167,16 @@ public final class GroupTable {
                             peers,
                             shared.batch(),
                             replies,
-                            dependencies.context()));
+                            dependencies.context(),
+                            () -> activeReplica(group)));
         } else {
             existing.updateVoters(replicas.voters());
         }
+    }
+
+    private @Nullable HostedGroup activeReplica(GroupId group) {
+        GroupHost host = hosted.get(group);
+        return host != null && peers.takesPart() ? host.group() : null;
     }
 
     /// Creates, updates or drops this node's replica of a group, as `replicas` requires.

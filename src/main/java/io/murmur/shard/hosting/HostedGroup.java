@@ -4,6 +4,7 @@ import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.snapshot.RowSummaries;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
@@ -20,6 +21,9 @@ public interface HostedGroup {
 
     /// Handles a message of the replica's protocol, or a [GroupMessage] such as a client's command.
     void receive(NodeId from, Message message);
+
+    /// See `CallerStep#sendSample`. May be called between batches, and must not write to the log.
+    default void sendSample(NodeId proposer, GroupMessage.AttemptId attemptId, Key key) {}
 
     /// Writes the records and sends the messages that result from this batch.
     void endBatch();

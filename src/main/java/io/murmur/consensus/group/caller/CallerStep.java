@@ -1,6 +1,8 @@
 package io.murmur.consensus.group.caller;
 
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -34,6 +36,10 @@ public interface CallerStep {
     }
 
     void send(NodeId to, Message message);
+
+    /// Lets this node's Paxos replica, if there is one, tell a proposer which ballot it now holds for the key of an
+    /// attempt. The attempt itself must be sent next.
+    default void sendSample(NodeId proposer, GroupMessage.AttemptId attemptId, Key key) {}
 
     /// Delivers the reply to the client's request with this id.
     void answer(long id, Reply reply, Served served);
