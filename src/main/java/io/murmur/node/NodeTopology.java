@@ -61,7 +61,8 @@ final class NodeTopology implements TopologyView {
                 order.contacts(),
                 IntStream.range(0, plan.namespaces().size())
                         .mapToObj(namespaceIndex -> groupsAt(namespaceIndex, plan))
-                        .toList());
+                        .toList(),
+                tracker.linkTimes());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.admin;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ClusterNode;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 final class TopologyCommand {
 
     private static final int NO_NODE = -1;
+    private static final long UNKNOWN_TIME = -1;
 
     private final Topology topology;
     /// The index of each member in the list `nodes` of the reply. The rest of the reply refers to nodes by this
@@ -46,7 +48,19 @@ final class TopologyCommand {
                 Reply.bulk("features"), listOf(topology.features(), TopologyCommand::enumName),
                 Reply.bulk("nodes"), listOf(members, TopologyCommand::member),
                 Reply.bulk("replicas"), listOf(topology.replicas(), this::replicas),
-                Reply.bulk("namespaces"), listOf(topology.namespaces(), this::namespace));
+                Reply.bulk("namespaces"), listOf(topology.namespaces(), this::namespace),
+                Reply.bulk("round-trip-micros"), roundTripsFrom(members.get(selfIndex)));
+    }
+
+    /// Returns the round trip time from this node to each member. The times of all pairs would make the reply grow
+    /// with the square of the cluster's size.
+    private Reply roundTripsFrom(Topology.Member self) {
+        LinkTimes times = topology.linkTimes();
+        NodeId from = self.node().id();
+        return listOf(topology.members(), member -> {
+            NodeId to = member.node().id();
+            return Reply.number(times.isKnown(from, to) ? times.roundTripMicros(from, to) : UNKNOWN_TIME);
+        });
     }
 
     private static Reply member(Topology.Member member) {
@@ -66,13 +80,19 @@ final class TopologyCommand {
 
     private Reply namespace(Topology.Groups groups) {
         Namespace namespace = groups.namespace();
+        // The voters of any other group are the replicas of its partition.
+        List<NodeId> voters = namespace.together()
+                ? groups.candidates().stream().flatMap(List::stream).distinct().toList()
+                : List.of();
         return Reply.map(
                 Reply.bulk("name"), Reply.bulk(namespace.name()),
                 Reply.bulk("protocol"), Reply.bulk(namespace.protocol().settingName()),
                 Reply.bulk("together"), flag(namespace.together()),
                 Reply.bulk("commit"), Reply.bulk(namespace.commit().settingName()),
                 Reply.bulk("conflict"), enumName(namespace.conflict()),
-                Reply.bulk("leaders"), listOf(groups.candidates(), this::leaderIndex));
+                Reply.bulk("leaders"), listOf(groups.candidates(), this::leaderIndex),
+                Reply.bulk("voters"), replicas(voters),
+                Reply.bulk("stale-reads"), flag(namespace.readsStale()));
     }
 
     /// Returns the index of the first usable candidate, or [#NO_NODE] if there is none.

@@ -2,6 +2,7 @@ package io.murmur.server.redis.cluster;
 
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
@@ -13,13 +14,15 @@ import java.util.List;
 /// @param members all members in a fixed order, including this node
 /// @param replicas the replicas of each partition, in the order in which clients should contact them
 /// @param namespaces all namespaces, starting with the default namespace
+/// @param linkTimes the round trip times between the members
 public record Topology(
         String clusterId,
         long epoch,
         List<Feature> features,
         List<Member> members,
         List<List<NodeId>> replicas,
-        List<Groups> namespaces) {
+        List<Groups> namespaces,
+        LinkTimes linkTimes) {
 
     /// A member of the cluster.
     ///

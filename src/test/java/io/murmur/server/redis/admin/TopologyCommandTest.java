@@ -6,6 +6,7 @@ import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.ReplyEncoder;
 import io.murmur.resp.RespVersion;
@@ -40,7 +41,9 @@ final class TopologyCommandTest {
                         new Topology.Groups(TestNamespace.active("default", 2, 2), List.of()),
                         new Topology.Groups(
                                 Namespace.spread("bank", 2, CommitProtocol.TWO_PHASE),
-                                List.of(List.of(A, A, B), List.of(C, B, C), List.of(A)))));
+                                List.of(List.of(A, A, B), List.of(C, B, C), List.of(A))),
+                        new Topology.Groups(Namespace.raft("jobs", 2, true), List.of(List.of(C, B, C, A)))),
+                LinkTimes.builder().put(B, C, 11_000).put(A, C, 49_000).build());
 
         byte[] encoded = ReplyEncoder.encode(TopologyCommand.buildReply(topology), RespVersion.RESP3);
 
@@ -51,9 +54,12 @@ final class TopologyCommandTest {
                 {name: b, host: hb, port: 20, cluster-port: 21, zone: east, reachable: 1}, \
                 {name: c, host: hc, port: 30, cluster-port: 31, zone: west, reachable: 1}], \
                 replicas: [[0, 1], [2, 1], [0]], namespaces: [\
-                {name: default, protocol: active, together: 0, commit: off, conflict: siblings, leaders: []}, \
+                {name: default, protocol: active, together: 0, commit: off, conflict: siblings, \
+                leaders: [], voters: [], stale-reads: 0}, \
                 {name: bank, protocol: raft, together: 0, commit: two-phase, conflict: siblings, \
-                leaders: [1, 2, -1]}]}\
+                leaders: [1, 2, -1], voters: [], stale-reads: 0}, \
+                {name: jobs, protocol: raft, together: 1, commit: off, conflict: siblings, \
+                leaders: [2], voters: [2, 1, 0], stale-reads: 0}], round-trip-micros: [-1, 0, 11000]}\
                 """, new ReplyReader(new ByteArrayInputStream(encoded)).read().replace("\"", ""));
     }
 }
