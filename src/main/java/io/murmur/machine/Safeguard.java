@@ -207,6 +207,22 @@ public enum Safeguard {
     FOLLOW_AFTER_RESTART,
     /// A leader replies to a read only after a majority has confirmed that it is still the leader.
     CONFIRM_READS,
+    /// A Raft replica is a witness only if it is a voter. A replica that has lost its disk may have forgotten a vote.
+    WITNESS_IS_VOTER,
+    /// A witness counts only if it has the leader's term.
+    WITNESS_HAS_SAME_TERM,
+    /// A witness counts only if it has the leader's epoch.
+    WITNESS_HAS_SAME_EPOCH,
+    /// A witness counts only if it and the leader are a majority of every list of replicas.
+    WITNESS_MAKES_MAJORITY,
+    /// A leader sends an early reply only after it has synced the entry.
+    EARLY_REPLY_AFTER_LEADER_SYNC,
+    /// A follower delivers an early reply only after it has synced the entry.
+    EARLY_REPLY_AFTER_FOLLOWER_SYNC,
+    /// An early reply waits for an entry of the leader's own term, even if it depends only on inherited entries.
+    EARLY_REPLY_IN_OWN_TERM,
+    /// An operation that reads only committed rows waits for the entries whose early replies were sent before it.
+    LIST_AFTER_EARLY_REPLIES,
     /// A leader replies to a command only after all changes that the command has seen are committed.
     ANSWER_AFTER_COMMIT,
     /// The log contains the replies to commands that may be retried, so that they are executed only once.
