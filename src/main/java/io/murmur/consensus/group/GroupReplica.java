@@ -23,6 +23,7 @@ import io.murmur.consensus.raft.LogEntry;
 import io.murmur.consensus.raft.Membership;
 import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -62,6 +63,7 @@ public final class GroupReplica {
     /// same reply.
     private ResultMemory results;
     private final SeenCommands seenCommands = new SeenCommands();
+    private final EarlyReplies earlyReplies;
     /// The index of the last entry that the rows include.
     private long appliedIndex;
     private long appliedTerm;
@@ -90,6 +92,7 @@ public final class GroupReplica {
             RandomGenerator random) {
         this.random = random;
         this.raft = raft;
+        this.earlyReplies = new EarlyReplies(raft);
         this.engine = engine;
         this.rows = rows;
         this.settings = settings;
@@ -168,6 +171,18 @@ public final class GroupReplica {
     public void receive(NodeId from, RaftMessage message, GroupStep step) {
         raft.receive(from, message, step);
         advance(step);
+    }
+
+    /// Returns the witness for a command that the caller on this node is sending now, or null if this replica cannot
+    /// be one.
+    public @Nullable Witness witness() {
+        return !raft.isLeader() && settings.environment().hasQuorumShortcuts() ? raft.witness() : null;
+    }
+
+    /// Handles the leader's early reply to a command of this node.
+    public void receiveEarlyReply(NodeId from, GroupMessage.EarlyReply reply, GroupStep step) {
+        earlyReplies.add(from, reply, step);
+        earlyReplies.deliverDue(step);
     }
 
     public boolean needsTicks(GroupStep step) {
@@ -293,7 +308,7 @@ public final class GroupReplica {
             // An earlier attempt without a reply suggests that the leader has failed, so it is passed on as a reason
             // to check.
             raft.requireLeader(submit.mayHaveRun(), step);
-            step.send(attemptId.caller().node(), new Declined(attemptId, false, raft.leader()));
+            step.send(attemptId.caller().node(), new Declined(attemptId, false, raft.likelyLeader(step)));
         }
     }
 
@@ -406,6 +421,7 @@ public final class GroupReplica {
         if (leaderTerm != null) {
             leaderTerm.sendDue(appliedIndex, wallMillis, results, step);
         }
+        earlyReplies.deliverDue(step);
     }
 
     /// Applies a committed entry to the rows and to the logged replies.

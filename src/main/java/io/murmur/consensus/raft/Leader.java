@@ -35,6 +35,10 @@ final class Leader implements Role {
         long round;
         /// The highest commit index that the follower has reported back.
         long reportedCommitIndex;
+        /// The highest commit index that was sent to the follower.
+        long sentCommitIndex;
+        /// The time of the follower's last reply.
+        private long repliedNanos;
         /// The time at which unacknowledged messages are resent.
         long resendNanos;
         /// The lowest index from which entries were sent to the follower in this term.
@@ -65,7 +69,7 @@ final class Leader implements Role {
             }
             if (index != missingIndex) {
                 missingIndex = index;
-                missingLostAtNanos = step.now().nanosAfterMillis(settings.resendMillis());
+                missingLostAtNanos = step.now().nanosAfterMillis(settings.resendMillis()) + step.allowanceNanos(node);
             }
             return !step.now().hasReached(missingLostAtNanos);
         }
@@ -74,7 +78,7 @@ final class Leader implements Role {
         /// busy with the earlier messages, and more would slow it down further.
         void restartResendTimer(RaftSettings settings, RaftStep step) {
             int millis = Math.min(settings.resendMillis() << resendCount, settings.electionTimeoutMillis());
-            resendNanos = step.now().nanosAfterMillis(millis);
+            resendNanos = step.now().nanosAfterMillis(millis) + step.allowanceNanos(node);
         }
 
         void backOff() {
@@ -83,7 +87,14 @@ final class Leader implements Role {
 
         void onReply(RaftSettings settings, RaftStep step) {
             resendCount = 0;
+            repliedNanos = step.now().nanos();
             restartResendTimer(settings, step);
+        }
+
+        /// Returns whether the follower has all entries, or will have them within about one round trip.
+        boolean isClose(long lastIndex, RaftSettings settings, RaftStep step) {
+            boolean isReplying = step.now().nanos() - repliedNanos < settings.resendNanos() + step.allowanceNanos(node);
+            return step.isReachable(node) && (matchIndex == lastIndex || (next > lastIndex && isReplying && !isPaused));
         }
 
         void pauseUntil(long untilNanos) {
@@ -112,17 +123,12 @@ final class Leader implements Role {
     final TreeSet<NodeId> pendingProbes = new TreeSet<>();
     /// The last confirmation round that has been started, see [RaftReplica#confirm].
     long round;
-    /// The earliest time at which the preferred leader may be asked to take over.
-    long handOverNanos;
-    /// The time until which this leader accepts no commands, because it has asked another replica to take over. Null
-    /// if it has never asked.
-    @Nullable
-    Long pausedUntilNanos;
+    final Handover handover;
 
     Leader(NodeId self, Replicas replicas, long firstIndex, long handOverNanos) {
         this.self = self;
         this.replicas = replicas;
-        this.handOverNanos = handOverNanos;
+        this.handover = new Handover(handOverNanos);
         this.firstIndex = firstIndex;
         beginEpoch(replicas, firstIndex);
     }

@@ -5,6 +5,7 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -238,6 +239,54 @@ public final class RaftReplica {
         return follower == null || follower.matchIndex == 0 ? leaderState.firstIndex - 1 : follower.matchIndex;
     }
 
+    /// Returns the leader, or else the candidate that this replica has just voted for. Returns null if there is neither.
+    public @Nullable NodeId likelyLeader(RaftStep step) {
+        return role instanceof Role.Follower followerState && awaitsElection(followerState, step)
+                ? state.vote()
+                : leader();
+    }
+
+    /// Returns the index of this leader's first entry. May be called only on the leader.
+    public long firstIndexOfTerm() {
+        return ((Leader) role).firstIndex;
+    }
+
+    /// Returns the highest index up to which this replica's log is on disk.
+    public long syncedIndex() {
+        return syncMarks.durableIndex();
+    }
+
+    /// Returns this replica's current term and epoch, or null if it is not a voter and so may have forgotten a later term.
+    public @Nullable Witness witness() {
+        return isVoter() || !settings.safeguards().has(Safeguard.WITNESS_IS_VOTER)
+                ? new Witness(state.term(), replicas.epoch())
+                : null;
+    }
+
+    /// Returns whether another replica, which has sent `witness`, has the same term and epoch as this one, and whether
+    /// the two are a majority.
+    public boolean isMajorityWith(NodeId other, Witness witness) {
+        Safeguards safeguards = settings.safeguards();
+        return (witness.term() == state.term() || !safeguards.has(Safeguard.WITNESS_HAS_SAME_TERM))
+                && (witness.epoch() == replicas.epoch() || !safeguards.has(Safeguard.WITNESS_HAS_SAME_EPOCH))
+                && (replicas.isMajority(node -> node.equals(self) || node.equals(other))
+                        || !safeguards.has(Safeguard.WITNESS_MAKES_MAJORITY));
+    }
+
+    /// Returns whether this replica follows `leader`, and could acknowledge that leader's entries up to `index`.
+    public boolean hasSyncedFrom(NodeId leader, long index) {
+        boolean isSynced = syncMarks.isBallotSynced() && syncMarks.durableIndex() >= index;
+        return role instanceof Role.Follower followerState
+                && leader.equals(followerState.leader)
+                && followerState.matchIndex >= index
+                && (isSynced || !settings.safeguards().has(Safeguard.EARLY_REPLY_AFTER_FOLLOWER_SYNC));
+    }
+
+    /// Returns whether the link to `node` is so long that extra messages are worth sending if they save waiting time.
+    public boolean isFar(NodeId node, RaftStep step) {
+        return step.roundTripNanos(node) >= settings.farLinkNanos();
+    }
+
     /// Returns the number of records that this replica has written, for [#synced].
     public long writtenRecordCount() {
         return syncMarks.writtenCount();
@@ -264,11 +313,14 @@ public final class RaftReplica {
     }
 
     /// Sends the followers all new entries and any new confirmation round. The owner calls it once at the end of each
-    /// batch.
+    /// batch. A distant follower is also sent a new commit index, so that its local reads need not wait for a tick.
     public void flush(RaftStep step) {
         if (role instanceof Leader leaderState) {
             for (Leader.Progress follower : leaderState.followers) {
-                if ((maySendEntries(follower) || follower.sentRound < leaderState.round) && follower.maySend(step)) {
+                boolean hasNews = maySendEntries(follower)
+                        || follower.sentRound < leaderState.round
+                        || (follower.sentCommitIndex < commitIndex && isFar(follower.node, step));
+                if (hasNews && follower.maySend(step)) {
                     sendAppend(leaderState, follower, step);
                 }
             }
@@ -320,7 +372,7 @@ public final class RaftReplica {
                 leaderState.beginEpoch(replicas, entries.lastIndex() + 1);
                 append(Value.EMPTY, step);
             }
-            leaderState.handOverNanos = step.now().nanos();
+            leaderState.handover.reset(step.now());
         } else if (role instanceof Role.Follower followerState) {
             if (followerState.leader != null && !next.voters().contains(followerState.leader)) {
                 becomeFollower(null, step);
@@ -388,7 +440,7 @@ public final class RaftReplica {
     public void requireLeader(boolean isUnanswered, RaftStep step) {
         // Do not campaign while a vote waits for its sync. A candidate would never send that vote.
         if (role instanceof Role.Follower followerState && mayLead() && followerState.pendingVoteFor == null) {
-            if (!isLeaderResponsive(followerState, step)) {
+            if (needsElection(followerState, step)) {
                 becomeCandidate(true, step);
             } else if (isUnanswered) {
                 probe(followerState, step);
@@ -402,7 +454,7 @@ public final class RaftReplica {
     /// @param mayCampaign whether this replica may campaign if there is no leader
     public void seekLeader(boolean mayCampaign, RaftStep step) {
         if (role instanceof Role.Follower followerState && followerState.pendingVoteFor == null && !needsSnapshot()) {
-            if (mayCampaign && mayLead() && !isLeaderResponsive(followerState, step)) {
+            if (mayCampaign && mayLead() && needsElection(followerState, step)) {
                 becomeCandidate(true, step);
             } else {
                 askForVotes(true, step);
@@ -498,7 +550,7 @@ public final class RaftReplica {
         return switch (role) {
             case Role.Follower followerState -> !state.isMember() && followerState.leader == null;
             case Role.Candidate _ -> true;
-            case Leader leaderState -> awaitsFollower(leaderState, step);
+            case Leader leaderState -> awaitsFollower(leaderState, step) || successor(leaderState, step) != null;
         };
     }
 
@@ -561,28 +613,42 @@ public final class RaftReplica {
         }
     }
 
-    /// Asks the preferred leader to take over, once it has all entries. The preferred leader never forces an election
-    /// itself: two nodes that cannot reach each other would depose one another forever.
+    /// Begins a [Handover] if a better placed replica can take over. That replica never forces an election itself:
+    /// two nodes that cannot reach each other would depose one another forever.
     private void handOver(Leader leaderState, RaftStep step) {
-        Leader.Progress preferredLeader = leaderState.follower(replicas.voters().getFirst());
-        if (preferredLeader != null
-                && step.isReachable(preferredLeader.node)
-                && commitIndex >= leaderState.firstIndex
-                && preferredLeader.matchIndex == entries.lastIndex()
-                && step.now().hasReached(leaderState.handOverNanos)) {
-            leaderState.handOverNanos = step.now().nanosAfterMillis(settings.electionTimeoutMillis());
-            leaderState.pausedUntilNanos = step.now().nanosAfterMillis(settings.resendMillis() / 2);
-            sendTo(step, preferredLeader.node, new RaftMessage.TakeOver(state.term()));
+        Leader.Progress successor = successor(leaderState, step);
+        if (successor != null && leaderState.handover.mayBegin(step.now()) && step.mayHandOver()) {
+            leaderState.handover.begin(successor.node, settings, step);
+            askToTakeOver(leaderState, successor, step);
         }
     }
 
-    /// Returns whether this leader has just asked another replica to take over. The leader should append nothing
-    /// during that time, because the other replica would lose its election if it lacked an entry (section 3.10 of
-    /// Ongaro's dissertation).
+    /// Returns the first voter that comes before this leader in the order of preference and is nearly up to date.
+    /// Returns null if there is none.
+    private Leader.@Nullable Progress successor(Leader leaderState, RaftStep step) {
+        for (NodeId voter : replicas.voters()) {
+            Leader.Progress follower = leaderState.follower(voter);
+            if (follower == null || commitIndex < leaderState.firstIndex) {
+                break;
+            } else if (follower.matchIndex >= leaderState.firstIndex
+                    && follower.isClose(entries.lastIndex(), settings, step)) {
+                return follower;
+            }
+        }
+        return null;
+    }
+
+    /// Asks a follower to start an election, if it is the successor in a handover and has the last entry.
+    private void askToTakeOver(Leader leaderState, Leader.Progress follower, RaftStep step) {
+        if (follower.matchIndex == entries.lastIndex() && leaderState.handover.awaits(follower.node, step.now())) {
+            leaderState.handover.onAsked(follower.node, settings, step);
+            sendTo(step, follower.node, new RaftMessage.TakeOver(state.term()));
+        }
+    }
+
+    /// Returns whether this leader is in a [Handover]. It should append nothing during that time.
     public boolean isHandingOver(RaftStep step) {
-        return role instanceof Leader leaderState
-                && leaderState.pausedUntilNanos != null
-                && !step.now().hasReached(leaderState.pausedUntilNanos);
+        return role instanceof Leader leaderState && leaderState.handover.isPausing(step.now());
     }
 
     /// Handles a message from another replica.
@@ -674,8 +740,8 @@ public final class RaftReplica {
     private void becomeCandidate(boolean isPreVote, RaftStep step) {
         // A failed pre-vote is harmless, so retry it soon. The others may notice the leader's failure a moment later.
         long timeoutNanos = isPreVote ? settings.resendNanos() : settings.electionTimeoutNanos();
-        Role.Candidate campaign =
-                new Role.Candidate(isPreVote, step.now().nanos() + timeoutNanos + random.nextLong(timeoutNanos));
+        long deadlineNanos = step.now().nanos() + longestAllowanceNanos(step) + timeoutNanos;
+        Role.Candidate campaign = new Role.Candidate(isPreVote, deadlineNanos + random.nextLong(timeoutNanos));
         role = campaign;
         if (!isPreVote) {
             write(new RaftRecord.Ballot(state.term() + 1, self), step);
@@ -699,6 +765,25 @@ public final class RaftReplica {
 
     // Elections.
 
+    private boolean needsElection(Role.Follower followerState, RaftStep step) {
+        return !isLeaderResponsive(followerState, step) && !awaitsElection(followerState, step);
+    }
+
+    /// Returns whether this follower has voted so recently that its candidate may have won without having said so
+    /// yet. A campaign during that time could depose the winner.
+    private boolean awaitsElection(Role.Follower followerState, RaftStep step) {
+        NodeId candidate = state.vote();
+        return followerState.leader == null
+                && followerState.votedNanos != Role.Follower.NEVER
+                && candidate != null
+                && step.isReachable(candidate)
+                && !step.now().hasReached(followerState.votedNanos + 2 * longestAllowanceNanos(step));
+    }
+
+    private long longestAllowanceNanos(RaftStep step) {
+        return replicas.all().stream().mapToLong(step::allowanceNanos).max().orElse(0);
+    }
+
     /// Returns whether a follower's leader is responsive: it is reachable, and it has not let a probe time out,
     /// unless it is known to be busy.
     private boolean isLeaderResponsive(Role.Follower followerState, RaftStep step) {
@@ -706,7 +791,8 @@ public final class RaftReplica {
                 && step.isReachable(followerState.leader)
                 && (followerState.probeSentNanos == Role.Follower.NEVER
                         || step.isBusy(followerState.leader)
-                        || !step.now().hasReached(followerState.probeSentNanos + settings.electionTimeoutNanos()));
+                        || step.now().nanos() - followerState.probeSentNanos
+                                < settings.electionTimeoutNanos() + step.allowanceNanos(followerState.leader));
     }
 
     private void probe(Role.Follower followerState, RaftStep step) {
@@ -764,6 +850,7 @@ public final class RaftReplica {
         }
         if (candidate.equals(state.vote())) {
             followerState.pendingVoteFor = candidate;
+            followerState.votedNanos = step.now().nanos();
             sendVote(followerState, step);
         }
     }
@@ -880,6 +967,7 @@ public final class RaftReplica {
     /// been discarded, tells the follower to fetch a snapshot.
     private void sendAppend(Leader leaderState, Leader.Progress follower, RaftStep step) {
         follower.restartResendTimer(settings, step);
+        follower.sentCommitIndex = commitIndex;
         long previousIndex = follower.next - 1;
         if (previousIndex < entries.baseIndex()) {
             sendTo(
@@ -943,6 +1031,7 @@ public final class RaftReplica {
         follower.next = Math.max(follower.next, follower.matchIndex + 1);
         follower.reportedCommitIndex = Math.max(follower.reportedCommitIndex, reply.commitIndex());
         advanceCommitIndex(leaderState);
+        askToTakeOver(leaderState, follower, step);
         // If the follower needs discarded entries, let the next tick tell it. Otherwise the two would reply to each
         // other forever.
         if (follower.next > entries.baseIndex() && maySendEntries(follower)) {

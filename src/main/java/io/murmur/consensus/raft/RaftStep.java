@@ -34,4 +34,15 @@ public interface RaftStep {
     default long roundTripNanos(NodeId node) {
         return 0;
     }
+
+    /// Returns the time that is added to a timeout for a reply from `node`. It is twice the round trip time, which
+    /// leaves room for jitter.
+    default long allowanceNanos(NodeId node) {
+        return 2 * roundTripNanos(node);
+    }
+
+    /// Asks for permission to begin a handover now. The node limits their rate, because each one delays some clients.
+    default boolean mayHandOver() {
+        return true;
+    }
 }

@@ -25,6 +25,8 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         long probeSentNanos = NEVER;
         /// The time at which this replica, as a learner, last looked for a leader, or [#NEVER].
         long leaderSearchNanos = NEVER;
+        /// The time at which this replica granted its vote in this term, or [#NEVER].
+        long votedNanos = NEVER;
         /// The highest index up to which this log is known to match the leader's log.
         long matchIndex;
         /// The commit index in the first entries that arrived from this leader.

@@ -7,6 +7,7 @@ import io.murmur.consensus.group.caller.Requester;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -112,6 +113,18 @@ public final class CalledGroup implements CallerStep, Ticking {
     @Override
     public boolean isReachable(NodeId node) {
         return view.isReachable(node);
+    }
+
+    @Override
+    public @Nullable Witness witness() {
+        HostedGroup replica = localReplica.get();
+        return replica == null ? null : replica.witness();
+    }
+
+    @Override
+    public @Nullable NodeId knownLeader() {
+        HostedGroup replica = localReplica.get();
+        return replica == null ? null : replica.knownLeader();
     }
 
     @Override

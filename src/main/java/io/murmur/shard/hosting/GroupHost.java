@@ -120,6 +120,11 @@ public final class GroupHost {
         }
     }
 
+    /// Queues a reply for the caller on this node, as if it had just arrived from `sender`.
+    public void deliverAs(NodeId sender, GroupMessage.ToCaller reply) {
+        shared.batch().arrived.add(new Arrivals.AddressedMessage(sender, id, reply, 0, runningNanos()));
+    }
+
     /// Queues a message for all nodes, including this node.
     public void announce(Message message) {
         shared.context().nodes().forEach(node -> send(node, message));

@@ -4,11 +4,13 @@ import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.snapshot.RowSummaries;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The replica of a group on this node, as the shard sees it. Each protocol implements this interface. The replica
 /// reaches the log, its rows and the network through its [GroupHost].
@@ -113,6 +115,16 @@ public interface HostedGroup {
     }
 
     boolean isLeader();
+
+    /// See `CallerStep.witness`.
+    default @Nullable Witness witness() {
+        return null;
+    }
+
+    /// See `CallerStep.knownLeader`.
+    default @Nullable NodeId knownLeader() {
+        return null;
+    }
 
     /// Returns the time of the replica's newest write, committed or not, or 0 if there is none.
     long newestMillis();

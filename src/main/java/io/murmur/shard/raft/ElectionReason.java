@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum ElectionReason {
     /// The replica has not known a leader since its node started.
     START,
-    /// The leader asked the replica to take over, because the replica is the preferred leader.
+    /// The leader asked the replica to take over, because the replica comes before it in the order of preference.
     HANDOVER,
     /// A plan has moved the leader's replica to another node.
     MOVED,

@@ -14,6 +14,7 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftRole;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -25,6 +26,7 @@ import io.murmur.storage.rows.StoredRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Runs one Raft replica on the shard. This adapter passes the shard's calls to [GroupReplica], and passes the
 /// replica's messages, log records and reads to the [GroupHost].
@@ -40,6 +42,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     private final GroupReplica replica;
     private final EntryLocations locations;
     private final ReplicaObserver observer;
+    private final HandoverPace handovers;
 
     /// The number of records that the replica had written when the last batch was appended to the log.
     private long appended;
@@ -52,7 +55,13 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     private boolean isRemoved;
 
-    HostedRaftGroup(GroupHost host, GroupReplica replica, EntryLocations locations, ReplicaObserver observer) {
+    HostedRaftGroup(
+            GroupHost host,
+            GroupReplica replica,
+            EntryLocations locations,
+            ReplicaObserver observer,
+            HandoverPace handovers) {
+        this.handovers = handovers;
         this.host = host;
         this.view = host.view();
         this.replica = replica;
@@ -76,6 +85,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
                 stopIfRolledBack();
             }
             case GroupMessage.Submit submit -> replica.submit(submit, this);
+            case GroupMessage.EarlyReply reply -> replica.receiveEarlyReply(from, reply, this);
             case GroupMessage.AskLeader _ -> replica.handleLeaderQuery(from, this);
             case GroupMessage.AskRows request -> replica.handleSnapshotRequest(from, request, this);
             case GroupMessage.Page page -> {
@@ -107,6 +117,16 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public boolean isLeader() {
         return replica.isLeader();
+    }
+
+    @Override
+    public @Nullable Witness witness() {
+        return replica.witness();
+    }
+
+    @Override
+    public @Nullable NodeId knownLeader() {
+        return replica.log().leader();
     }
 
     @Override
@@ -316,6 +336,16 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void send(NodeId to, Message message) {
         host.send(to, message);
+    }
+
+    @Override
+    public void deliverAs(NodeId leader, GroupMessage.Answered answered) {
+        host.deliverAs(leader, answered);
+    }
+
+    @Override
+    public boolean mayHandOver() {
+        return handovers.tryBegin(now());
     }
 
     @Override

@@ -24,6 +24,7 @@ public final class RaftProtocol implements GroupProtocol {
 
     private final Predicate<GroupId> runs;
     private final RaftObserver observer;
+    private final HandoverPace handovers = new HandoverPace();
 
     /// Creates the protocol for one shard.
     ///
@@ -58,7 +59,7 @@ public final class RaftProtocol implements GroupProtocol {
     @Override
     public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
         return new StoredRaftGroup(
-                Checkpoint.readFrom(checkpoint), settings.raft().safeguards(), observer);
+                Checkpoint.readFrom(checkpoint), settings.raft().safeguards(), observer, handovers);
     }
 
     @Override

@@ -24,11 +24,13 @@ final class StoredRaftGroup implements StoredGroup {
     private final LogState log;
     private final EntryLocations locations = new EntryLocations();
     private final RaftObserver observer;
+    private final HandoverPace handovers;
 
-    StoredRaftGroup(Checkpoint checkpoint, Safeguards safeguards, RaftObserver observer) {
+    StoredRaftGroup(Checkpoint checkpoint, Safeguards safeguards, RaftObserver observer, HandoverPace handovers) {
         this.checkpoint = checkpoint;
         this.log = checkpoint.toLogState(safeguards);
         this.observer = observer;
+        this.handovers = handovers;
     }
 
     @Override
@@ -61,6 +63,6 @@ final class StoredRaftGroup implements StoredGroup {
                 settings.raft().safeguards());
         GroupReplica replica =
                 new GroupReplica(raft, host.engine(), host.rows(), checkpoint, groupSettings, host.random());
-        return new HostedRaftGroup(host, replica, locations, new ReplicaObserver(host.id(), raft, observer));
+        return new HostedRaftGroup(host, replica, locations, new ReplicaObserver(host.id(), raft, observer), handovers);
     }
 }

@@ -23,6 +23,7 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Notice;
@@ -325,6 +326,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 case Message _ when replica == null -> {}
                 case RaftMessage raft -> replica().receive(members.get(from), raft, this);
                 case GroupMessage.Submit submit -> replica().submit(submit, this);
+                case GroupMessage.EarlyReply reply -> replica().receiveEarlyReply(members.get(from), reply, this);
                 case GroupMessage.AskLeader _ -> replica().handleLeaderQuery(members.get(from), this);
                 case GroupMessage.AskRows ask -> replica().handleSnapshotRequest(members.get(from), ask, this);
                 case GroupMessage.Page page -> {
@@ -353,6 +355,22 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     @Override
     public boolean isReachable(NodeId node) {
         return simulation.network().isReachable(place, members.indexOf(node));
+    }
+
+    @Override
+    public @Nullable Witness witness() {
+        return replica == null ? null : replica.witness();
+    }
+
+    @Override
+    public @Nullable NodeId knownLeader() {
+        return replica == null ? null : replica.log().leader();
+    }
+
+    @Override
+    public void deliverAs(NodeId leader, GroupMessage.Answered answered) {
+        simulation.count(RaftResult.EARLY_REPLIES);
+        Objects.requireNonNull(caller).receive(leader, answered, this);
     }
 
     @Override

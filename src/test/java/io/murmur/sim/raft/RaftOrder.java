@@ -3,6 +3,7 @@ package io.murmur.sim.raft;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.GroupMessage.Answered;
 import io.murmur.consensus.group.message.GroupMessage.AttemptId;
+import io.murmur.consensus.group.message.GroupMessage.EarlyReply;
 import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.machine.Message;
@@ -84,7 +85,8 @@ final class RaftOrder {
             }
             unlucky = random.nextInt(8) == 0 ? submit.attemptId() : null;
         }
-        return message instanceof Answered answered && answered.attemptId().equals(unlucky);
+        Message reply = message instanceof EarlyReply early ? early.answered() : message;
+        return reply instanceof Answered answered && answered.attemptId().equals(unlucky);
     }
 
     private void raise() {

@@ -184,6 +184,10 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
         return epochs;
     }
 
+    void count(String situation) {
+        verdicts.add(situation, 1);
+    }
+
     RaftNetwork network() {
         return network;
     }

@@ -1,12 +1,14 @@
 package io.murmur.consensus.group.caller;
 
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.resp.Reply;
+import org.jspecify.annotations.Nullable;
 
 /// The environment of a [Requester] such as [GroupCaller] during one step, that is, while it handles one input. It
 /// provides the time and the reachability of nodes, and accepts messages to replicas and replies to clients.
@@ -59,5 +61,16 @@ public interface CallerStep {
     /// there is no measurement. It affects only timing, and safety never depends on it.
     default long roundTripNanos(NodeId node) {
         return 0;
+    }
+
+    /// Returns the current state of this node's Raft replica of the group, or null if that replica cannot be a witness.
+    default @Nullable Witness witness() {
+        return null;
+    }
+
+    /// Returns the leader according to this node's Raft replica of the group, or null if there is no such replica or
+    /// it knows no leader.
+    default @Nullable NodeId knownLeader() {
+        return null;
     }
 }

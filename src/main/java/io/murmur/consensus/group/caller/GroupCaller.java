@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Commands go to the *target*, the replica that this caller believes to be the leader. The target changes when it
 /// becomes unreachable, names another leader, or keeps declining commands. If the target is only silent, the caller
-/// first asks the other replicas which node leads.
+/// first asks the other replicas which node leads. An idle caller also adopts a new leader that the replica on its
+/// own node has learned of, which saves its next command a round trip.
 ///
 /// ## Order
 ///
@@ -98,6 +99,9 @@ public final class GroupCaller implements Requester {
 
     /// The number of declines that name no other leader after which the caller tries the next replica.
     private static final int DECLINES_PER_TARGET = 5;
+    /// The number of round trips for which the caller stays with a declining target. An election or a handover takes
+    /// about that long.
+    private static final int ELECTION_ROUND_TRIPS = 4;
     /// The number of entries that are remembered to detect duplicate announcements.
     private static final int ANNOUNCED_MAX = 128;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -126,6 +130,9 @@ public final class GroupCaller implements Requester {
     private List<NodeId> members;
     /// The replica to which commands are sent.
     private NodeId target;
+    /// The last leader that was adopted from the replica on this node, or null if there has been none.
+    private @Nullable NodeId adoptedLeader;
+
     private long lastNumber;
 
     /// The number of the last command whose large reply the replicas may still keep, or 0 if there is none.
@@ -133,8 +140,10 @@ public final class GroupCaller implements Requester {
 
     /// Whether some commands wait to be resent at `retryNanos`.
     private boolean isResendPending;
-    /// The number of times that a target has declined without naming another reachable leader.
+    /// The number of consecutive times that a target has declined without naming another reachable leader.
     private int declineCount;
+    /// The time of the first of those declines.
+    private long firstDeclineNanos;
     /// The earliest time for resending commands, or for asking the other replicas for the leader.
     private long retryNanos;
     /// The time of the last message from the target.
@@ -167,8 +176,10 @@ public final class GroupCaller implements Requester {
 
     @Override
     public void updateVoters(List<NodeId> next, CallerStep step) {
+        boolean hasNewFirst = !next.getFirst().equals(members.getFirst());
         members = List.copyOf(next);
-        if (!members.contains(target)) {
+        // A node with a replica learns of the handover itself. Any other node has to assume it.
+        if (!members.contains(target) || (hasNewFirst && openCommands.isEmpty() && step.knownLeader() == null)) {
             switchTarget(members.getFirst(), step);
         }
     }
@@ -193,6 +204,7 @@ public final class GroupCaller implements Requester {
             lastMessageNanos = step.now().nanos();
             retryNanos = lastMessageNanos;
             recordProgress(step);
+            adoptKnownLeader(step);
         }
         OpenCommand command =
                 new OpenCommand(request, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
@@ -205,11 +217,19 @@ public final class GroupCaller implements Requester {
         }
         openCommands.put(command.number, command);
         if (!step.isReachable(target)) {
-            switchTarget(nextTarget(step), step);
+            switchTarget(firstReachable(step), step);
         }
         // If the previous command waits to be resent, the leader would decline this one. Both are sent later.
         if (previous == null || previous.isSent) {
             send(command, step);
+        }
+    }
+
+    private void adoptKnownLeader(CallerStep step) {
+        NodeId leader = step.knownLeader();
+        if (leader != null && !leader.equals(adoptedLeader) && members.contains(leader)) {
+            adoptedLeader = leader;
+            target = leader;
         }
     }
 
@@ -230,7 +250,8 @@ public final class GroupCaller implements Requester {
                         mustBeLogged(command),
                         request.client(),
                         command.waiter,
-                        request.operation()));
+                        request.operation(),
+                        step.witness()));
     }
 
     /// Returns whether the leader must log the command even if it only reads. This is the case if an unanswered
@@ -273,9 +294,11 @@ public final class GroupCaller implements Requester {
     /// Stores the reply to a command, and delivers it unless an earlier command of its connection is still open.
     private void handleReply(NodeId from, Answered answered, CallerStep step) {
         OpenCommand command = findOpenCommand(answered.attemptId());
-        if (command == null) {
+        // The leader's ordinary reply can follow its early one.
+        if (command == null || command.reply != null) {
             return;
         }
+        declineCount = 0;
         command.reply = answered.reply();
         command.served = servedBy(from, answered, Objects.requireNonNull(command.departure), step);
         lastAnsweredNumber = Math.max(lastAnsweredNumber, command.number);
@@ -290,7 +313,8 @@ public final class GroupCaller implements Requester {
 
     private void handleDeclined(NodeId from, Declined declined, CallerStep step) {
         OpenCommand command = findOpenCommand(declined.attemptId());
-        if (command != null) {
+        // A deposed leader can decline a command whose early reply has arrived. That reply stands.
+        if (command != null && command.reply == null) {
             command.mayHaveRun |= declined.mayHaveRun();
             markForResend(command);
             scheduleResend(from, declined.leader(), step);
@@ -365,10 +389,23 @@ public final class GroupCaller implements Requester {
             return;
         }
         retryNanos = step.now().nanosAfterMillis(settings.retryDelayMillis());
-        if (++declineCount % DECLINES_PER_TARGET == 0) {
+        if (declineCount++ == 0) {
+            firstDeclineNanos = step.now().nanos();
+        }
+        if (declineCount >= DECLINES_PER_TARGET
+                && step.now().nanos() - firstDeclineNanos >= ELECTION_ROUND_TRIPS * longestRoundTripNanos(step)) {
             // The target may be unable to become the leader.
+            declineCount = 0;
             target = nextTarget(step);
         }
+    }
+
+    private long longestRoundTripNanos(CallerStep step) {
+        long longestNanos = 0;
+        for (NodeId member : members) {
+            longestNanos = Math.max(longestNanos, step.roundTripNanos(member));
+        }
+        return longestNanos;
     }
 
     /// Returns the open command that a message refers to. Returns null if the command is no longer open, or if the
@@ -438,7 +475,7 @@ public final class GroupCaller implements Requester {
         abandonOverdue(step);
         markLostForResend(step);
         if (!step.isReachable(target)) {
-            switchTarget(nextTarget(step), step);
+            switchTarget(firstReachable(step), step);
         } else if (isSilent(step)) {
             askForLeader(step);
         } else if (isResendPending && step.now().hasReached(retryNanos)) {
@@ -450,7 +487,7 @@ public final class GroupCaller implements Requester {
 
     /// Marks the commands for resending that have had no reply for long enough to count as lost.
     private void markLostForResend(CallerStep step) {
-        long lostNanos = LOST_AFTER_TIMEOUTS * silenceTimeoutNanos();
+        long lostNanos = LOST_AFTER_TIMEOUTS * silenceTimeoutNanos(step);
         for (OpenCommand command : openCommands.values()) {
             if (step.now().nanos() - command.submittedNanos < lostNanos) {
                 // The remaining commands are younger still.
@@ -513,8 +550,10 @@ public final class GroupCaller implements Requester {
         return remove(command);
     }
 
-    private long silenceTimeoutNanos() {
-        return settings.silenceTimeoutMillis() * NANOS_PER_MILLI;
+    /// Returns the silence timeout. It includes the round trip to the leader, and the leader's round trip to its
+    /// followers.
+    private long silenceTimeoutNanos(CallerStep step) {
+        return settings.silenceTimeoutMillis() * NANOS_PER_MILLI + 2 * longestRoundTripNanos(step);
     }
 
     /// Returns how long the latest attempt has waited for its reply, without the time that is explained by the
@@ -532,9 +571,9 @@ public final class GroupCaller implements Requester {
     /// Returns whether the target has sent nothing for the silence timeout, although a command has been waiting for
     /// that long.
     private boolean isSilent(CallerStep step) {
-        return step.now().nanos() - lastMessageNanos >= silenceTimeoutNanos()
-                && openCommands.values().stream()
-                        .anyMatch(command -> waitedNanos(command, step) >= silenceTimeoutNanos());
+        long timeoutNanos = silenceTimeoutNanos(step);
+        return step.now().nanos() - lastMessageNanos >= timeoutNanos
+                && openCommands.values().stream().anyMatch(command -> waitedNanos(command, step) >= timeoutNanos);
     }
 
     /// Asks the other replicas which node leads. The commands are not sent to them, because commands can be large and
@@ -546,6 +585,11 @@ public final class GroupCaller implements Requester {
                     .filter(member -> !member.equals(target) && step.isReachable(member))
                     .forEach(member -> step.send(member, new GroupMessage.AskLeader()));
         }
+    }
+
+    /// Returns the most preferred replica that is reachable, or the target if there is none.
+    private NodeId firstReachable(CallerStep step) {
+        return members.stream().filter(step::isReachable).findFirst().orElse(target);
     }
 
     /// Returns the next reachable replica after the target, or the target itself if there is none.

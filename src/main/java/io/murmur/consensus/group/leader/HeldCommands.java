@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the commands that a leader cannot execute yet, because they wait for rows from disk or for a lock. The later
-/// commands of the same connection queue behind a waiting command, so that they stay in order. Other connections do
-/// not wait. Each [LeaderTerm] has one instance. Not thread-safe.
+/// Holds the commands that a leader cannot execute yet, because they wait for rows from disk, a lock or a commit. The
+/// later commands of the same connection queue behind a waiting command, so that they stay in order. Other connections
+/// do not wait. Each [LeaderTerm] has one instance. Not thread-safe.
 final class HeldCommands {
 
     /// A command that has arrived at the leader.
@@ -22,7 +22,8 @@ final class HeldCommands {
     /// @param arrivedNanos the time of its arrival at this node
     /// @param sequence the value of `LockTable.sequence` at its arrival. It tells which transactions were prepared
     ///     before the command arrived
-    record ArrivedCommand(Submit submit, long arrivedNanos, long sequence) {}
+    /// @param earlyIndex the highest index for which the leader had sent an early reply when the command arrived
+    record ArrivedCommand(Submit submit, long arrivedNanos, long sequence, long earlyIndex) {}
 
     /// The reason why a command has to wait.
     sealed interface Obstacle {}
@@ -36,6 +37,9 @@ final class HeldCommands {
     /// @param caller the caller that sent the command
     /// @param deadlineNanos the time at which the command stops waiting and fails
     record Locked(TransactionId holder, Caller caller, long deadlineNanos) implements Obstacle {}
+
+    /// The command reads only committed rows, and those must first include the entry at `index`.
+    record Uncommitted(long index) implements Obstacle {}
 
     /// Executes held commands.
     @FunctionalInterface

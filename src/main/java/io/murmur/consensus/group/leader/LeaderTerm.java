@@ -130,10 +130,18 @@ import org.jspecify.annotations.Nullable;
 ///   sync itself, although its reply is queued behind those of earlier reads.
 /// - A majority confirms, after the command has run, that this replica is still the leader. Otherwise a deposed leader
 ///   could miss the writes of its successor. One round of confirmation serves all reads of a batch. There are no
-///   leases, so safety does not depend on clocks.
+///   leases, so safety does not depend on clocks. The round is not needed if the replica on the caller's node has sent
+///   a *witness* of the same term with the command, and if that replica and the leader are a majority.
 ///
 /// A command that finds an expired key deletes it, and so becomes a write. The key then stays deleted even if the
 /// group's time goes back ([LogTime]).
+///
+/// ## Early replies
+///
+/// Over a long link, the replica on the caller's node can know before the leader that an entry is committed: it has the
+/// entry on disk, and the leader has said that it has too. [PendingReplies] therefore sends that replica an *early
+/// reply*. A client can then know of a write that is not yet in the committed rows. Commands are not affected, because
+/// they run on the newest state. Listings and flushes read the committed rows, and wait ([#needsEarlyWrites]).
 ///
 /// ## Retries
 ///
@@ -263,7 +271,11 @@ public final class LeaderTerm {
     /// The last index of the log after the latest round of expiry.
     private long expiryIndex;
 
-    /// Whether held commands still have to be checked, because the shard's batch was full at the last check.
+    /// The highest index for whose commit a command has been held.
+    private long lastAwaitedIndex;
+
+    /// Whether held commands have to be checked, because an awaited entry has been committed, or because the shard's
+    /// batch was full at the last check.
     private boolean isResumeDue;
 
     /// Starts the term of a replica that has just become the leader.
@@ -332,7 +344,7 @@ public final class LeaderTerm {
 
     /// Handles a command from a caller. Runs it now if possible, and otherwise holds it.
     public void submit(Submit submit, GroupStep step) {
-        ArrivedCommand command = new ArrivedCommand(submit, step.arrivedNanos(), locks.sequence());
+        ArrivedCommand command = new ArrivedCommand(submit, step.arrivedNanos(), locks.sequence(), replies.earlyIndex());
         if (heldCommands.addIfPredecessorHeld(command)) {
             readAhead(submit, step);
             return;
@@ -350,6 +362,10 @@ public final class LeaderTerm {
     /// @param waitCount the number of times that the command has already waited
     /// @return null if the command has been handled, and otherwise the reason why it has to wait
     private HeldCommands.@Nullable Obstacle tryRun(ArrivedCommand command, int waitCount, GroupStep step) {
+        if (command.earlyIndex() > raft.commitIndex() && needsEarlyWrites(command.submit().operation())) {
+            lastAwaitedIndex = Math.max(lastAwaitedIndex, command.earlyIndex());
+            return new HeldCommands.Uncommitted(command.earlyIndex());
+        }
         boolean splitsBatch = splitsBatch(command.submit().operation());
         if (splitsBatch) {
             endBatch(step);
@@ -367,6 +383,13 @@ public final class LeaderTerm {
             endBatch(step);
         }
         return null;
+    }
+
+    /// Returns whether an operation reads the committed rows instead of the newest state. Those rows can lack writes
+    /// that a client has already seen through an early reply.
+    private boolean needsEarlyWrites(GroupOperation operation) {
+        return (operation instanceof GroupOperation.Walk || operation instanceof FlushStep)
+                && safeguards.has(Safeguard.LIST_AFTER_EARLY_REPLIES);
     }
 
     /// Returns whether an operation records a log index. The changes before and after it must then be in different
@@ -394,7 +417,7 @@ public final class LeaderTerm {
         } else if (isNew) {
             decline(id, step);
         } else if (logged != null) {
-            replies.addLogged(new Pending(command, logged.reply(), startNanos, step), logged.index());
+            replies.addLogged(new Pending(command, logged.reply(), startNanos, step), logged.index(), step);
         } else {
             dropObsolete(id, step);
         }
@@ -446,7 +469,7 @@ public final class LeaderTerm {
 
     /// Tells the caller that this attempt had no effect, and that it should resend the command.
     private void decline(AttemptId id, GroupStep step) {
-        step.send(id.caller().node(), new Declined(id, false, raft.leader()));
+        step.send(id.caller().node(), new Declined(id, false, raft.likelyLeader(step)));
     }
 
     /// Drops a command that is below its caller's floor, or whose node has used a higher *start number*, the number
@@ -611,7 +634,7 @@ public final class LeaderTerm {
             ArrivedCommand command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
         Submit submit = command.submit();
         long index = raft.lastIndex() + 1;
-        replies.addLogged(new Pending(command, reply, startNanos, step), index);
+        replies.addLogged(new Pending(command, reply, startNanos, step), index, step);
         // The client does not know about keys that its command found expired, so it needs invalidations despite NOLOOP.
         long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writerId();
         addChanges(workspace, index, writer);
@@ -629,7 +652,7 @@ public final class LeaderTerm {
     private void recordRead(ArrivedCommand command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
         workspace.lookups().report();
         seenCommands.recordExecution(command.submit().attemptId(), term, reply, false);
-        replies.addRead(new Pending(command, reply, startNanos, step), readIndex);
+        replies.addRead(new Pending(command, reply, startNanos, step), readIndex, step);
     }
 
     /// Adds the changes of a workspace to the open batch and to the newest state.
@@ -711,6 +734,7 @@ public final class LeaderTerm {
 
     /// Returns the payload of an entry that has just been committed, and announces its notices to the subscribers.
     public Change takeCommitted(LogEntry entry, GroupStep step) {
+        isResumeDue |= entry.index() <= lastAwaitedIndex;
         Change cached = uncommittedEntries.remove(entry.index());
         Change change = cached != null ? cached : Change.decode(entry.payload());
         if (!change.notices().isEmpty() && (entry.term() == term || isRecent(change, step))) {
@@ -808,6 +832,7 @@ public final class LeaderTerm {
     private boolean mustStillWait(HeldCommands.Obstacle obstacle, GroupStep step) {
         return switch (obstacle) {
             case HeldCommands.OnDisk(var wanted) -> step.isLoading(wanted);
+            case HeldCommands.Uncommitted(var index) -> raft.commitIndex() < index;
             case HeldCommands.Locked(var holder, var caller, var deadlineNanos) ->
                 locks.holdsLocks(holder) && mayWaitForLock(caller, deadlineNanos, step);
         };

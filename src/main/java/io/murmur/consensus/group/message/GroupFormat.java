@@ -18,6 +18,7 @@ import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.state.ResultMemory;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
@@ -52,6 +53,7 @@ public final class GroupFormat {
     private static final int IN_DOUBT = 20;
     private static final int DECIDED = 21;
     private static final int ANSWERED_WITH_INDEX = 22;
+    private static final int EARLY_REPLY = 23;
 
     // Flag bits of Submit and Declined.
     private static final int MAY_HAVE_RUN = 1;
@@ -61,6 +63,7 @@ public final class GroupFormat {
     private static final int HAS_WAITER = 16;
     private static final int IS_STEP = 32;
     private static final int HAS_WRITER = 64;
+    private static final int HAS_WITNESS = 128;
     private static final int HAS_LEADER = 2;
 
     private GroupFormat() {}
@@ -72,6 +75,10 @@ public final class GroupFormat {
             case GroupMessage.Announced(var index, var term, var notices) ->
                 Notice.write(notices, out.u8(ANNOUNCED).varint(index).varint(term));
             case Answered answered -> writeAnswered(answered, out);
+            case GroupMessage.EarlyReply(var witness, var index, var answered) -> {
+                out.u8(EARLY_REPLY).varint(witness.term()).varint(witness.epoch());
+                writeAnswered(answered, out.varint(index));
+            }
             case GroupMessage.Decided decided -> writeDecided(decided, out);
             case GroupMessage.Outdated(var attemptId, var mayHaveRun, var start) -> {
                 // Encoded as a reply to attempt 0, which earlier releases ignore. The sign carries mayHaveRun.
@@ -130,6 +137,7 @@ public final class GroupFormat {
     private static void writeSubmit(Submit submit, BytesWriter out) {
         Client client = submit.client();
         GroupMessage.Waiter waiter = submit.waiter();
+        Witness witness = submit.witness();
         boolean hasUser = !client.userRules().isEmpty();
         writeHeader(SUBMIT, submit.attemptId(), out);
         // The floor is written as its distance from the command's number, which makes a shorter varint.
@@ -140,7 +148,8 @@ public final class GroupFormat {
                 | (client.isResp3() ? IS_RESP3 : 0)
                 | (hasUser ? HAS_USER : 0)
                 | (waiter != null ? HAS_WAITER : 0)
-                | (client.writerId() != 0 ? HAS_WRITER : 0));
+                | (client.writerId() != 0 ? HAS_WRITER : 0)
+                | (witness != null ? HAS_WITNESS : 0));
         out.varint(client.database());
         if (hasUser) {
             out.bytes(Value.of(client.userName()).bytes())
@@ -151,6 +160,9 @@ public final class GroupFormat {
         }
         if (client.writerId() != 0) {
             out.i64(client.writerId());
+        }
+        if (witness != null) {
+            out.varint(witness.term()).varint(witness.epoch());
         }
         if (submit.operation() instanceof TransactionStep step) {
             StepFormat.write(step, out);
@@ -275,11 +287,21 @@ public final class GroupFormat {
             case WOKEN -> new GroupMessage.Woken(in.varint());
             case ANNOUNCED -> new GroupMessage.Announced(in.varint(), in.varint(), Notice.read(in));
             case IN_DOUBT -> new GroupMessage.InDoubt(TransactionHeader.readFrom(in), in.u8() != 0);
+            case EARLY_REPLY -> readEarlyReply(in);
             case ASK_LEADER -> new AskLeader();
             case KNOWN_LEADER -> new KnownLeader(new NodeId(in.i64()));
             case AUDIT -> AuditFormat.read(in);
             default -> readWithAttemptId(messageType, in);
         };
+    }
+
+    private static GroupMessage readEarlyReply(BytesReader in) {
+        Witness witness = new Witness(in.varint(), in.varint());
+        long index = in.varint();
+        if (!(readWithAttemptId(in.u8(), in) instanceof Answered answered)) {
+            throw new MalformedBytes("an early reply contains no reply");
+        }
+        return new GroupMessage.EarlyReply(witness, index, answered);
     }
 
     /// Decodes the rest of a message that starts with the id of an attempt.
@@ -334,6 +356,7 @@ public final class GroupFormat {
         GroupMessage.Waiter waiter =
                 (flags & HAS_WAITER) == 0 ? null : new GroupMessage.Waiter(in.varint(), in.varint());
         long writer = (flags & HAS_WRITER) == 0 ? 0 : in.i64();
+        Witness witness = (flags & HAS_WITNESS) == 0 ? null : new Witness(in.varint(), in.varint());
         return new Submit(
                 attemptId,
                 floor,
@@ -341,7 +364,8 @@ public final class GroupFormat {
                 (flags & MAY_HAVE_RUN) != 0,
                 new Client(database, (flags & IS_RESP3) != 0, userName, userRules, writer),
                 waiter,
-                (flags & IS_STEP) != 0 ? StepFormat.read(in) : readOperation((flags & IS_TRANSACTION) != 0, in));
+                (flags & IS_STEP) != 0 ? StepFormat.read(in) : readOperation((flags & IS_TRANSACTION) != 0, in),
+                witness);
     }
 
     private static GroupOperation readOperation(boolean isTransaction, BytesReader in) {

@@ -4,6 +4,7 @@ import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.state.ResultMemory;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | purpose | request | replies |
 /// |---|---|---|
-/// | executing a command | [Submit] | [Answered], [Decided], [Declined], [Outdated] |
+/// | executing a command | [Submit] | [Answered], [EarlyReply], [Decided], [Declined], [Outdated] |
 /// | finding the leader | [AskLeader] | [KnownLeader] |
 /// | transferring a snapshot | [AskRows] | [Page] |
 /// | comparing replicas | [AskDigests], [AskHeld] | [Digests], [Held] |
@@ -53,6 +54,8 @@ public sealed interface GroupMessage extends Message {
     /// @param mayHaveRun whether an attempt of this command, or of an earlier one, got no reply. The leader then
     ///     logs the command even if it changes nothing
     /// @param waiter the client to wake if the command blocks, or null if no client waits
+    /// @param witness the state of the Raft replica on the caller's node when this attempt was sent, or null if that
+    ///     node has no voter
     record Submit(
             AttemptId attemptId,
             long floor,
@@ -60,8 +63,30 @@ public sealed interface GroupMessage extends Message {
             boolean mayHaveRun,
             Client client,
             @Nullable Waiter waiter,
-            GroupOperation operation)
-            implements GroupMessage {}
+            GroupOperation operation,
+            @Nullable Witness witness)
+            implements GroupMessage {
+
+        /// Creates a request without a witness.
+        public Submit(
+                AttemptId attemptId,
+                long floor,
+                long after,
+                boolean mayHaveRun,
+                Client client,
+                @Nullable Waiter waiter,
+                GroupOperation operation) {
+            this(attemptId, floor, after, mayHaveRun, client, waiter, operation, null);
+        }
+    }
+
+    /// A reply that the leader sends to the replica on the caller's node before the command's entry is committed. The
+    /// leader has the entry on disk, so the entry is committed as soon as that replica has it on disk too.
+    ///
+    /// @param witness the leader's term and epoch
+    /// @param index an entry of the leader's term that the leader has synced, and that includes everything that the
+    ///     command read or wrote
+    record EarlyReply(Witness witness, long index, Answered answered) implements GroupMessage {}
 
     /// A message from a replica to a caller.
     sealed interface ToCaller extends GroupMessage {}
@@ -82,6 +107,11 @@ public sealed interface GroupMessage extends Message {
 
         public Answered(AttemptId attemptId, Reply reply, long micros) {
             this(attemptId, reply, micros, 0, 0);
+        }
+
+        /// Returns a copy whose command has waited longer for the majority.
+        public Answered delayedBy(long moreMicros) {
+            return new Answered(attemptId, reply, micros + moreMicros, queuedMicros, ranMicros, logIndex);
         }
     }
 
@@ -261,7 +291,7 @@ public sealed interface GroupMessage extends Message {
     ///
     /// @param applied the index of the last entry that the replica's rows include
     /// @param leader the leader as far as the replica knows, or null if it knows none. A leader names itself only
-    ///     after it has applied every entry that was acknowledged to a client
+    ///     after it has applied every entry that an earlier leader has committed
     record ReplicaStatus(
             long applied, Condition condition, @Nullable NodeId leader) {}
 

@@ -2,6 +2,7 @@ package io.murmur.consensus.group.message;
 
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.raft.RaftStep;
+import io.murmur.machine.NodeId;
 
 /// The environment of a `GroupReplica` during one step, that is, while it handles one input. It extends [RaftStep]
 /// with background reads, clocks for latency measurements, and the limits of the shard's batch.
@@ -45,5 +46,10 @@ public interface GroupStep extends RaftStep {
     /// Returns whether the shard's batch has capacity for another command before the log is written.
     default boolean hasBatchCapacity() {
         return true;
+    }
+
+    /// Delivers a reply to the caller on this node, as if it had come from `leader`.
+    default void deliverAs(NodeId leader, GroupMessage.Answered answered) {
+        send(answered.attemptId().caller().node(), answered);
     }
 }
