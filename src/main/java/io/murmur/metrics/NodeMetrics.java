@@ -49,6 +49,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final MultiGauge certificateFlaws = MultiGauge.builder("murmur.tls.flawed")
             .description("1 for each flaw in the certificate files, whether they are rejected or in use")
             .register(registry);
+    private final LinkMetrics links = new LinkMetrics(registry);
     private final RateWindow readRate = new RateWindow();
     private final RateWindow writeRate = new RateWindow();
     private final KeyStatistics keys = new KeyStatistics();
@@ -122,6 +123,11 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.clock.lead",
                 "How far the clock of this node runs ahead of its peers', negative if it is behind",
                 node.clockLeadSeconds());
+    }
+
+    /// Sets the round trip times of the links to the other members, by name.
+    public void setLinkTimes(Map<String, Double> seconds) {
+        links.update(seconds);
     }
 
     /// Registers the metrics of anti-entropy.

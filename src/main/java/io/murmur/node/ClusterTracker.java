@@ -252,6 +252,22 @@ final class ClusterTracker implements ClusterView {
         return cluster.get().linkTimes();
     }
 
+    void setLinkTimes(LinkTimes times) {
+        cluster.update(times);
+    }
+
+    /// Returns the round trip time to each other member whose link has been measured, by name.
+    Map<String, Double> roundTripSeconds() {
+        LinkTimes times = linkTimes();
+        Map<String, Double> seconds = new TreeMap<>();
+        for (FormedCluster.Member member : formed.members()) {
+            if (!member.node().equals(self) && times.isKnown(self, member.node())) {
+                seconds.put(member.name(), times.roundTripMicros(self, member.node()) / MICROS_PER_SECOND);
+            }
+        }
+        return seconds;
+    }
+
     /// Returns the latest view from the membership actor, or null before the first view.
     @Nullable
     MembershipView members() {

@@ -78,6 +78,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Owns the [Shard], which runs this node's groups of `raft` and `paxos` namespaces. This class opens the shard,
@@ -160,6 +161,7 @@ final class ConsensusGroups implements AutoCloseable {
             Tracking tracking,
             KeyStatistics keys,
             Predicate<NodeId> isReachable,
+            ToLongFunction<NodeId> roundTripNanos,
             BooleanSupplier hasDatabases,
             BooleanSupplier mayTurnTimeBack,
             CommonFeatures features,
@@ -357,6 +359,11 @@ final class ConsensusGroups implements AutoCloseable {
             @Override
             public boolean isReachable(NodeId node) {
                 return isConfirmed.getAsBoolean() && dependencies.isReachable().test(node);
+            }
+
+            @Override
+            public long roundTripNanos(NodeId node) {
+                return dependencies.roundTripNanos().applyAsLong(node);
             }
         };
     }

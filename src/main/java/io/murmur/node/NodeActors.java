@@ -27,10 +27,12 @@ import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.membership.LinkMeter;
 import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.link.FrameLinks;
 import io.murmur.link.LinkThread;
@@ -47,6 +49,7 @@ import io.murmur.node.transport.DuplicateNodes;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.transport.FrameGreeter;
 import io.murmur.node.transport.HeartbeatDispatcher;
+import io.murmur.node.transport.LinkProbes;
 import io.murmur.node.transport.LocalExchange;
 import io.murmur.node.transport.Network;
 import io.murmur.node.transport.PeerAddresses;
@@ -356,11 +359,13 @@ final class NodeActors {
         greeter.attachFeatureLevel(features);
         DuplicateNodes duplicateNodes = watchForDuplicates(known, plainPorts);
         var stuck = new StuckConnections(system);
+        var probes = new LinkProbes(localIdentity.self(), peers, addresses, greeter);
         var listeners = new MembershipActor.Listeners(
                 view -> {
                     tracker.update(view);
                     greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
+                    probes.update(view);
                     stuck.setUnreachablePorts(portsOfUnreachable(view));
                 },
                 this::onTransportNotice,
@@ -387,8 +392,17 @@ final class NodeActors {
                     (peer, port, address) -> openLink(formed().nameOf(peer.node()), peer, port, address, membership),
                     duplicateNodes,
                     features,
-                    plainPorts);
+                    plainPorts,
+                    probes);
         }
+        probes.start(linkThread());
+        schedulePeriodically(Duration.ofMillis(LinkMeter.INTERVAL_MILLIS), () -> {
+            LinkTimes times = probes.times();
+            if (!times.equals(tracker.linkTimes())) {
+                tracker.setLinkTimes(times);
+                membership.tell(new MembershipActor.Command.LinksMeasured(times));
+            }
+        });
         transport.watchMembership(joined -> membership.tell(new MembershipActor.Command.TransportChanged(joined)));
     }
 

@@ -184,6 +184,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 tracking,
                 metrics.keys(),
                 tracker::isReachable,
+                node -> tracker.linkTimes().roundTripNanos(actors.self().node(), node),
                 tracker::hasDatabases,
                 this::mayTurnTimeBack,
                 features,
@@ -425,6 +426,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         listeningSinceNanos = System.nanoTime();
         plans = new Plans(epochs, prefixSearch, settings.exchange().bytesPerSecond());
         watchClocks();
+        actors.schedulePeriodically(Duration.ofSeconds(1), () -> metrics.setLinkTimes(tracker.roundTripSeconds()));
         actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);
         lookForDuplicate();
         MembershipSettings membershipSettings = settings.membership();

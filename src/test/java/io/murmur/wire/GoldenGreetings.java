@@ -10,6 +10,7 @@ import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
+import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
@@ -63,6 +64,9 @@ final class GoldenGreetings {
         named.put("hello-joined", heartbeat(new Contact(false, true, 0xB3, new PeerProgress(0xB2, 0xB1, 300))));
         named.put("link-offered", new LinkOffered(7356));
         named.put("link-at", new LinkAt("10.0.0.7", 7356));
+        named.put(
+                "link-probe",
+                new LinkProbe(-7, new LinkProbe.Echo(0xB3, 0x51, 300), List.of(new LinkProbe.Time(B, 11_000))));
         named.put("plain-port", new PlainPortAnnouncement(7378, true, false));
         named.put("level-supported", new LevelSupported(10));
         named.put("level-told", new LevelAnnouncement(2, 1, false));

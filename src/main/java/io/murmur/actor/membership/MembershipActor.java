@@ -14,6 +14,7 @@ import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.membership.OldCopyRestored;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -55,6 +56,9 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         /// The cluster has a later epoch. If this node is not a member in it, the actor stops sending
         /// heartbeats.
         record EpochChanged(FormedCluster formed) implements Command {}
+
+        /// The measured times of the links have changed.
+        record LinksMeasured(LinkTimes times) implements Command {}
 
         /// This node has joined or left the Pekko cluster.
         record TransportChanged(boolean joined) implements Command {}
@@ -141,6 +145,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             case Command.ProcessEnded(var node, var boot) -> runMachine(new MembershipInput.ProcessEnded(node, boot));
             case Command.EpochChanged(var formed) -> onEpochChanged(formed);
             case Command.TransportChanged(var joined) -> runMachine(new MembershipInput.TransportChanged(joined));
+            case Command.LinksMeasured(var times) -> runMachine(new MembershipInput.LinksMeasured(times));
             case TickDue() ->
                 runMachine(new MembershipInput.Ticked(
                         dependencies.dataDirectory().get(),

@@ -3,6 +3,7 @@ package io.murmur.cluster.membership;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.NodeId;
 import java.util.List;
 
@@ -35,6 +36,9 @@ public sealed interface MembershipInput {
 
     /// The cluster is in a later epoch, in which this node is still a member.
     record EpochChanged(FormedCluster formed) implements MembershipInput {}
+
+    /// The measured times of the links have changed.
+    record LinksMeasured(LinkTimes times) implements MembershipInput {}
 
     /// This node has joined or left the Pekko cluster.
     record TransportChanged(boolean joined) implements MembershipInput {}

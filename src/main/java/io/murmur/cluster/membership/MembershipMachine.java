@@ -120,6 +120,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
             case MembershipInput.ProcessEnded(var node, var boot) -> onProcessEnded(node, boot);
             case MembershipInput.EpochChanged(var newEpoch) -> onEpochChanged(newEpoch, now, out);
             case MembershipInput.TransportChanged(var isJoined) -> isInPekkoCluster = isJoined;
+            case MembershipInput.LinksMeasured(var times) ->
+                peers.forEach((node, peer) -> peer.setRoundTrip(times.roundTripNanos(self.node(), node)));
             case MembershipInput.Ticked(var ownProgress, var isAllowed) -> {
                 mayBeAlone = isAllowed;
                 tick(ownProgress, now, out);

@@ -23,6 +23,7 @@ final class PeerState {
     private final long doubtNanos;
     private final ClockOffsetWindow clock;
     private @Nullable Heartbeat lastHeartbeat;
+    private long roundTripNanos;
     private long lastHeartbeatNanos;
     private long lastMessageNanos;
     /// The time at which the member last reported that it receives this process's heartbeats. Valid only if
@@ -125,6 +126,11 @@ final class PeerState {
         hasEnded = lastHeartbeat != null && lastHeartbeat.self().boot() == boot;
     }
 
+    /// Sets the measured round trip time of the link to the member.
+    void setRoundTrip(long nanos) {
+        roundTripNanos = nanos;
+    }
+
     void onFrame(Now now) {
         lastMessageNanos = now.nanos();
     }
@@ -172,9 +178,9 @@ final class PeerState {
 
     /// Returns whether the member has recently reported that it receives this process's heartbeats. A negative
     /// report is believed only after some time, because after a pause of this process the next heartbeat corrects
-    /// it.
+    /// it. The correction takes a round trip to arrive.
     private boolean hasHeardUsLately(Heartbeat heartbeat, Now now) {
-        return hearsUs(heartbeat) || (heardUs && now.nanos() - heardUsAtNanos <= doubtNanos);
+        return hearsUs(heartbeat) || (heardUs && now.nanos() - heardUsAtNanos <= doubtNanos + roundTripNanos);
     }
 
     private boolean hasRecentMessage(Now now) {

@@ -10,6 +10,8 @@
 /// - A node creates no events while its clock is skewed.
 /// - Values expire by the clock of the majority ([TimeOfDay]).
 ///
+/// [LinkMeter] measures the round trip times between the members.
+///
 /// Invariants:
 ///
 /// - A peer becomes known only through an accepted heartbeat.

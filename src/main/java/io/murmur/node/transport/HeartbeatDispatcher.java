@@ -6,6 +6,7 @@ import io.murmur.actor.transport.MembershipMessages;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
+import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
@@ -60,6 +61,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     private volatile LinkOpener links = (_, _, _) -> {};
     private volatile @Nullable FeatureTracker features;
     private volatile @Nullable PlainPorts plainPorts;
+    private volatile @Nullable LinkProbes linkProbes;
 
     /// Creates the dispatcher of a node that is not yet a member of its cluster. See [#open].
     ///
@@ -82,7 +84,9 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             LinkOpener linkOpener,
             DuplicateNodes duplicateNodes,
             FeatureTracker tracker,
-            PlainPorts ports) {
+            PlainPorts ports,
+            LinkProbes probes) {
+        linkProbes = probes;
         plainPorts = ports;
         features = tracker;
         links = linkOpener;
@@ -98,7 +102,9 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         FeatureTracker tracker = features;
         DuplicateNodes duplicateNodes = duplicates;
         PlainPorts ports = plainPorts;
+        LinkProbes probes = linkProbes;
         switch (message) {
+            case LinkProbe probe when probes != null -> probes.receive(header.sender(), probe);
             case BootstrapMessage.Request request -> {
                 peers.addressReported(request.from().name(), request.replyTo());
                 bootstrap.tell(new BootstrapActor.Command.RequestReceived(request));

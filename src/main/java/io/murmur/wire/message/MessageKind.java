@@ -9,6 +9,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
+import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Answer;
@@ -160,7 +161,8 @@ public enum MessageKind {
     EPOCH(73, ANYONE, EpochFrame.class, EpochFrame::writeTo, EpochFrame::readFrom),
     PLAIN_PORT(
             74, ANYONE, PlainPortAnnouncement.class, PlainPortAnnouncement::writeTo, PlainPortAnnouncement::readFrom),
-    LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom);
+    LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom),
+    LINK_PROBE(76, ANYONE, LinkProbe.class, LinkProbe::writeTo, LinkProbe::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = indexByType();
@@ -226,6 +228,7 @@ public enum MessageKind {
                     RECOVERY,
                     SIGHTING,
                     LINK_AT,
+                    LINK_PROBE,
                     PLAIN_PORT,
                     EPOCH -> false;
             default -> true;

@@ -1,0 +1,74 @@
+package io.murmur.node.transport;
+
+import io.murmur.actor.PeerDirectory;
+import io.murmur.actor.membership.AddressSender;
+import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
+import io.murmur.cluster.membership.LinkMeter;
+import io.murmur.cluster.membership.MemberView;
+import io.murmur.cluster.membership.MembershipView;
+import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.link.LinkThread;
+import io.murmur.machine.NodeId;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Runs the [LinkMeter] of this node. Thread-safe.
+///
+/// Probes are sent and received on the thread of the links, in frames of their own. A sample therefore includes no
+/// mailbox, and no other message that must be encoded or decoded.
+public final class LinkProbes {
+
+    private final NodeId self;
+    private final LinkMeter meter;
+    private final PeerDirectory peers;
+    private final AddressBook addresses;
+    private final AddressSender sender;
+    private volatile List<MemberView> members = List.of();
+
+    public LinkProbes(Peer self, PeerDirectory peers, AddressBook addresses, AddressSender sender) {
+        this.self = self.node();
+        this.meter = new LinkMeter(self.node(), self.boot());
+        this.peers = peers;
+        this.addresses = addresses;
+        this.sender = sender;
+    }
+
+    /// Starts to probe the reachable members, until the thread stops.
+    public void start(LinkThread thread) {
+        Runnable round = () -> members.forEach(this::probe);
+        var _ = thread.executor().scheduleWithFixedDelay(round, 0, LinkMeter.INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /// Applies a new view of the members.
+    public synchronized void update(MembershipView view) {
+        meter.setMembers(view.members().stream().map(MemberView::node).toList());
+        members = view.members();
+    }
+
+    private void probe(MemberView member) {
+        if (member.reachable() && !member.node().equals(self)) {
+            addresses
+                    .current()
+                    .addressOf(member.name())
+                    .ifPresent(address -> sender.sendTo(address.target(), nextProbe(member.node())));
+        }
+    }
+
+    private synchronized LinkProbe nextProbe(NodeId to) {
+        return meter.nextProbe(to, System.nanoTime());
+    }
+
+    /// Returns the current times of all links.
+    public synchronized LinkTimes times() {
+        return meter.times(System.nanoTime());
+    }
+
+    /// Handles a probe. It counts only if membership has accepted the process that sent it.
+    synchronized void receive(Peer from, LinkProbe probe) {
+        long arrivedNanos = System.nanoTime();
+        if (peers.isCurrent(from)) {
+            meter.onProbe(from.node(), from.boot(), probe, arrivedNanos);
+        }
+    }
+}
