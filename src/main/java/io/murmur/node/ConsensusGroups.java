@@ -322,6 +322,7 @@ final class ConsensusGroups implements AutoCloseable {
                                 / LAG_HEAP_DIVISOR
                                 // The groups share the budget equally.
                                 / Math.max(1, plan.replicas().size()),
+                        TimeUnit.MILLISECONDS.toNanos(settings.farLinkMillis()),
                         Safeguards.ALL),
                 new CallerSettings(
                         PAUSE_MILLIS, TIMEOUT_MILLIS, settings.commands().millis(), Safeguards.ALL),

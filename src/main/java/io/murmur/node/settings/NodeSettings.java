@@ -32,6 +32,7 @@ import java.util.Objects;
 /// @param access the users and their permissions
 /// @param redis the settings of the Redis server
 /// @param commands the limits for one command in a `raft` namespace
+/// @param farLinkMillis the round trip time from which `raft` and `paxos` send extra messages to save waiting time
 /// @param http the settings of the HTTP server
 /// @param tls the certificates, and which connections are encrypted
 /// @param protection the protections that this configuration requires or switches off, which the data directory
@@ -59,6 +60,7 @@ public record NodeSettings(
         AccessSettings access,
         RedisServerSettings redis,
         WorkLimits commands,
+        long farLinkMillis,
         HttpServerSettings http,
         TlsSettings tls,
         ProtectionSettings protection,
@@ -133,6 +135,7 @@ public record NodeSettings(
                 access,
                 redis.withConnectionsMax(budget.redisConnections()),
                 commands,
+                farLinkMillis,
                 new HttpServerSettings(
                         http.bindHost(), http.port(), budget.httpConnections(), http.idleMillis(), http.browserHosts()),
                 tls,

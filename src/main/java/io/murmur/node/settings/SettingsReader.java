@@ -98,6 +98,7 @@ final class SettingsReader {
         LimitReader limits = new LimitReader(murmurConfig);
         HttpServerSettings http = limits.http(place);
         WorkLimits commands = limits.commands();
+        long farLinkMillis = murmurConfig.at("consensus").millis("far-link", 0, 60_000);
         TlsSettings tls = TlsReader.read(murmurConfig.at("tls"), baseDirectory);
         StorageSettings storage = limits.storage();
         int lanes = limits.lanes();
@@ -127,6 +128,7 @@ final class SettingsReader {
                 access,
                 Objects.requireNonNull(redis),
                 commands,
+                farLinkMillis,
                 Objects.requireNonNull(http),
                 tls,
                 ProtectionSettings.read(murmurConfig, access, tls),

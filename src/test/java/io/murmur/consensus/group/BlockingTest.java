@@ -208,6 +208,11 @@ final class BlockingTest implements GroupStep, CallerStep {
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return 0;
+    }
+
+    @Override
     public boolean isReachable(NodeId node) {
         return true;
     }

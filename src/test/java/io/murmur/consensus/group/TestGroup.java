@@ -19,6 +19,7 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftSettings;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
@@ -64,6 +65,10 @@ public final class TestGroup implements GroupStep {
     long nanosPerLook;
     public boolean mayTurnTimeBack;
     final TreeSet<NodeId> busy = new TreeSet<>();
+    long roundTripNanos;
+    boolean hasQuorumShortcuts = true;
+    private final Replicas firstReplicas;
+    private final Safeguards safeguards;
     private int unsynced;
     private long asked;
 
@@ -91,6 +96,11 @@ public final class TestGroup implements GroupStep {
         }
 
         @Override
+        public boolean hasQuorumShortcuts() {
+            return hasQuorumShortcuts;
+        }
+
+        @Override
         public boolean mayTurnTimeBack() {
             return mayTurnTimeBack;
         }
@@ -98,6 +108,8 @@ public final class TestGroup implements GroupStep {
 
     private TestGroup(NodeId node, Replicas replicas, boolean isMember, Safeguards safeguards) {
         this.node = node;
+        this.firstReplicas = replicas;
+        this.safeguards = safeguards;
         Checkpoint state = Checkpoint.empty(isMember);
         var settings = new RaftSettings(50, 100, 1 << 20, 100, 1 << 20, safeguards);
         this.raft = new RaftReplica(
@@ -136,6 +148,33 @@ public final class TestGroup implements GroupStep {
             voter.unreachable.clear();
         }
         settle(all);
+    }
+
+    /// Makes this replica win an election with one other vote. Its first entry is neither synced nor delivered yet.
+    void winWithoutSyncingFirstEntry(TestGroup voter) {
+        replica.receive(voter.node, new RaftMessage.TakeOver(raft.term()), this);
+        sync();
+        deliver(voter);
+        voter.sync();
+        voter.deliver(this);
+    }
+
+    /// Returns the replica that this node has after it has lost its disk.
+    TestGroup withBlankDisk() {
+        return new TestGroup(node, firstReplicas, false, safeguards);
+    }
+
+    void follow(Replicas replicas) {
+        replica.updateReplicas(replicas, this);
+    }
+
+    @Nullable
+    Witness witness() {
+        return replica.witness();
+    }
+
+    boolean hasSentTo(TestGroup other) {
+        return sent.stream().anyMatch(one -> one.to().equals(other.node));
     }
 
     /// Submits a command of a client on node `caller`. Command numbers start at 1.
@@ -250,6 +289,9 @@ public final class TestGroup implements GroupStep {
             if (one.to().equals(to.node) && one.message() instanceof RaftMessage message) {
                 sent.remove(one);
                 to.replica.receive(node, message, to);
+            } else if (one.to().equals(to.node) && one.message() instanceof GroupMessage.EarlyReply reply) {
+                sent.remove(one);
+                to.replica.receiveEarlyReply(node, reply, to);
             }
         }
     }
@@ -280,6 +322,11 @@ public final class TestGroup implements GroupStep {
     @Override
     public boolean isReachable(NodeId other) {
         return !unreachable.contains(other);
+    }
+
+    @Override
+    public long roundTripNanos(NodeId other) {
+        return roundTripNanos;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.state.Caller;
+import io.murmur.consensus.raft.Witness;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
 import java.util.HexFormat;
@@ -23,5 +24,18 @@ final class GroupFormatTest {
                 "15" + "00000000000000ab020301" + "010000000000000007" + "6404050646",
                 HexFormat.of().formatHex(out.toByteArray()));
         assertEquals(decided, GroupFormat.read(new BytesReader(out.toByteArray())));
+    }
+
+    @Test
+    void keepsBinaryFormatOfEarlyReply() {
+        var name = new GroupMessage.AttemptId(new Caller(new NodeId(0xAB), 2), 3, 1);
+        var answered = new GroupMessage.Answered(name, Reply.number(7), 100, 4, 5, 9);
+        var early = new GroupMessage.EarlyReply(new Witness(6, 1), 10, answered);
+        BytesWriter out = new BytesWriter(32);
+        GroupFormat.write(early, out);
+        assertEquals(
+                "1706010a" + "16" + "00000000000000ab020301" + "010000000000000007" + "64040509",
+                HexFormat.of().formatHex(out.toByteArray()));
+        assertEquals(early, GroupFormat.read(new BytesReader(out.toByteArray())));
     }
 }
