@@ -37,6 +37,8 @@ final class WitnessTest {
             List<TestGroup> all = TestGroup.three(safeguards);
             all.forEach(replica -> replica.roundTripNanos = 10_000_000);
             all.getFirst().lead(all.get(1), all.get(2));
+            all.getFirst().endBatch();
+            TestGroup.settle(all.toArray(TestGroup[]::new));
             return new Group(all.get(0), all.get(1), all.get(2));
         }
 
