@@ -32,6 +32,12 @@ final class PaxosMetrics {
                         "Rounds that this node began as a proposer, by kind",
                         new Bindings.Tag("round", event.name().toLowerCase(Locale.ROOT)),
                         count);
+            case SAMPLE, OFFER ->
+                bindings.counter(
+                        "murmur.paxos.shortcuts",
+                        "Commands that the proposer and the client's node decided alone, by kind",
+                        new Bindings.Tag("shortcut", event.name().toLowerCase(Locale.ROOT)),
+                        count);
             case CONFLICT ->
                 bindings.counter("murmur.paxos.conflicts", "Rounds that an acceptor refused for a later ballot", count);
             case TAKEOVER ->

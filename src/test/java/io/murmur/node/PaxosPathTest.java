@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,13 +78,20 @@ final class PaxosPathTest {
         AtomicInteger keys = new AtomicInteger();
         await(
                 "a first write",
-                () -> roundsOf("INCR", "paxos:new" + keys.incrementAndGet()).equals("prepare accept"));
-        await("a repeated write", () -> roundsOf("INCR", "paxos:new1").equals("accept"));
-        await("a read", () -> roundsOf("GET", "paxos:new1").equals("read"));
+                () -> roundsOf(2, "INCR", "paxos:new" + keys.incrementAndGet()).equals("prepare accept"));
+        await("a repeated write", () -> roundsOf(2, "INCR", "paxos:new1").equals("accept"));
+        // A read needs a round only on the proposer's own node. Elsewhere, the client's node confirms it.
+        await("a read on each node", () -> {
+            List<String> rounds = new ArrayList<>();
+            for (int node = 1; node <= 3; node++) {
+                rounds.add(roundsOf(node, "GET", "paxos:new1"));
+            }
+            return rounds.stream().sorted().toList().equals(List.of("", "", "read"));
+        });
     }
 
-    private String roundsOf(String command, String key) throws IOException {
-        String path = nodes.ask(2, "KV.DELAYS", command, key).replaceFirst("(?s).*\"path\"", "");
+    private String roundsOf(int node, String command, String key) throws IOException {
+        String path = nodes.ask(node, "KV.DELAYS", command, key).replaceFirst("(?s).*\"path\"", "");
         return ROUND.matcher(path).results().map(found -> found.group(1)).collect(Collectors.joining(" "));
     }
 

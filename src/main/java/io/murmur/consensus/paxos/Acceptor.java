@@ -71,6 +71,12 @@ final class Acceptor {
         return promise == null || promise.mayHaveRow() ? registers.find(key) : Proposal.NONE;
     }
 
+    /// Returns the ballot of [#held], or null if that would need a read from disk.
+    @Nullable
+    Ballot ballotInMemory(Key key) {
+        return registers.ballotInMemory(key);
+    }
+
     /// Checks that the register of a key can be read without waiting for the disk. See [Registers#findInMemory].
     void requireInMemory(Key key) {
         if (!promises.containsKey(key)) {

@@ -64,7 +64,7 @@ final class Cleanup {
         }
         boolean isResponsible = acceptor.isVoter()
                 && context.reachesMajority()
-                && context.replicas().voters().stream()
+                && context.preferenceOrder().stream()
                         .filter(context::isReachable)
                         .limit(1)
                         .anyMatch(context.self::equals);

@@ -4,6 +4,7 @@ import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import org.jspecify.annotations.Nullable;
 
 /// A client's command while a proposer works on it. It also records where the time is spent, for latency tracing.
 /// Mutable.
@@ -20,6 +21,12 @@ final class Command {
 
     /// Whether the proposer has sent an accept that contains the changes of this command.
     boolean isProposed;
+
+    /// The ballot that the caller's node held when it sent this attempt, or null if it has not said so.
+    PaxosMessage.@Nullable Sample sample;
+
+    /// Whether the proposer has offered a reply, which the client may therefore already have. See [Shortcuts].
+    boolean isOffered;
 
     private final long arrivedNanos;
     private long ranNanos;

@@ -86,10 +86,7 @@ final class Commands {
         } else if (isCovered(command, register.markOf(command.callerNode()))
                 || (command.use != Target.Use.READ && isCovered(command, purgeHistory.markOf(command.callerNode())))) {
             return false;
-        } else if (attemptId.number() != submit.floor()
-                && seenCommands.unconfirmedBytes(attemptId.caller()) > UNCONFIRMED_BYTES_MAX) {
-            // Flow control. The caller's oldest open command (its floor) is exempt, because only that one lets the
-            // caller confirm replies.
+        } else if (exceedsUnconfirmedBytes(submit) || mayBeAnswered(command)) {
             context.step.send(
                     command.callerNode(), new GroupMessage.Declined(attemptId, command.isProposed, context.self));
             return false;
@@ -108,6 +105,20 @@ final class Commands {
             register.storeReply(submit, command.outcome.reply());
         }
         return true;
+    }
+
+    /// Returns whether flow control holds a command back. The caller's oldest open command (its floor) is exempt,
+    /// because only that one lets the caller confirm replies.
+    private boolean exceedsUnconfirmedBytes(GroupMessage.Submit submit) {
+        return submit.attemptId().number() != submit.floor()
+                && seenCommands.unconfirmedBytes(submit.attemptId().caller()) > UNCONFIRMED_BYTES_MAX;
+    }
+
+    /// Returns whether a command that can write may already have been answered with an offer. A reply such as that of
+    /// a failed `SET NX` is not stored, and the command could succeed if it ran again. So it is declined, and its
+    /// caller sends a new attempt only if it has not used the offer.
+    private boolean mayBeAnswered(Command command) {
+        return command.isOffered && command.use != Target.Use.READ && context.safeguards.has(Safeguard.OFFER_IS_FINAL);
     }
 
     /// Returns whether `mark` forbids a command, because the command may have run and its reply is no longer stored.

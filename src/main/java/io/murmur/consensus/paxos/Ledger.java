@@ -65,6 +65,9 @@ public final class Ledger {
     private long newestMillis;
     private boolean hasGap;
 
+    /// A bit set of the keys that unsynced entries may concern. The lowest six bits of a key's hash select its bit.
+    private long unsyncedKeys;
+
     /// Creates the ledger of an empty replica.
     ///
     /// @param isVoter whether the replica may vote at once, because the group is as new as the replica
@@ -99,6 +102,22 @@ public final class Ledger {
     /// Returns the number of entries that have been written since the replica was created.
     public long entryCount() {
         return entryCount;
+    }
+
+    /// Returns whether the register of a key and the acceptor state are known to be on disk.
+    boolean isSynced(Key key) {
+        return (unsyncedKeys & bitOf(key)) == 0;
+    }
+
+    /// Records that the first `entries` entries are on disk.
+    void synced(long entries) {
+        if (entries == entryCount) {
+            unsyncedKeys = 0;
+        }
+    }
+
+    private static long bitOf(Key key) {
+        return 1L << (int) (key.hash() & (Long.SIZE - 1));
     }
 
     /// Returns the wall time at which a register was last stored, or 0 if none was.
@@ -137,6 +156,7 @@ public final class Ledger {
     /// @param proposal the new proposal, or [Proposal#NONE] if the register is removed
     Consumer<BytesWriter> store(Key key, Ballot previousBallot, Proposal proposal, long wallMillis) {
         long entryNumber = ++entryCount;
+        unsyncedKeys |= bitOf(key);
         // XOR removes the old ballot from the digest and adds the new one.
         long digestDelta = previousBallot.digestWith(key) ^ proposal.ballot().digestWith(key);
         digests[rangeOf(key)] ^= digestDelta;
@@ -156,6 +176,7 @@ public final class Ledger {
                 newState.purgeHistory().token() >= state.purgeHistory().token(),
                 "the last fencing token must never decrease");
         long entryNumber = ++entryCount;
+        unsyncedKeys = ~0L;
         state = newState;
         return out -> writeState(newState, out.varint(entryNumber).u8(STATE_CHANGED));
     }

@@ -47,6 +47,13 @@ public final class PaxosCaller implements Requester {
 
     private static final int BARRIER_TIMEOUT_MILLIS = 3_000;
     private static final int DOUBLINGS_MAX = 3;
+
+    /// The round trips after which a silent proposer is suspected: one to reach it, a prepare and an accept.
+    private static final int TAKEOVER_ROUND_TRIPS = 3;
+
+    /// The round trips after which a reply is overdue. A command may also wait for the two rounds of an earlier batch.
+    private static final int RESEND_ROUND_TRIPS = 5;
+
     private static final int ANNOUNCED_MAX = 128;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -203,6 +210,10 @@ public final class PaxosCaller implements Requester {
         command.wasSilent = false;
         var attemptId = new GroupMessage.AttemptId(self, command.number, ++command.attempt);
         GroupRequest request = command.request;
+        if (command.target.use() != Target.Use.WRITE && !Target.isGroupTask(request.operation())) {
+            // The sample is taken only now, so that it includes the earlier commands of the connection.
+            step.sendSample(proposer, attemptId, command.target.key());
+        }
         step.send(
                 proposer,
                 new GroupMessage.Submit(
@@ -262,7 +273,9 @@ public final class PaxosCaller implements Requester {
                 // A read has no effect, so the reply to any of its attempts is valid.
                 if (command != null
                         && (command.target.use() == Target.Use.READ || isLastAttempt(command, decided.attemptId()))) {
-                    complete(command, from, decided, step);
+                    // This node's replica passes on the replies that another proposer has offered.
+                    boolean isLocal = from.equals(self.node());
+                    complete(command, isLocal && command.proposer != null ? command.proposer : from, decided, step);
                 }
             }
             case GroupMessage.Declined(var attemptId, var mayHaveRun, var proposer) ->
@@ -366,6 +379,7 @@ public final class PaxosCaller implements Requester {
         while (!pending.isEmpty() && isOverdue(oldestPending(), step)) {
             giveUp(pending.pollFirstEntry().getValue(), step);
         }
+        long roundTripNanos = longestRoundTripNanos(step);
         for (PendingCommand command : pending.values()) {
             NodeId proposer = command.proposer;
             if (proposer == null) {
@@ -373,7 +387,8 @@ public final class PaxosCaller implements Requester {
                         && step.now().hasReached(command.sentNanos + settings.retryDelayMillis() * NANOS_PER_MILLI)) {
                     send(command, step);
                 }
-            } else if (needsTakeover(command, proposer, step) || isLost(command, proposer, step)) {
+            } else if (needsTakeover(command, proposer, roundTripNanos, step)
+                    || isLost(command, proposer, roundTripNanos, step)) {
                 command.unansweredAttempts++;
                 send(command, step);
             }
@@ -381,6 +396,16 @@ public final class PaxosCaller implements Requester {
         if (!blockedCalls.isEmpty()) {
             blockedCalls.tick(Objects.requireNonNullElse(preferredProposer(step), voters.getFirst()), step);
         }
+    }
+
+    /// Returns the longest round trip to a voter. It also stands for the proposer's rounds, which this node does not
+    /// measure.
+    private long longestRoundTripNanos(CallerStep step) {
+        long nanos = 0;
+        for (NodeId voter : voters) {
+            nanos = Math.max(nanos, step.roundTripNanos(voter));
+        }
+        return nanos;
     }
 
     private boolean isOverdue(PendingCommand command, CallerStep step) {
@@ -391,10 +416,11 @@ public final class PaxosCaller implements Requester {
     /// Returns whether a command should move to another proposer, because its proposer is silent, unreachable or no
     /// longer a voter. The silence must last for two ticks, because after a pause of this process the replies may
     /// simply be unread.
-    private boolean needsTakeover(PendingCommand command, NodeId proposer, CallerStep step) {
+    private boolean needsTakeover(PendingCommand command, NodeId proposer, long roundTripNanos, CallerStep step) {
         int doublings = Math.min(command.unansweredAttempts + (step.isDelayed(proposer) ? 1 : 0), DOUBLINGS_MAX);
-        boolean isSilent =
-                !proposer.equals(self.node()) && suspects.isSilent(proposer, command.sentNanos, doublings, step.now());
+        long networkNanos = TAKEOVER_ROUND_TRIPS * roundTripNanos;
+        boolean isSilent = !proposer.equals(self.node())
+                && suspects.isSilent(proposer, command.sentNanos, networkNanos, doublings, step.now());
         if (isSilent && command.wasSilent) {
             suspects.add(proposer, step.now());
         }
@@ -409,12 +435,11 @@ public final class PaxosCaller implements Requester {
 
     /// Returns whether a reply is overdue, so that a message was probably lost. If this happens twice, the
     /// proposer is skipped for a while, because it may be cut off from the other replicas.
-    private boolean isLost(PendingCommand command, NodeId proposer, CallerStep step) {
-        boolean isLost = !step.isDelayed(proposer)
-                && step.now()
-                        .hasReached(command.sentNanos
-                                + ((settings.silenceTimeoutMillis() * NANOS_PER_MILLI)
-                                        << Math.min(command.unansweredAttempts, DOUBLINGS_MAX)));
+    private boolean isLost(PendingCommand command, NodeId proposer, long roundTripNanos, CallerStep step) {
+        long timeoutNanos =
+                Math.max(settings.silenceTimeoutMillis() * NANOS_PER_MILLI, RESEND_ROUND_TRIPS * roundTripNanos)
+                        << Math.min(command.unansweredAttempts, DOUBLINGS_MAX);
+        boolean isLost = !step.isDelayed(proposer) && step.now().hasReached(command.sentNanos + timeoutNanos);
         if (isLost && command.unansweredAttempts > 0) {
             avoid(proposer, step);
         }

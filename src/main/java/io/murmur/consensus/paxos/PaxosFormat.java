@@ -3,8 +3,11 @@ package io.murmur.consensus.paxos;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.group.message.GroupFormat;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.StepFormat;
 import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import java.util.Objects;
@@ -25,6 +28,8 @@ public final class PaxosFormat {
     private static final int PAGE = 10;
     private static final int SUMMARY = 11;
     private static final int ACCEPT_OF_WRITER = 12;
+    private static final int SAMPLE = 13;
+    private static final int OFFER = 14;
 
     private PaxosFormat() {}
 
@@ -49,6 +54,13 @@ public final class PaxosFormat {
             case PaxosMessage.Accepted(var requestId) -> out.u8(ACCEPTED).i64(requestId);
             case PaxosMessage.Refused(var requestId, var ballot) ->
                 ballot.writeTo(out.u8(REFUSED).i64(requestId));
+            case PaxosMessage.Sample(var epoch, var attemptId, var ballot) -> {
+                attemptId.caller().writeTo(out.u8(SAMPLE).varint(epoch));
+                ballot.writeTo(out.varint(attemptId.number()).varint(attemptId.attempt()));
+            }
+            case PaxosMessage.Offer(var epoch, var key, var ballot, var reply) ->
+                GroupFormat.write(
+                        reply, ballot.writeTo(out.u8(OFFER).varint(epoch).bytes(key.bytes())));
             case PaxosMessage.AskPage request -> writeAskPage(request, out);
             case PaxosMessage.Page page -> writePage(page, out);
             case PaxosMessage.Summary(var epoch, var isRequest, var isSweeping, var digests) -> {
@@ -109,6 +121,13 @@ public final class PaxosFormat {
             case PROMISED -> new PaxosMessage.Promised(in.i64(), Proposal.readFrom(in), PurgeHistory.readFrom(in));
             case ACCEPTED -> new PaxosMessage.Accepted(in.i64());
             case REFUSED -> new PaxosMessage.Refused(in.i64(), Ballot.readFrom(in));
+            case SAMPLE ->
+                new PaxosMessage.Sample(
+                        in.varint(),
+                        new GroupMessage.AttemptId(Caller.readFrom(in), in.varint(), in.count(Integer.MAX_VALUE)),
+                        Ballot.readFrom(in));
+            case OFFER ->
+                new PaxosMessage.Offer(in.varint(), Key.ofOwned(in.bytes()), Ballot.readFrom(in), readReply(in));
             case ASK_PAGE ->
                 new PaxosMessage.AskPage(
                         in.i64(),
@@ -134,6 +153,13 @@ public final class PaxosFormat {
                         Stream.generate(in::i64).limit(Ledger.RANGE_COUNT).toList());
             default -> throw new MalformedBytes("a Paxos message has the unknown type " + messageType);
         };
+    }
+
+    private static GroupMessage.Decided readReply(BytesReader in) {
+        if (GroupFormat.read(in) instanceof GroupMessage.Decided reply) {
+            return reply;
+        }
+        throw new MalformedBytes("a Paxos offer contains no reply");
     }
 
     /// Reads a position in the key order, which is either a key or the position just before a hash.

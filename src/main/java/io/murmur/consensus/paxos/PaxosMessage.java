@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -57,6 +58,14 @@ sealed interface PaxosMessage extends Message {
 
     /// The reply to a [Prepare] or an [Accept] if the acceptor has promised a later ballot.
     record Refused(long requestId, Ballot promised) implements Answer {}
+
+    /// Tells a proposer which ballot the replica on a caller's node had on disk when the caller sent an attempt. It
+    /// precedes that attempt, and has no reply. See [Shortcuts].
+    record Sample(long epoch, GroupMessage.AttemptId attemptId, Ballot ballot) implements InEpoch {}
+
+    /// Tells the replica on a caller's node that the proposer has a ballot on disk. If that replica has it too, the
+    /// caller may use `reply`. See [Shortcuts].
+    record Offer(long epoch, Key key, Ballot ballot, GroupMessage.Decided reply) implements InEpoch {}
 
     /// Tells a replica to remove an empty register, which all replicas have accepted under this ballot. It has no
     /// reply.

@@ -17,7 +17,11 @@ public interface PaxosMeter {
         /// A replica has copied a register that it lacked, or has had the register decided again.
         REPAIR,
         /// A replica has removed the register of a deleted key.
-        PURGE
+        PURGE,
+        /// A proposer has answered a command without a round, because the caller's node held the same ballot.
+        SAMPLE,
+        /// The replica on a caller's node has completed a round for one command, and has passed on the offered reply.
+        OFFER
     }
 
     void count(Event event);

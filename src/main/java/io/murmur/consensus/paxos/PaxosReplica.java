@@ -43,6 +43,7 @@ public final class PaxosReplica {
     private final Acceptor acceptor;
     private final Execution execution;
     private final Commands commands;
+    private final Shortcuts shortcuts;
     private final Proposer proposer;
     private final SweepScheduler sweeps;
     private final Cleanup cleanup;
@@ -68,7 +69,9 @@ public final class PaxosReplica {
         this.acceptor = new Acceptor(registers, ledger, context);
         this.execution = new Execution(dependencies, registers, step);
         this.commands = new Commands(context, execution, dependencies.engine());
-        this.proposer = new Proposer(context, acceptor, ask -> answer(context.self, ask), commands, dependencies);
+        this.shortcuts = new Shortcuts(context, acceptor, ledger, execution);
+        this.proposer =
+                new Proposer(context, acceptor, ask -> answer(context.self, ask), commands, shortcuts, dependencies);
         this.sweeps =
                 new SweepScheduler(new Sweep.Dependencies(context, acceptor, proposer, dependencies.node()), ledger);
         this.cleanup = new Cleanup(context, registers, acceptor, proposer);
@@ -100,15 +103,20 @@ public final class PaxosReplica {
                 sweeps.receive(from, page);
                 tasks.forEach(task -> task.receive(from, page));
             }
-            case GroupMessage.Submit submit when commands.admit(submit) -> submit(submit);
+            case GroupMessage.Submit submit -> submit(submit);
             case GroupMessage.AskLeader _ -> context.step.send(from, new GroupMessage.KnownLeader(context.self));
             default -> {}
         }
     }
 
+    /// Tells a proposer which ballot this replica holds, for an attempt that this node's caller sends next. It never
+    /// waits for the disk and writes nothing, so it may be called between batches.
+    public void sendSample(NodeId proposerNode, GroupMessage.AttemptId attemptId, Key key) {
+        shortcuts.sendSample(proposerNode, attemptId, key);
+    }
+
     private void handleRequest(NodeId from, PaxosMessage.InEpoch request) {
-        // Requests from another epoch are dropped, because their senders count on other majorities.
-        if (request.epoch() != context.epoch() && context.safeguards.has(Safeguard.REFUSE_OTHER_EPOCH)) {
+        if (!context.isCurrent(request.epoch())) {
             return;
         }
         boolean mayVote = acceptor.isVoter() || !context.safeguards.has(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE);
@@ -123,6 +131,13 @@ public final class PaxosReplica {
                 if (mayVote) {
                     acceptor.requireInMemory(purge.key());
                     acceptor.purge(purge);
+                }
+            }
+            case PaxosMessage.Sample sample -> shortcuts.onSample(sample);
+            case PaxosMessage.Offer offer -> {
+                if (mayVote) {
+                    acceptor.requireInMemory(offer.key());
+                    shortcuts.onOffer(from, offer);
                 }
             }
             case PaxosMessage.AskPage ask -> sendWhenDurable(from, acceptor.readPage(ask));
@@ -159,6 +174,8 @@ public final class PaxosReplica {
         Invariant.check(entries >= synced, "the number of synced entries must never decrease");
         Invariant.check(entries <= ledger.entryCount(), "only written entries can be synced");
         synced = entries;
+        ledger.synced(entries);
+        shortcuts.synced(entries);
         while (!deferred.isEmpty() && deferred.getFirst().entries() <= synced) {
             DeferredReply item = deferred.remove();
             context.step.send(item.to(), item.answer());
@@ -166,8 +183,13 @@ public final class PaxosReplica {
     }
 
     private void submit(GroupMessage.Submit submit) {
+        PaxosMessage.Sample sample = shortcuts.takeSample(submit.attemptId());
+        if (!commands.admit(submit)) {
+            return;
+        }
         Target target = Target.of(submit.operation(), submit.client().database(), commandTable);
         Command command = new Command(submit, target.use(), context.step.arrivedNanos());
+        command.sample = sample;
         if (!acceptor.isVoter() || !context.reachesMajority()) {
             context.step.send(command.callerNode(), new GroupMessage.Declined(submit.attemptId(), false, null));
         } else if (Target.isGroupTask(submit.operation())) {
@@ -275,10 +297,7 @@ public final class PaxosReplica {
 
     /// Applies a new partition map in which this node still has a replica of the group.
     public void updateReplicas(Replicas newReplicas) {
-        boolean hasChanged =
-                newReplicas.epoch() != context.epoch() || !newReplicas.all().equals(context.allNodes());
-        context.updateReplicas(newReplicas);
-        if (hasChanged) {
+        if (context.updateReplicas(newReplicas)) {
             proposer.restart();
             sweeps.restart();
             cleanup.restart();

@@ -23,6 +23,16 @@ public interface PaxosStep extends PaxosMeter {
     /// Returns whether a node has been heard from recently.
     boolean isReachable(NodeId node);
 
+    /// Returns the measured round trip time of the link to a node. It is 0 for this node, and while there is no
+    /// measurement.
+    long roundTripNanos(NodeId node);
+
+    /// Returns whether the link to a node is so long that extra messages are worth sending to save waiting time.
+    boolean isFar(NodeId node);
+
+    /// Returns whether all nodes know the messages of the [Shortcuts].
+    boolean hasShortcuts();
+
     /// Sends a message to a node, which may be this node.
     void send(NodeId to, Message message);
 

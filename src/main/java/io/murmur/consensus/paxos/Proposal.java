@@ -47,6 +47,13 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
                 : readFrom(new BytesReader(row.item().content().value().bytes()));
     }
 
+    /// Returns the ballot of the proposal in a row, without decoding its value.
+    static Ballot ballotOf(@Nullable Row row) {
+        return row == null
+                ? Ballot.NONE
+                : Ballot.readFrom(new BytesReader(row.item().content().value().bytes()));
+    }
+
     /// Encodes this proposal.
     ///
     /// Most keys never expire, so [Item#NEVER] should be short. Adding 1 turns it into `Long.MIN_VALUE`, and

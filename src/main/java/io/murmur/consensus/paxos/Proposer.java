@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | the batch | rounds |
 /// |---|---|
+/// | changes nothing, and the samples of its callers confirm it (see [Shortcuts]) | none |
 /// | changes nothing, and a majority holds the same ballot as this replica | read |
 /// | changes a key that this proposer has written last | accept |
 /// | any other | prepare, accept |
@@ -96,6 +97,7 @@ final class Proposer {
     private final Acceptor acceptor;
     private final LocalAcceptor localAcceptor;
     private final Commands commands;
+    private final Shortcuts shortcuts;
     private final PaxosNode node;
     private final RandomGenerator random;
 
@@ -108,6 +110,12 @@ final class Proposer {
 
     /// The highest ballot that this proposer has used or seen.
     private Ballot highestBallot = Ballot.NONE;
+
+    /// The highest promise for which a far acceptor has refused this proposer. That promise may cover all keys, as
+    /// after a restart. Further steps below it could succeed without that acceptor, whose clients would then never
+    /// get a shortcut. So each key with an earlier ballot is prepared again.
+    private Ballot farPromise = Ballot.NONE;
+
     private PurgeHistory purgeHistory = PurgeHistory.NONE;
     private long proposerId;
 
@@ -116,11 +124,13 @@ final class Proposer {
             Acceptor acceptor,
             LocalAcceptor localAcceptor,
             Commands commands,
+            Shortcuts shortcuts,
             PaxosDependencies dependencies) {
         this.context = context;
         this.acceptor = acceptor;
         this.localAcceptor = localAcceptor;
         this.commands = commands;
+        this.shortcuts = shortcuts;
         this.node = dependencies.node();
         this.random = dependencies.random();
         this.proposerId = random.nextLong();
@@ -204,21 +214,36 @@ final class Proposer {
         }
     }
 
-    /// Tries to handle the batch with a single read or accept round. Returns false if the batch needs a prepare.
+    /// Tries to handle the batch with at most one read or accept round. Returns false if the batch needs a prepare.
     private boolean beginSingleRound(KeyQueue queue, Proposal accepted) {
         // If this proposer wrote the current value, its promises may still hold, and the prepare can be skipped.
-        boolean isOwnBallot = accepted.exists() && accepted.ballot().proposer() == proposerId;
+        boolean isOwnBallot = accepted.exists()
+                && accepted.ballot().proposer() == proposerId
+                && !farPromise.isAfter(accepted.ballot());
         if (!isOwnBallot && queue.batch.stream().anyMatch(command -> command.use == Target.Use.WRITE)) {
             return false;
         }
         Register register = execute(queue, accepted);
         if (!register.isChanged()) {
-            context.step.count(PaxosMeter.Event.READ);
-            ask(queue, new PaxosMessage.Read(context.nextRequestId(), context.epoch(), queue.key), accepted);
+            confirmRead(queue, accepted);
         } else if (isOwnBallot) {
             startAccept(queue, register, accepted.ballot().nextStep(), accepted);
         }
         return isOwnBallot || !register.isChanged();
+    }
+
+    /// Confirms that a batch without changes has run on the latest chosen value.
+    private void confirmRead(KeyQueue queue, Proposal accepted) {
+        long requestId = context.nextRequestId();
+        // A reader has no sample.
+        if (queue.readers.isEmpty() && shortcuts.isConfirmed(queue.batch, queue.key, accepted.ballot())) {
+            queue.batch.forEach(_ -> context.step.count(PaxosMeter.Event.SAMPLE));
+            commands.sendReplies(queue.batch, queue.key, queue.effects, requestId);
+            finishBatch(queue, accepted);
+        } else {
+            context.step.count(PaxosMeter.Event.READ);
+            ask(queue, new PaxosMessage.Read(requestId, context.epoch(), queue.key), accepted);
+        }
     }
 
     /// Executes the batch on the value `base`. If `base` is the batch's own earlier proposal, the commands that are
@@ -283,6 +308,18 @@ final class Proposer {
             onReply(context.self, refused);
         } else {
             sendToOthers(queue, ask);
+            if (!context.safeguards.has(Safeguard.PAIR_HAS_SYNCED)) {
+                sendOffers(queue, ask);
+            }
+        }
+    }
+
+    /// Lets the callers' nodes complete a read or accept round for which the local acceptor has voted. A batch with
+    /// notices is not offered, so that a client cannot get its reply long before they are published.
+    private void sendOffers(KeyQueue queue, PaxosMessage.Ask ask) {
+        if (!(ask instanceof PaxosMessage.Prepare) && queue.effects.notices().isEmpty()) {
+            addRoundTime(queue, ask);
+            shortcuts.sendOffers(queue.batch, queue.key, queue.round.latest().ballot());
         }
     }
 
@@ -299,6 +336,9 @@ final class Proposer {
     void onReply(NodeId from, PaxosMessage.Answer answer) {
         if (answer instanceof PaxosMessage.Refused refused) {
             observe(refused.promised());
+            if (context.step.isFar(from) && refused.promised().proposer() != proposerId) {
+                farPromise = farPromise.max(refused.promised());
+            }
         } else if (answer instanceof PaxosMessage.Promised promised) {
             purgeHistory = purgeHistory.merge(promised.purgeHistory());
         }
@@ -313,7 +353,11 @@ final class Proposer {
                 "a reply must count only for the round that requested it");
         queue.round = queue.round.afterReply(from, answer, context.replicas(), context.safeguards);
         switch (queue.round.state()) {
-            case OPEN -> {}
+            case OPEN -> {
+                if (from.equals(context.self)) {
+                    sendOffers(queue, Objects.requireNonNull(queue.ask));
+                }
+            }
             case FAILED -> onRoundFailed(queue);
             case SUCCEEDED -> onRoundSucceeded(queue, queue.round.latest(), endRound(queue));
         }
@@ -327,16 +371,22 @@ final class Proposer {
         if (queue.isLarge) {
             node.endLargeRound(ask.requestId());
         }
-        long nanos = Math.max(0, context.step.arrivedNanos() - queue.roundStartNanos);
-        queue.batch.forEach(command -> command.addRoundTime(ask, nanos));
+        addRoundTime(queue, ask);
         return ask;
+    }
+
+    /// Adds the time of the current round that has not been counted yet to the commands of its batch.
+    private void addRoundTime(KeyQueue queue, PaxosMessage.Ask ask) {
+        long nanos = Math.max(0, context.step.arrivedNanos() - queue.roundStartNanos);
+        queue.roundStartNanos += nanos;
+        queue.batch.forEach(command -> command.addRoundTime(ask, nanos));
     }
 
     private void onRoundFailed(KeyQueue queue) {
         endRound(queue);
         queue.isPaused = ++queue.failures > QUICK_RETRIES;
         if (queue.isPaused) {
-            queue.retryNanos = context.step.now().nanosAfterMillis(random.nextInt(BACKOFF_MILLIS));
+            queue.retryNanos = context.step.now().nanos() + random.nextLong(context.timeoutNanos(BACKOFF_MILLIS));
         } else {
             readyQueues.add(queue);
         }

@@ -45,6 +45,16 @@ final class Registers {
         return Objects.equals(key, lastKey) ? lastProposal : cacheLast(key, Proposal.fromRow(rows.findInMemory(key)));
     }
 
+    /// Returns the ballot of the accepted proposal for a key, or null if its row would have to be read from disk.
+    @Nullable
+    Ballot ballotInMemory(Key key) {
+        try {
+            return Proposal.ballotOf(rows.findInMemory(key));
+        } catch (RowOnDisk _) {
+            return null;
+        }
+    }
+
     private Proposal cacheLast(Key key, Proposal proposal) {
         lastKey = key;
         lastProposal = proposal;

@@ -2,6 +2,7 @@ package io.murmur.consensus.paxos;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 
@@ -10,6 +11,10 @@ import java.util.List;
 final class ReplicaContext {
 
     private static final int DOUBLINGS_MAX = 4;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// Timeouts are at least this multiple of the longest round trip to another replica.
+    private static final int ROUND_TRIPS_MIN = 2;
 
     final NodeId self;
     final PaxosStep step;
@@ -18,6 +23,7 @@ final class ReplicaContext {
 
     private Replicas replicas;
     private List<NodeId> allNodes;
+    private List<NodeId> preferenceOrder;
     private long lastRequestId;
 
     /// Creates the context of a replica.
@@ -34,15 +40,38 @@ final class ReplicaContext {
         this.self = self;
         this.replicas = replicas;
         this.allNodes = replicas.all();
+        this.preferenceOrder = replicas.voters();
         this.step = step;
         this.settings = settings;
         this.safeguards = safeguards;
         this.lastRequestId = lastRequestId;
     }
 
-    void updateReplicas(Replicas newReplicas) {
+    /// Adopts the replicas of a new partition map. If only the order of the voters has changed, [#replicas] keeps the
+    /// old order, because running rounds identify acceptors by their position.
+    ///
+    /// @return whether anything other than that order has changed
+    boolean updateReplicas(Replicas newReplicas) {
+        preferenceOrder = newReplicas.voters();
+        var inOldOrder = new Replicas(
+                newReplicas.epoch(),
+                replicas.voters(),
+                newReplicas.joining(),
+                newReplicas.leaving(),
+                newReplicas.isJoint());
+        if (inOldOrder.equals(replicas)
+                && preferenceOrder.size() == replicas.voters().size()
+                && preferenceOrder.containsAll(replicas.voters())) {
+            return false;
+        }
         replicas = newReplicas;
         allNodes = newReplicas.all();
+        return true;
+    }
+
+    /// Returns the voters in the order in which callers choose their proposer.
+    List<NodeId> preferenceOrder() {
+        return preferenceOrder;
     }
 
     Replicas replicas() {
@@ -56,6 +85,11 @@ final class ReplicaContext {
 
     long epoch() {
         return replicas.epoch();
+    }
+
+    /// Returns whether a message of this epoch counts. The sender of any other message relies on other majorities.
+    boolean isCurrent(long messageEpoch) {
+        return messageEpoch == epoch() || !safeguards.has(Safeguard.REFUSE_OTHER_EPOCH);
     }
 
     /// Returns whether this replica is still being copied to its node, and does not count towards any majority yet.
@@ -77,6 +111,15 @@ final class ReplicaContext {
 
     /// Returns the time at which to resend a request that has already been resent `resends` times.
     long nextResendNanos(int resends) {
-        return step.now().nanosAfterMillis((long) settings.resendMillis() << Math.min(resends, DOUBLINGS_MAX));
+        return step.now().nanos() + timeoutNanos((long) settings.resendMillis() << Math.min(resends, DOUBLINGS_MAX));
+    }
+
+    /// Returns the duration of a timeout that has a minimum, and that is longer if the replicas are far apart.
+    long timeoutNanos(long millisMin) {
+        long nanos = millisMin * NANOS_PER_MILLI;
+        for (NodeId node : allNodes) {
+            nanos = Math.max(nanos, ROUND_TRIPS_MIN * step.roundTripNanos(node));
+        }
+        return nanos;
     }
 }

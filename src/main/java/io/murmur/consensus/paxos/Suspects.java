@@ -47,9 +47,11 @@ public final class Suspects {
 
     /// Returns whether a node has been silent for too long since a command was sent to it.
     ///
+    /// @param networkNanos the time that a command may need on the network alone
     /// @param doublings the number of times that the timeout is doubled
-    boolean isSilent(NodeId node, long sentNanos, int doublings, Now now) {
-        long timeoutNanos = Math.max(TIMEOUT_NANOS_MIN, TIMEOUT_FACTOR * averageReplyNanos) << doublings;
+    boolean isSilent(NodeId node, long sentNanos, long networkNanos, int doublings, Now now) {
+        long timeoutNanos =
+                Math.max(Math.max(TIMEOUT_NANOS_MIN, networkNanos), TIMEOUT_FACTOR * averageReplyNanos) << doublings;
         return now.hasReached(sentNanos + timeoutNanos)
                 && (now.hasReached(lastFrameNanos.applyAsLong(node) + timeoutNanos) || isOnProbation(node, now));
     }

@@ -70,6 +70,11 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     }
 
     @Override
+    public void sendSample(NodeId proposer, GroupMessage.AttemptId attemptId, Key key) {
+        replica.sendSample(proposer, attemptId, key);
+    }
+
+    @Override
     public void endBatch() {
         if (isRemoved) {
             return;
@@ -221,6 +226,22 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     @Override
     public boolean isReachable(NodeId node) {
         return host.view().isReachable(node);
+    }
+
+    @Override
+    public long roundTripNanos(NodeId node) {
+        return host.view().roundTripNanos(node);
+    }
+
+    @Override
+    public boolean isFar(NodeId node) {
+        return !node.equals(host.view().self())
+                && roundTripNanos(node) >= host.settings().raft().farLinkNanos();
+    }
+
+    @Override
+    public boolean hasShortcuts() {
+        return environment.hasQuorumShortcuts();
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.HiddenKeys;
@@ -41,6 +42,8 @@ final class PaxosFormatTest {
     private static final PurgeHistory FORGOTTEN =
             new PurgeHistory(List.of(new PurgeHistory.Mark(new Caller(new NodeId(5), 6), 7)), 8);
     private static final Proposal PROPOSAL = proposal();
+    private static final GroupMessage.AttemptId ATTEMPT =
+            new GroupMessage.AttemptId(new Caller(new NodeId(5), 6), 7, 8);
 
     private static final List<PaxosMessage> MESSAGES = List.of(
             new PaxosMessage.Read(1, 2, KEY),
@@ -58,7 +61,9 @@ final class PaxosFormatTest {
                     2,
                     true,
                     false,
-                    LongStream.range(0, Ledger.RANGE_COUNT).boxed().toList()));
+                    LongStream.range(0, Ledger.RANGE_COUNT).boxed().toList()),
+            new PaxosMessage.Sample(2, ATTEMPT, BALLOT),
+            new PaxosMessage.Offer(2, KEY, BALLOT, new GroupMessage.Decided(ATTEMPT, Replies.OK, 9, 1, 0, 2, 3)));
 
     private static Proposal proposal() {
         Register register = new Register(KEY, Proposal.NONE);

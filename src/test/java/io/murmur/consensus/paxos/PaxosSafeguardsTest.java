@@ -70,7 +70,20 @@ final class PaxosSafeguardsTest {
                 rule(Safeguard.COMMIT_WHILE_MOVING, PaxosSafeguardsTest::joinerMissesWrite),
                 rule(Safeguard.REFUSE_OTHER_EPOCH, PaxosSafeguardsTest::proposerMissesMove),
                 rule(Safeguard.FILL_FROM_SCRATCH, PaxosSafeguardsTest::formerReplicaReturns),
-                rule(Safeguard.SEARCH_AFTER_WRITES, PaxosSafeguardsTest::namespaceChangesDuringWrite));
+                rule(Safeguard.SEARCH_AFTER_WRITES, PaxosSafeguardsTest::namespaceChangesDuringWrite),
+                rule(Safeguard.PAIR_HAS_SYNCED, group -> ShortcutScenes.readMeetsUnsyncedValue(group, A)),
+                rule(Safeguard.PAIR_HAS_SYNCED, group -> ShortcutScenes.readMeetsUnsyncedValue(group, B)),
+                rule(Safeguard.PAIR_HAS_SYNCED, group -> ShortcutScenes.writeIsNotSynced(group, A)),
+                rule(Safeguard.PAIR_HAS_SYNCED, group -> ShortcutScenes.writeIsNotSynced(group, B)),
+                rule(Safeguard.PAIR_HOLDS_SAME_STEP, ShortcutScenes::proposerMissesStep),
+                rule(Safeguard.PAIR_HOLDS_SAME_STEP, ShortcutScenes::callerMissesStep),
+                rule(Safeguard.PAIR_IS_MAJORITY, ShortcutScenes::learnerReads),
+                rule(Safeguard.PAIR_IS_MAJORITY, ShortcutScenes::leavingReplicaWrites),
+                rule(Safeguard.SAMPLE_PER_ATTEMPT, ShortcutScenes::oldSampleMeetsNewRead),
+                rule(Safeguard.OFFER_IS_FINAL, ShortcutScenes::failedConditionIsRetried),
+                rule(Safeguard.BLANK_REPLICA_GIVES_NO_VOTE, ShortcutScenes::blankReplicaReads),
+                rule(Safeguard.REFUSE_OTHER_EPOCH, ShortcutScenes::proposerOfEarlierEpochReads),
+                rule(Safeguard.SEARCH_AFTER_WRITES, ShortcutScenes::namespaceChangesDuringOffer));
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -16,36 +17,66 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/// A real caller on a node without a replica of a [PlayedGroup].
+/// A real caller of a [PlayedGroup].
 final class PlayedCaller implements CallerStep {
 
+    /// A node without a replica.
     static final NodeId SELF = new NodeId(9);
 
     private final Map<Long, Reply> replies = new TreeMap<>();
 
+    private final Map<Long, Served> traces = new TreeMap<>();
+    private final Map<Long, Long> answeredNanos = new TreeMap<>();
+
     private final PlayedGroup group;
+    private final NodeId self;
     private final Map<NodeId, Long> heardNanos = new TreeMap<>();
     private final PaxosCaller caller;
     private long requests;
     private boolean hearsAll;
 
     PlayedCaller(PlayedGroup group) {
+        this(group, SELF);
+    }
+
+    PlayedCaller(PlayedGroup group, NodeId self) {
         this.group = group;
+        this.self = self;
         this.caller = new PaxosCaller(
-                new Caller(SELF, 1),
+                new Caller(self, 1),
                 group.replicas.voters(),
                 new CallerSettings(10, 1_000, group.safeguards),
                 new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
                 new Suspects(node -> hearsAll ? group.now().nanos() : heardNanos.getOrDefault(node, 0L)),
                 group.events::add);
-        group.outside = one -> {
-            if (one.to().equals(SELF)) {
-                heardNanos.put(one.from(), now().nanos());
-                caller.receive(one.from(), (GroupMessage.ToCaller) one.message(), this);
-            }
-        };
+        group.callers.put(self, this);
+    }
+
+    void receive(NodeId from, GroupMessage.ToCaller message) {
+        heardNanos.put(from, now().nanos());
+        caller.receive(from, message, this);
+    }
+
+    void updateVoters(List<NodeId> voters) {
+        caller.updateVoters(voters, this);
+    }
+
+    /// Returns the reply to a command, or null if there is none yet.
+    @Nullable
+    Reply replyTo(long id) {
+        return replies.get(id);
+    }
+
+    Served traceOf(long id) {
+        return Objects.requireNonNull(traces.get(id));
+    }
+
+    long answeredNanos(long id) {
+        return Objects.requireNonNull(answeredNanos.get(id));
     }
 
     /// Makes all nodes keep sending this caller frames of other groups.
@@ -76,7 +107,7 @@ final class PlayedCaller implements CallerStep {
 
     void pass(int millis) {
         for (int passed = 0; passed < millis; passed += PlayedGroup.TICK_MILLIS) {
-            caller.tick(this);
+            group.callers.values().forEach(one -> one.caller.tick(one));
             group.pass(PlayedGroup.TICK_MILLIS);
         }
     }
@@ -93,12 +124,26 @@ final class PlayedCaller implements CallerStep {
 
     @Override
     public void send(NodeId to, Message message) {
-        group.send(SELF, to, message);
+        group.send(self, to, message);
+    }
+
+    @Override
+    public void sendSample(NodeId proposer, GroupMessage.AttemptId attemptId, Key key) {
+        if (group.hasReplicaOn(self)) {
+            group.node(self).replica().sendSample(proposer, attemptId, key);
+        }
+    }
+
+    @Override
+    public long roundTripNanos(NodeId node) {
+        return group.roundTripNanos(self, node);
     }
 
     @Override
     public void answer(long id, Reply reply, Served served) {
         replies.put(id, reply);
+        traces.put(id, served);
+        answeredNanos.put(id, now().nanos());
     }
 
     @Override

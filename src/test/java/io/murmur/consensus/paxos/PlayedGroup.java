@@ -21,13 +21,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Real replicas on the nodes [#A], [#B] and [#C], with [#D] as a spare. A test decides which messages arrive, and when
@@ -67,13 +68,25 @@ final class PlayedGroup {
             return reserved.contains(key);
         }
     };
-    /// Gets the messages for nodes without a replica.
-    Consumer<Sent> outside = _ -> {};
+    /// The real callers, by their nodes.
+    final Map<NodeId, PlayedCaller> callers = new TreeMap<>();
+
+    /// The time that a message takes between two different nodes. It must be a multiple of [#TICK_MILLIS].
+    ToIntBiFunction<NodeId, NodeId> delayMillis = (_, _) -> 0;
+
+    /// Whether replicas treat their links as far.
+    boolean hasFarLinks;
+
+    /// Whether all nodes have the feature level of the shortcuts.
+    boolean hasShortcuts = true;
 
     Replicas replicas = Replicas.first(List.of(A, B, C));
 
     private final Map<NodeId, PlayedNode> nodes = new TreeMap<>();
     private final ArrayDeque<Sent> network = new ArrayDeque<>();
+    /// The delayed messages, by their time of arrival.
+    private final NavigableMap<Long, List<Sent>> inFlight = new TreeMap<>();
+
     private final List<Sent> held = new ArrayList<>();
     private final Map<Caller, Reply> replies = new LinkedHashMap<>();
     private Predicate<Sent> holds = _ -> false;
@@ -107,7 +120,24 @@ final class PlayedGroup {
     void send(NodeId from, NodeId to, Message message) {
         Sent one = new Sent(from, to, message instanceof PaxosMessage ? throughBytes(message) : message);
         sent.add(one);
-        network.add(one);
+        int delay = delayMillisOf(from, to);
+        if (delay == 0) {
+            network.add(one);
+        } else {
+            inFlight.computeIfAbsent(millis + delay, _ -> new ArrayList<>()).add(one);
+        }
+    }
+
+    private int delayMillisOf(NodeId from, NodeId to) {
+        return from.equals(to) ? 0 : delayMillis.applyAsInt(from, to);
+    }
+
+    long roundTripNanos(NodeId from, NodeId to) {
+        return 2L * delayMillisOf(from, to) * NANOS_PER_MILLI;
+    }
+
+    boolean hasReplicaOn(NodeId id) {
+        return nodes.containsKey(id) && node(id).isRunning();
     }
 
     private static Message throughBytes(Message message) {
@@ -152,12 +182,15 @@ final class PlayedGroup {
         PlayedNode receiver = nodes.get(one.to());
         if (!one.from().equals(one.to()) && holds.test(one)) {
             held.add(one);
-        } else if (receiver == null) {
-            if (one.message() instanceof GroupMessage.Decided decided) {
+        } else if (one.message() instanceof GroupMessage.ToCaller message) {
+            if (message instanceof GroupMessage.Decided decided) {
                 replies.put(decided.attemptId().caller(), decided.reply());
             }
-            outside.accept(one);
-        } else if (receiver.isRunning()) {
+            PlayedCaller caller = callers.get(one.to());
+            if (caller != null) {
+                caller.receive(one.from(), message);
+            }
+        } else if (receiver != null && receiver.isRunning()) {
             receiver.replica().receive(one.from(), one.message());
         }
     }
@@ -169,6 +202,9 @@ final class PlayedGroup {
     void pass(int duration) {
         for (long end = millis + duration; millis < end; ) {
             millis += TICK_MILLIS;
+            while (!inFlight.isEmpty() && inFlight.firstKey() <= millis) {
+                network.addAll(inFlight.pollFirstEntry().getValue());
+            }
             running().forEach(node -> node.replica().tick());
             if (millis % 1_000 == 0) {
                 running().forEach(node -> node.replica().runPeriodic());
@@ -242,6 +278,12 @@ final class PlayedGroup {
     void follow(Replicas next, List<NodeId> informed) {
         replicas = next;
         informed.forEach(id -> node(id).replica().updateReplicas(next));
+    }
+
+    /// Changes only the order of the voters, for all replicas and callers.
+    void prefer(NodeId... order) {
+        follow(new Replicas(replicas.epoch(), List.of(order), null, null, false), replicas.voters());
+        callers.values().forEach(caller -> caller.updateVoters(replicas.voters()));
     }
 
     private void awaitCaughtUp(NodeId id) {

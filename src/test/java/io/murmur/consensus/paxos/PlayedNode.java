@@ -125,6 +125,21 @@ final class PlayedNode implements PaxosStep {
     }
 
     @Override
+    public long roundTripNanos(NodeId node) {
+        return group.roundTripNanos(id, node);
+    }
+
+    @Override
+    public boolean isFar(NodeId node) {
+        return group.hasFarLinks && !node.equals(id);
+    }
+
+    @Override
+    public boolean hasShortcuts() {
+        return group.hasShortcuts;
+    }
+
+    @Override
     public void send(NodeId to, Message message) {
         group.send(id, to, message);
     }
