@@ -179,7 +179,7 @@ final class NodeMetricsTest {
     }
 
     @Test
-    void showsPaxosInNineSeries() {
+    void showsPaxosInElevenSeries() {
         String rounds = "murmur_paxos_rounds_total";
         assertEquals(1, page().sample(rounds, rounds + "{round=\"read\"}"));
         assertEquals(2, page().sample(rounds, rounds + "{round=\"prepare\"}"));
@@ -188,9 +188,12 @@ final class NodeMetricsTest {
         assertSample("murmur_paxos_takeovers_total", 5);
         assertSample("murmur_paxos_repairs_total", 6);
         assertSample("murmur_paxos_purges_total", 7);
+        String shortcuts = "murmur_paxos_shortcuts_total";
+        assertEquals(8, page().sample(shortcuts, shortcuts + "{shortcut=\"sample\"}"));
+        assertEquals(9, page().sample(shortcuts, shortcuts + "{shortcut=\"offer\"}"));
         assertSample("murmur_paxos_groups_without_majority", 2);
         assertSample("murmur_paxos_replicas_catching_up", 1);
-        assertEquals(9, seriesOf(name -> name.startsWith("murmur_paxos_")));
+        assertEquals(11, seriesOf(name -> name.startsWith("murmur_paxos_")));
     }
 
     @Test

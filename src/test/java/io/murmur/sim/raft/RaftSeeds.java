@@ -117,6 +117,8 @@ public record RaftSeeds(
                     Map.entry(PaxosMeter.Event.TAKEOVER.name(), 280L),
                     Map.entry(PaxosMeter.Event.REPAIR.name(), 330L),
                     Map.entry(PaxosMeter.Event.PURGE.name(), 900L),
+                    Map.entry(PaxosMeter.Event.SAMPLE.name(), 1_000L),
+                    Map.entry(PaxosMeter.Event.OFFER.name(), 1_100L),
                     Map.entry(RaftResult.MOVES, 12L),
                     Map.entry(ShardSimulation.LIVE_WRITES, 60L),
                     Map.entry(ShardSimulation.CUT_WRITES, 25L),
