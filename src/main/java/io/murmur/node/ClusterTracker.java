@@ -12,6 +12,7 @@ import io.murmur.cluster.gossip.message.Delay;
 import io.murmur.cluster.gossip.message.NodeCondition;
 import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.PartitionMap;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -221,11 +223,18 @@ final class ClusterTracker implements ClusterView {
                 shown(order.former()));
     }
 
-    /// Returns the nodes of each partition as Redis Cluster clients see them. If the default namespace is a single
-    /// Raft group (`together`), every slot points to the nodes of that group.
+    /// Returns the nodes of each partition as Redis Cluster clients see them. A slot has keys of all namespaces, but
+    /// only one master, so the map follows the leaders of the default namespace. If that is a single Raft group
+    /// (`together`), every slot points to the nodes of that group.
     private List<List<NodeId>> shown(List<List<NodeId>> contacts) {
-        boolean isTogether = cluster.current().defaultNamespace().together();
-        return isTogether && !contacts.isEmpty() ? Collections.nCopies(contacts.size(), contacts.getFirst()) : contacts;
+        Namespace namespace = cluster.current().defaultNamespace();
+        if (namespace.isLeaderless() || contacts.isEmpty()) {
+            return contacts;
+        }
+        UnaryOperator<List<NodeId>> leaderOrder = formed.leaderOrder(namespace.leaders());
+        return namespace.together()
+                ? Collections.nCopies(contacts.size(), leaderOrder.apply(contacts.getFirst()))
+                : contacts.stream().map(leaderOrder).toList();
     }
 
     private ClusterNode nodeOf(FormedCluster.Member member, @Nullable MemberView memberView) {

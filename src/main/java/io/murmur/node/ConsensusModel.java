@@ -64,7 +64,11 @@ final class ConsensusModel implements ReplicationModel {
     }
 
     static GroupPlan planOf(FormedCluster formed, AgreedSettings agreedSettings) {
-        return new GroupPlan(agreedSettings.namespaces(), formed.partitionMap(), formed.nodes());
+        return new GroupPlan(
+                agreedSettings.namespaces(),
+                formed.partitionMap(),
+                formed.nodes(),
+                namespace -> formed.leaderOrder(namespace.leaders()));
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.NodeId;
@@ -129,8 +128,7 @@ final class NodeTopology implements TopologyView {
 
     private Topology.Groups groupsAt(int namespaceIndex, GroupPlan plan) {
         Namespace namespace = plan.namespaces().get(namespaceIndex);
-        List<GroupId> groups =
-                namespace.kind() instanceof NamespaceKind.Raft ? plan.groupsAt(namespaceIndex) : List.of();
+        List<GroupId> groups = plan.groupsAt(namespaceIndex);
         return new Topology.Groups(
                 namespace,
                 groups.stream().map(group -> leaderCandidatesOf(group, plan)).toList());

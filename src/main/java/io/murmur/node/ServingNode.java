@@ -16,6 +16,7 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.consensus.steward.Promise;
@@ -236,7 +237,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         List<NodeId> nodes = formed.nodes();
         return nodes.size() == 1
                 || (tracker.isConfirmed()
-                        && (formed.epoch() == 1
+                        && (formed.isAsFormed()
                                 || recoveries.isFilling()
                                 || nodes.stream().filter(tracker::isReachable).count()
                                         >= Quorums.majorityOf(nodes.size())));
@@ -530,6 +531,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     @Override
     public boolean isConfirmed() {
         return tracker.isConfirmed();
+    }
+
+    @Override
+    public LinkTimes linkTimes() {
+        return tracker.linkTimes();
     }
 
     @Override

@@ -17,6 +17,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A namespace with `together = on` has one group. A spread namespace has one group for each partition. The replicas
 /// of a group are on the nodes of one partition, which is called the group's *home* partition. Namespaces with a
-/// single group get different home partitions, so that their leaders are on different nodes.
+/// single group get different home partitions, so that their leaders can be on different nodes.
 public final class GroupPlan {
 
     /// The placeholder for the namespace of a group that was dropped because the namespace changed its protocol.
@@ -37,29 +39,34 @@ public final class GroupPlan {
     private final List<NodeId> nodes;
     private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
 
-    /// Creates the plan for a cluster in which every node has replicas.
+    /// Creates the plan for a cluster in which every node has replicas, and leaders are spread.
     public GroupPlan(Namespaces namespaces, PartitionMap map) {
-        this(namespaces, map, map.nodes());
+        this(namespaces, map, map.nodes(), _ -> UnaryOperator.identity());
     }
 
     /// Creates the plan for a partition map.
     ///
     /// @param nodes all members of the cluster, including members without replicas
-    public GroupPlan(Namespaces namespaces, PartitionMap map, List<NodeId> nodes) {
+    /// @param leaderOrders returns the function that orders the replicas of a namespace's groups, best leader first
+    public GroupPlan(
+            Namespaces namespaces,
+            PartitionMap map,
+            List<NodeId> nodes,
+            Function<Namespace, UnaryOperator<List<NodeId>>> leaderOrders) {
         this.namespaces = namespaces;
         this.partitions = map.partitions();
         this.nodes = List.copyOf(nodes);
-        // Redis Cluster clients are sent to the first replica in this order, so that replica should be the leader.
+        // This order spreads the leaders among replicas that are equally good.
         List<List<NodeId>> contacts =
                 namespaces.all().stream().allMatch(Namespace::isLeaderless) ? List.of() : ContactOrder.of(map);
         for (int namespaceIndex = 0; namespaceIndex < namespaces.all().size(); namespaceIndex++) {
+            Namespace namespace = namespaces.all().get(namespaceIndex);
+            UnaryOperator<List<NodeId>> leaderOrder = leaderOrders.apply(namespace);
             for (int home : homesOf(namespaceIndex)) {
-                namespacesByGroupRange.put(
-                        namespaces.groupRangeAt(namespaceIndex),
-                        namespaces.all().get(namespaceIndex));
+                namespacesByGroupRange.put(namespaces.groupRangeAt(namespaceIndex), namespace);
                 replicas.put(
                         idOf(namespaceIndex, home),
-                        Replicas.of(map.replicaSets().get(home), contacts.get(home)));
+                        Replicas.of(map.replicaSets().get(home), leaderOrder.apply(contacts.get(home))));
             }
         }
     }

@@ -27,8 +27,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /// The actor that takes part in deciding epochs, which are the versions of the cluster's configuration. It also
-/// proposes epochs: for an operator's change, for a node that wants to join, and for the next step of a plan. A
-/// requested change is called an *order*. Orders are queued, and proposed one at a time.
+/// proposes epochs: for an operator's change, for a node that wants to join, for the next step of a plan, and to place
+/// leaders. A requested change is called an *order*. Orders are queued, and proposed one at a time.
 ///
 /// The actor writes to disk, so its dispatcher must allow blocking. If a write fails, the node must stop.
 public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Command> {
@@ -67,6 +67,10 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
         Viewpoint viewpoint();
 
         Steps.NodeProgress progress();
+
+        /// Returns the epoch that would follow `formed` with a better placement of leaders, or null if there is none.
+        @Nullable
+        FormedCluster betterPlacement(FormedCluster formed, Now now);
 
         /// Returns whether another member has confirmed this process. Until then, the process may be running on
         /// an old copy of the data directory.
@@ -249,8 +253,11 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     /// while a node is the only member.
     private FormedCluster baseEpoch() {
         FormedCluster lastEpoch = agreement.formed();
-        boolean isRecovery = host.recovery().number() > lastEpoch.stewards().recovery();
-        return isRecovery || lastEpoch.members().size() == 1 ? host.withAddressesInUse(lastEpoch) : lastEpoch;
+        return isRecovering() || lastEpoch.members().size() == 1 ? host.withAddressesInUse(lastEpoch) : lastEpoch;
+    }
+
+    private boolean isRecovering() {
+        return host.recovery().number() > agreement.formed().stewards().recovery();
     }
 
     private void tick() {
@@ -286,6 +293,10 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                     agreement.needsEpoch(host.recovery()) || Orders.lacksStewards(lastEpoch, host.viewpoint())
                             ? Orders.renewStewards(lastEpoch, host.viewpoint())
                             : nextStep(lastEpoch, now);
+            // The first epoch after a recovery must choose new stewards, which a placement does not do.
+            if (proposal == null && !isRecovering()) {
+                proposal = host.betterPlacement(agreement.formed(), now);
+            }
             if (proposal != null) {
                 isProposingOrder = false;
                 agreement.propose(proposal, effects);

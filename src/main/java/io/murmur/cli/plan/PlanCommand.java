@@ -50,6 +50,7 @@ import picocli.CommandLine.Spec;
             "  address NAME HOST:PORT       set the address at which others reach a node",
             "  replicas NUMBER              set the number of copies of each key",
             "  namespace NAME KEY=VALUE...  add a namespace, or change its settings",
+            "  namespace NAME leaders=A,B   prefer zones or nodes as leaders; [] resets",
             "  balance                      give each node its share again",
             "",
             "These actions take effect immediately:",

@@ -160,9 +160,18 @@ final class StatusText {
         return member.pekko().equals("down") ? "down" : "no since " + Texts.duration(member.forSeconds());
     }
 
+    private static String describeLocality(NodeStatus.Namespace namespace) {
+        List<String> leaders = namespace.preferredLeaders();
+        Double seconds = namespace.maxStalenessSeconds();
+        return (leaders == null ? "" : " leaders=" + String.join(",", leaders))
+                + (namespace.reads() == null ? "" : " reads=" + namespace.reads())
+                + (seconds == null ? "" : " max-staleness=" + Math.round(seconds * 1e3) + "ms");
+    }
+
     private static String describeProtocol(NodeStatus.Namespace namespace) {
         return "raft".equals(namespace.protocol()) || "paxos".equals(namespace.protocol())
                 ? " " + namespace.protocol() + (namespace.commit() == null ? "" : " " + namespace.commit())
+                        + describeLocality(namespace)
                 : " W=" + namespace.writeOwners() + " R=" + namespace.readOwners()
                         + ("passive".equals(namespace.protocol()) ? " passive" : "")
                         + (namespace.sloppy() ? " sloppy" : "");

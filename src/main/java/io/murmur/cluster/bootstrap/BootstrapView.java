@@ -66,8 +66,8 @@ final class BootstrapView {
     /// configuration changes later. However, a configuration that names none of the other members belongs to
     /// another cluster.
     private @Nullable String conflictWith(FormedCluster formed) {
-        // After the first epoch, members may have been replaced, so the configured names prove nothing.
-        if (formed.epoch() > 1) {
+        // After an operator's change, members may have been replaced, so the configured names prove nothing.
+        if (!formed.isAsFormed()) {
             return formed.nameOf(self.node()) == null ? BootstrapStatus.formerMemberMessage(self.node(), formed) : null;
         }
         List<String> otherMembers = formed.members().stream()

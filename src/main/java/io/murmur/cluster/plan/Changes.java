@@ -40,7 +40,11 @@ final class Changes {
             targetRules = rules == null ? targetRules : rules;
             changes.apply(change);
         }
-        if (runningPlan == null && !targetRules.equals(nextEpoch.rules)) {
+        PreferredLeaders.requireKnown(nextEpoch.rules, targetRules, nextEpoch.members.values());
+        if (runningPlan == null && nextEpoch.rules.isEqualApartFromLeaders(targetRules)) {
+            // No quorum changes, so no member has to catch up. Leaders can therefore be changed while a node is down.
+            nextEpoch.rules = targetRules;
+        } else if (runningPlan == null && !targetRules.equals(nextEpoch.rules)) {
             // Raise the epoch of every partition, so that no operation that began with only the old quorums can
             // succeed.
             nextEpoch.replicaSets.replaceAll(replicaSet -> new PartitionMap.ReplicaSet(

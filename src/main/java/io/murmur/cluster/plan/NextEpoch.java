@@ -45,14 +45,7 @@ final class NextEpoch {
         this.rules = lastEpoch.rules();
         this.plan = lastEpoch.planning().plan();
         this.outcome = lastEpoch.planning().outcome();
-        // From the second epoch on, each replica list is stored in the order in which clients are sent to the
-        // replicas.
-        List<List<NodeId>> contacts = ContactOrder.of(lastEpoch.partitionMap());
-        this.replicaSets = new ArrayList<>();
-        for (PartitionMap.ReplicaSet replicaSet : lastEpoch.partitionMap().replicaSets()) {
-            replicaSets.add(new PartitionMap.ReplicaSet(
-                    replicaSet.epoch(), contacts.get(replicaSets.size()), replicaSet.move()));
-        }
+        this.replicaSets = ContactOrder.replicaSetsOf(lastEpoch.partitionMap());
     }
 
     void put(Member member) {
@@ -162,7 +155,8 @@ final class NextEpoch {
                 new FormedCluster.Stewards(
                         chooseStewards(map.nodes()), 0, lastEpoch.stewards().recovery()),
                 lost,
-                new Planning(draft, plan, outcome));
+                new Planning(draft, plan, outcome),
+                lastEpoch.placement());
     }
 
     /// Chooses the stewards of the next epoch. The current stewards stay if they can. New stewards are reachable

@@ -56,6 +56,17 @@ public final class ContactOrder {
                 .toList();
     }
 
+    /// Returns the replica sets of a map with their nodes in this order, as every epoch after the first stores them.
+    public static List<PartitionMap.ReplicaSet> replicaSetsOf(PartitionMap partitionMap) {
+        List<List<NodeId>> contacts = of(partitionMap);
+        List<PartitionMap.ReplicaSet> ordered = new ArrayList<>();
+        for (PartitionMap.ReplicaSet replicaSet : partitionMap.replicaSets()) {
+            ordered.add(
+                    new PartitionMap.ReplicaSet(replicaSet.epoch(), contacts.get(ordered.size()), replicaSet.move()));
+        }
+        return ordered;
+    }
+
     private List<NodeId> contactsOf(int partition) {
         List<NodeId> contacts = new ArrayList<>();
         contacts.add(nodes.get(firstContact[partition]));

@@ -4,6 +4,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Quorums;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToLongBiFunction;
 
 /// Computes how long a linearizable read or write waits for the network. Processing and disks are not included. The
 /// client is assumed to be next to the node to which it is connected, and all voters to be reachable.
@@ -14,10 +15,14 @@ public final class QuorumCost {
     /// Returns the time that a client at the node `client` needs to hear from a majority of `voters`. No protocol
     /// that works without clocks can be faster.
     public static long lowerBoundMicros(LinkTimes times, NodeId client, List<NodeId> voters) {
-        long[] roundTrips = new long[voters.size()];
-        Arrays.setAll(roundTrips, index -> times.roundTripMicros(client, voters.get(index)));
-        Arrays.sort(roundTrips);
-        return roundTrips[Quorums.majorityOf(voters.size()) - 1];
+        return quorumMicros(times::roundTripMicros, client, voters);
+    }
+
+    private static long quorumMicros(ToLongBiFunction<NodeId, NodeId> roundTrips, NodeId from, List<NodeId> voters) {
+        long[] micros = new long[voters.size()];
+        Arrays.setAll(micros, index -> roundTrips.applyAsLong(from, voters.get(index)));
+        Arrays.sort(micros);
+        return micros[Quorums.majorityOf(voters.size()) - 1];
     }
 
     /// Returns the time that a client at the node `client` waits if `leader` is the leader or proposer of `voters`.
@@ -25,8 +30,13 @@ public final class QuorumCost {
     /// If the client's node and the leader are a majority, one round trip between them is enough. Otherwise the leader
     /// also has to hear from a majority.
     public static long waitMicros(LinkTimes times, NodeId client, NodeId leader, List<NodeId> voters) {
+        return waitMicros(times::roundTripMicros, client, leader, voters);
+    }
+
+    static long waitMicros(
+            ToLongBiFunction<NodeId, NodeId> roundTrips, NodeId client, NodeId leader, List<NodeId> voters) {
         boolean hasShortcut =
                 !client.equals(leader) && Quorums.majorityOf(voters.size()) <= 2 && voters.contains(client);
-        return times.roundTripMicros(client, leader) + (hasShortcut ? 0 : lowerBoundMicros(times, leader, voters));
+        return roundTrips.applyAsLong(client, leader) + (hasShortcut ? 0 : quorumMicros(roundTrips, leader, voters));
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.node.configuration;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -137,6 +138,21 @@ public final class ConfigReader {
                 "a duration from " + Units.duration(min) + " to " + Units.duration(max) + ", such as 250 ms or 5 s";
         return read(
                 key, allowed, (source, at) -> source.getDuration(at).toMillis(), value -> value >= min && value <= max);
+    }
+
+    /// Reads a duration in milliseconds, or a word that stands for one.
+    ///
+    /// @param mappedValue the duration that `word` stands for
+    public long millisOrKeyword(String word, long mappedValue, String key, long min, long max) {
+        if (word.equals(tryRead(Config::getString, key))) {
+            return mappedValue;
+        }
+        Duration value = tryRead(Config::getDuration, key);
+        if (value == null || value.toMillis() < min || value.toMillis() > max) {
+            reject(key, word + " or a duration from " + Units.duration(min) + " to " + Units.duration(max));
+            return mappedValue;
+        }
+        return value.toMillis();
     }
 
     /// Reads one of the keys of `valuesByName`, and returns the value that `valuesByName` has for it.

@@ -11,15 +11,19 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.plan.PlacementPolicy;
 import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.cluster.plan.PreferredLeaders;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.consensus.steward.EpochAgreement;
 import io.murmur.consensus.steward.EpochFormat;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.consensus.steward.Promise;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import io.murmur.machine.Safeguards;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.recovery.RecoveryState;
@@ -70,6 +74,9 @@ public final class EpochHost implements EpochActor.Host {
         /// Returns whether this node and the given member can reach each other.
         boolean isReachable(NodeId node);
 
+        /// Returns the measured round trips between all members.
+        LinkTimes linkTimes();
+
         /// Returns this node's progress in the running plan.
         Steps.NodeProgress facts();
 
@@ -88,6 +95,7 @@ public final class EpochHost implements EpochActor.Host {
     private final FeatureTracker features;
     private final Member member;
     private final MoveRate moveRate = new MoveRate();
+    private final PlacementPolicy placement;
     private volatile FormedCluster formed;
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
     private long lastGuardNanos = System.nanoTime() - FOUNDER_GUARD_INTERVAL_NANOS;
@@ -111,6 +119,7 @@ public final class EpochHost implements EpochActor.Host {
         this.recoveries = recoveries;
         this.features = features;
         this.member = member;
+        this.placement = new PlacementPolicy(data.identity().node(), settings.placement());
     }
 
     /// Reads this node's Paxos promise. If there is no readable promise, writes an empty one. Must be called before
@@ -143,6 +152,7 @@ public final class EpochHost implements EpochActor.Host {
                 guardian, EpochActor.create(self.node(), agreement, this), "epochs", DispatcherSelector.blocking());
         actor = epochActor;
         messenger.open(epochActor);
+        PreferredLeaders.warningsOf(formed).forEach(warning -> LOG.warn("A preferred leader is unknown: {}", warning));
     }
 
     /// Returns the latest epoch that is stored on disk.
@@ -178,6 +188,13 @@ public final class EpochHost implements EpochActor.Host {
     @Override
     public Steps.NodeProgress progress() {
         return member.facts();
+    }
+
+    @Override
+    public @Nullable FormedCluster betterPlacement(FormedCluster lastEpoch, Now now) {
+        return features.has(Feature.LEADER_PLACEMENT)
+                ? placement.check(lastEpoch, member.linkTimes(), member::isServing, now)
+                : null;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.cluster.plan.PreferredLeaders;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.Moves;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Builds the [PlanDocument] that `murmur plan` shows: the members, the draft and the running plan of one epoch.
 final class PlanReport {
@@ -65,7 +67,8 @@ final class PlanReport {
                 runningPlan == null ? null : progressOf(runningPlan),
                 formed.planning().outcome(),
                 formed.planning().outcome().startsWith(Steps.DONE),
-                host.warnings());
+                Stream.concat(host.warnings().stream(), PreferredLeaders.warningsOf(preview).stream())
+                        .toList());
     }
 
     private static List<String> descriptionsOf(List<Planning.Change> changes) {
@@ -141,7 +144,7 @@ final class PlanReport {
         formed.planning().draft().stream()
                 .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
                 .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
-        if (!plan.rules().equals(formed.rules())) {
+        if (!plan.rules().equals(preview.rules())) {
             String reservedNamespace = preview.reservedNamespace();
             if (reservedNamespace == null) {
                 notes.add("until the plan ends, reads and writes need the larger of the old and the new quorum");

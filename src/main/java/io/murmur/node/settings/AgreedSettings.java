@@ -28,9 +28,8 @@ public record AgreedSettings(Namespaces namespaces, List<String> overruled) {
     /// @throws BadSettings if a later version has stored settings that this version does not know
     public static AgreedSettings of(ClusterTerms configured, String ownName, FormedCluster formed) throws BadSettings {
         List<String> overruled = new ArrayList<>();
-        // In the first epoch, the members are still those that formed the cluster, so the file should list exactly
-        // them.
-        if (formed.epoch() == 1) {
+        // While the members are still those that formed the cluster, the file should list exactly them.
+        if (formed.isAsFormed()) {
             compareNodes(configured, formed, overruled);
         } else if (Founders.wouldFormAlone(configured, ownName, formed)) {
             overruled.add(Founders.configurationAdvice(ownName, formed));

@@ -70,7 +70,8 @@ public final class ClusterRules {
                     namespace.repair(),
                     namespace.sloppy(),
                     namespace.together(),
-                    namespace.commit()));
+                    namespace.commit(),
+                    namespace.locality()));
         }
         return new Namespaces(merged.getFirst(), merged.subList(1, merged.size()))
                 .withGroupRanges(groupRangesOf(formed.rules()))
@@ -128,7 +129,9 @@ public final class ClusterRules {
         Map<String, Object> values = new LinkedHashMap<>();
         texts.forEach((name, settings) -> settings.forEach((key, value) -> {
             if (fallback.hasPath(key)) {
-                values.put(ConfigUtil.joinPath(ConfigurationFile.ROOT, NAMESPACES, name, key), value);
+                values.put(
+                        ConfigUtil.joinPath(ConfigurationFile.ROOT, NAMESPACES, name, key),
+                        key.equals(SettingsText.LEADERS) ? SettingsText.elementsOf(value) : value);
             } else {
                 problems.add("the cluster was formed with murmur.namespaces." + name + "." + key
                         + ", which this version does not know; start a later version");
@@ -237,6 +240,11 @@ public final class ClusterRules {
                 && !NamespaceReader.mayCommit(protocol, after.get(TOGETHER))) {
             after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.settingName());
         }
+        for (String key : LocalitySettings.KEYS) {
+            if (!givenSettings.containsKey(key) && !LocalitySettings.applies(key, protocol)) {
+                after.put(key, SettingsText.defaultOf(key));
+            }
+        }
         ReplicationProtocol knownProtocol = ReplicationProtocol.fromSettingName(protocol);
         // Released versions accept any setting for a new namespace with a protocol that they know. So this check
         // covers only existing namespaces and `paxos`.
@@ -251,16 +259,19 @@ public final class ClusterRules {
         return rulesOf(values, rules.replicas(), rules);
     }
 
-    /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit`.
+    /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit` and the
+    /// [LocalitySettings].
     private static void requireApplicable(String key, ReplicationProtocol protocol) {
         // The argument is `together`, which makes no difference here.
         String reason = switch (protocol.kind(true)) {
             case NamespaceKind.Leaderless _ -> null;
             case NamespaceKind.Raft _ ->
-                key.equals(TOGETHER) ? null : "which has only the settings together and commit";
-            case NamespaceKind.Paxos _ -> "which has no settings";
+                key.equals(TOGETHER)
+                        ? null
+                        : "which has only the settings together, commit, leaders, reads and max-staleness";
+            case NamespaceKind.Paxos _ -> "which has only the setting leaders";
         };
-        if (reason != null && !key.equals(NamespaceReader.COMMIT)) {
+        if (reason != null && !key.equals(NamespaceReader.COMMIT) && !LocalitySettings.KEYS.contains(key)) {
             throw new PlanRefused(key + " has no meaning with protocol = " + protocol.settingName() + ", " + reason);
         }
     }
@@ -276,6 +287,12 @@ public final class ClusterRules {
                 throw unsupported("protocol = paxos");
             } else if (!CommitProtocol.OFF.settingName().equals(commit) && !features.has(Feature.TRANSACTIONS)) {
                 throw unsupported("commit = " + commit);
+            }
+            for (String key : LocalitySettings.KEYS) {
+                Feature needed = key.equals(LocalitySettings.LEADERS) ? Feature.LEADER_PLACEMENT : Feature.LOCAL_READS;
+                if (!SettingsText.defaultOf(key).equals(namespace.get(key)) && !features.has(needed)) {
+                    throw unsupported("the setting " + key);
+                }
             }
         }
     }

@@ -3,6 +3,7 @@ package io.murmur.node.settings;
 import io.murmur.actor.coordinator.Coordinators;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.membership.MembershipLimits;
+import io.murmur.cluster.plan.PlacementSettings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -104,6 +105,13 @@ final class LimitReader {
                 membership.millis("clock-guard", 1, HOUR),
                 membership.choice("start-alone", NamespaceReader.SWITCHES),
                 murmurConfig.at("gossip").millis("interval", 10, HOUR));
+    }
+
+    PlacementSettings placement() {
+        ConfigReader placement = murmurConfig.at("placement");
+        return new PlacementSettings(
+                placement.choice("automatic", NamespaceReader.SWITCHES),
+                placement.millis("minimum-stay", 1_000, 24 * HOUR));
     }
 
     ReplicaLimits replica(MembershipSettings membership) {

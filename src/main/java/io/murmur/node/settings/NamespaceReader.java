@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Reads `murmur.namespaces`. The caller must already have filled in the values that a namespace omits from the
@@ -100,7 +101,7 @@ final class NamespaceReader {
                                     ? "; with together = on, any keys can be in one transaction already"
                                     : ", but the protocol is " + protocol.settingName()));
         }
-        return switch (protocol.kind(together)) {
+        Namespace namespace = switch (protocol.kind(together)) {
             // A Raft or Paxos namespace ignores the leaderless settings that it inherits from the default namespace.
             case NamespaceKind.Raft _ ->
                 together ? Namespace.raft(name, majority, true) : Namespace.spread(name, majority, commit);
@@ -108,6 +109,7 @@ final class NamespaceReader {
             case NamespaceKind.Leaderless _ ->
                 readLeaderless(name, namespaceConfig, protocol, writeQuorum, readQuorum, conflict, synced);
         };
+        return namespace.withLocality(LocalitySettings.read(namespaceConfig, protocol));
     }
 
     /// Returns whether a namespace with these values can have a commit protocol. Other namespaces do not inherit
@@ -179,6 +181,9 @@ final class NamespaceReader {
                 + (namespace.commit() == CommitProtocol.OFF
                         ? ""
                         : ",commit=" + namespace.commit().settingName())
+                + LocalitySettings.storedValuesOf(namespace.locality()).entrySet().stream()
+                        .map(setting -> "," + setting.getKey() + "=" + setting.getValue())
+                        .collect(Collectors.joining())
                 + "}";
     }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.murmur.access.AccessSettings;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.plan.PlacementSettings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -48,6 +49,7 @@ import java.util.Objects;
 /// @param frames the size limits of frames
 /// @param transfer the limits for sending messages that are larger than a frame
 /// @param membership the settings with which nodes monitor each other
+/// @param placement the settings for the automatic placement of leaders
 /// @param bootstrap the intervals at which a node without a cluster contacts the other nodes
 /// @param log the content and format of the log
 /// @param shutdown the time limits of a shutdown
@@ -75,6 +77,7 @@ public record NodeSettings(
         FrameLimits frames,
         TransferLimits transfer,
         MembershipSettings membership,
+        PlacementSettings placement,
         BootstrapLimits bootstrap,
         LogSettings log,
         ShutdownSettings shutdown,
@@ -157,6 +160,7 @@ public record NodeSettings(
                 frames,
                 transfer,
                 membership,
+                placement,
                 bootstrap,
                 log,
                 shutdown,

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.murmur.access.AccessSettings;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.cluster.plan.PlacementSettings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -58,6 +59,7 @@ final class SettingsReader {
     private static Config withInheritedValues(Config complete) {
         Config namespaces = complete.getConfig(NAMESPACES);
         Config defaults = namespaces.getConfig(NamespaceReader.DEFAULT);
+        Config reference = ConfigurationFile.reference().getConfig(NAMESPACES + "." + NamespaceReader.DEFAULT);
         Config result = complete;
         for (String name : namespaces.root().keySet()) {
             String key = ConfigUtil.joinPath(name);
@@ -69,6 +71,11 @@ final class SettingsReader {
                     && !NamespaceReader.mayCommit(values.get("protocol"), values.get("together"))) {
                 merged = merged.withValue(
                         NamespaceReader.COMMIT, ConfigValueFactory.fromAnyRef(CommitProtocol.OFF.settingName()));
+            }
+            for (String setting : LocalitySettings.KEYS) {
+                if (!configured.hasPathOrNull(setting) && !LocalitySettings.applies(setting, values.get("protocol"))) {
+                    merged = merged.withValue(setting, reference.getValue(setting));
+                }
             }
             result = result.withValue(NAMESPACES + "." + key, merged.root());
         }
@@ -113,6 +120,7 @@ final class SettingsReader {
         BootstrapLimits bootstrap = limits.bootstrap();
         LogSettings log = limits.log();
         ShutdownSettings shutdown = limits.shutdown();
+        PlacementSettings placement = limits.placement();
         // A reader returns null only after it has recorded a problem, so nothing is null past this line.
         problems.throwIfAny();
         List<String> warnings = new ArrayList<>(earlierWarnings);
@@ -143,6 +151,7 @@ final class SettingsReader {
                 frames,
                 Objects.requireNonNull(transfer),
                 membership,
+                placement,
                 bootstrap,
                 log,
                 shutdown,

@@ -69,7 +69,7 @@ public final class AddressBook {
         // A node can become relocated only with its first epoch. It stays relocated until an epoch records its
         // address.
         isRelocated = (previous == null || isRelocated)
-                && formed.epoch() > 1
+                && !formed.isAsFormed()
                 && self != null
                 && !isSameAddress(self.address(), ownAddress.target());
         if (previous != null) {
@@ -187,7 +187,8 @@ public final class AddressBook {
                                 ? new FormedCluster.Lost(lost.member().at("", false), lost.replacement())
                                 : lost)
                         .toList(),
-                formed.planning());
+                formed.planning(),
+                formed.placement());
     }
 
     /// Returns the hosts of the nodes that are expected to join: nodes that a draft announces, and replacements of

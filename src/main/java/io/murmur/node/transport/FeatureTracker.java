@@ -64,7 +64,7 @@ public final class FeatureTracker implements CommonFeatures {
                         .filter(node -> !node.equals(self))
                         .toList(),
                 // A cluster that is past its first epoch supports epochs, even if the file is lost.
-                Math.max(stored.commonLevel(), formed.epoch() > 1 ? Feature.EPOCHS.level() : 0),
+                Math.max(stored.commonLevel(), levelProvedBy(formed)),
                 stored.databases(),
                 directory.level());
         persistIfChanged();
@@ -208,5 +208,13 @@ public final class FeatureTracker implements CommonFeatures {
         StoredState stored = new StoredState(in.u16(), format == FORMAT_WITH_DATABASES);
         in.expectEnd();
         return stored;
+    }
+
+    /// Returns the level that the cluster must have reached before it decided this epoch.
+    private static int levelProvedBy(FormedCluster formed) {
+        if (formed.placement().changes() > 0) {
+            return Feature.LEADER_PLACEMENT.level();
+        }
+        return formed.epoch() > 1 ? Feature.EPOCHS.level() : 0;
     }
 }

@@ -116,7 +116,10 @@ final class StatusReport {
                 namespace.sloppy(),
                 namespace.commit() == CommitProtocol.OFF
                         ? null
-                        : namespace.commit().settingName());
+                        : namespace.commit().settingName(),
+                namespace.leaders().isEmpty() ? null : namespace.leaders(),
+                namespace.readsStale() ? "stale" : null,
+                namespace.maxStalenessMillis() == 0 ? null : Double.valueOf(namespace.maxStalenessMillis() / 1e3));
     }
 
     private NodeStatus.Member member(NodeView.Member member) {

@@ -10,6 +10,7 @@ import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.LeaderPlacement;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.Introduction;
@@ -125,7 +126,8 @@ final class FounderTest {
                 GROWN.rules(),
                 map.stewards(),
                 List.of(new FormedCluster.Lost(GROWN.members().getFirst(), heir)),
-                Planning.NOTHING);
+                Planning.NOTHING,
+                LeaderPlacement.NONE);
     }
 
     @Test

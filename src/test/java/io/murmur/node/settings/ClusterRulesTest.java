@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Rules;
+import io.murmur.cluster.bootstrap.durable.LeaderPlacement;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.features.CommonFeatures;
@@ -62,7 +63,8 @@ final class ClusterRulesTest {
                 before,
                 first.stewards(),
                 List.of(),
-                new Planning(List.of(), plan, "")));
+                new Planning(List.of(), plan, ""),
+                LeaderPlacement.NONE));
     }
 
     /// Returns each namespace with its W and R, as text.

@@ -7,6 +7,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.ring.Sites;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
@@ -23,6 +24,10 @@ final class ClusterFormat {
     /// The states of a member. A state is stored as its index in this list, so the order must not change.
     private static final List<State> STATES = List.of(State.WAITING, State.ACTIVE, State.LEAVING);
 
+    // The flags that follow the draft. Versions without placement reject an epoch that has the second one.
+    private static final int HAS_PLAN = 1;
+    private static final int HAS_PLACEMENT = 2;
+
     private ClusterFormat() {}
 
     static void write(FormedCluster formed, BytesWriter out) {
@@ -38,7 +43,19 @@ final class ClusterFormat {
         writeNodes(formed.stewards().nodes(), out);
         out.i64(formed.stewards().mark()).varint(formed.stewards().recovery());
         writeAll(formed.lost(), ClusterFormat::write, out);
-        write(formed.planning(), out);
+        Planning planning = formed.planning();
+        Planning.Plan plan = planning.plan();
+        boolean hasPlacement = formed.placement().changes() > 0;
+        writeAll(planning.draft(), ClusterFormat::write, out);
+        out.u8((plan == null ? 0 : HAS_PLAN) | (hasPlacement ? HAS_PLACEMENT : 0));
+        if (plan != null) {
+            write(plan, out);
+        }
+        Texts.write(out, planning.outcome());
+        if (hasPlacement) {
+            formed.placement().sites().writeTo(out);
+            out.varint(formed.placement().changes());
+        }
     }
 
     static FormedCluster read(BytesReader in) {
@@ -56,15 +73,22 @@ final class ClusterFormat {
             List<Member> members = new ArrayList<>();
             identities.forEach(member -> members.add(readAttributes(member, in)));
             // Java evaluates arguments from left to right, which is the order of the stored fields.
+            FormedCluster.Rules rules = readRules(in);
+            var stewards = new FormedCluster.Stewards(readNodes(in), in.i64(), in.varint());
+            List<FormedCluster.Lost> lost =
+                    readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in)));
+            List<Planning.Change> draft = readAll(in, ClusterFormat::readChange);
+            int flags = in.count(HAS_PLAN | HAS_PLACEMENT);
             return new FormedCluster(
                     cluster,
                     terms,
                     members,
                     map,
-                    readRules(in),
-                    new FormedCluster.Stewards(readNodes(in), in.i64(), in.varint()),
-                    readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in))),
-                    readPlanning(in));
+                    rules,
+                    stewards,
+                    lost,
+                    new Planning(draft, (flags & HAS_PLAN) == 0 ? null : readPlan(in), Texts.read(in)),
+                    (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()));
         } catch (InvariantViolation violation) {
             throw new MalformedBytes(String.valueOf(violation.getMessage()));
         }
@@ -107,22 +131,19 @@ final class ClusterFormat {
         return new FormedCluster.Rules(in.count(ClusterTerms.NODES_MAX), Texts.read(in));
     }
 
-    private static void write(Planning planning, BytesWriter out) {
-        writeAll(planning.draft(), ClusterFormat::write, out);
-        Planning.Plan plan = planning.plan();
-        out.u8(plan == null ? 0 : 1);
-        if (plan != null) {
-            writeAll(plan.changes(), ClusterFormat::write, out);
-            write(plan.rules(), out.bytes(plan.target().encode()));
-            writeNodes(plan.awaited(), out);
-            out.varint(plan.moves()).i64(plan.begunMillis()).u8(plan.isPaused() ? 1 : 0);
+    private static LeaderPlacement readPlacement(BytesReader in, long epoch) {
+        LeaderPlacement placement = new LeaderPlacement(Sites.readFrom(in), in.varint());
+        if (placement.changes() < 1 || placement.changes() >= epoch) {
+            throw new MalformedBytes("the placement of leaders has an impossible number of changes");
         }
-        Texts.write(out, planning.outcome());
+        return placement;
     }
 
-    private static Planning readPlanning(BytesReader in) {
-        return new Planning(
-                readAll(in, ClusterFormat::readChange), in.count(1) == 0 ? null : readPlan(in), Texts.read(in));
+    private static void write(Planning.Plan plan, BytesWriter out) {
+        writeAll(plan.changes(), ClusterFormat::write, out);
+        write(plan.rules(), out.bytes(plan.target().encode()));
+        writeNodes(plan.awaited(), out);
+        out.varint(plan.moves()).i64(plan.begunMillis()).u8(plan.isPaused() ? 1 : 0);
     }
 
     private static Planning.Plan readPlan(BytesReader in) {

@@ -3,15 +3,21 @@ package io.murmur.cluster.bootstrap.durable;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.ContactOrder;
+import io.murmur.cluster.ring.LeaderOrder;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
+import io.murmur.cluster.ring.Sites;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The configuration of a cluster in one epoch, as every member stores it. The bootstrap decides the first epoch, and
@@ -25,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param stewards the nodes that decide the next epoch
 /// @param lost former members whose data is gone; the partition map may still list them
 /// @param planning the changes that operators have drafted or committed
+/// @param placement the measurements from which the preferred leaders follow
 public record FormedCluster(
         ClusterId cluster,
         ClusterTerms terms,
@@ -33,7 +40,8 @@ public record FormedCluster(
         Rules rules,
         Stewards stewards,
         List<Lost> lost,
-        Planning planning) {
+        Planning planning,
+        LeaderPlacement placement) {
 
     /// A member of the cluster.
     ///
@@ -50,6 +58,11 @@ public record FormedCluster(
         /// Creates a member of the first epoch.
         public Member(String name, NodeId node) {
             this(name, node, "", false, "", DEFAULT_WEIGHT, State.ACTIVE);
+        }
+
+        /// Returns whether `zoneOrName` is this member's zone or its name.
+        public boolean matches(String zoneOrName) {
+            return name.equals(zoneOrName) || zone.equals(zoneOrName);
         }
 
         public Member withState(State next) {
@@ -90,6 +103,11 @@ public record FormedCluster(
         /// Returns whether a namespace of this name exists.
         public boolean hasNamespace(String namespace) {
             return SettingsText.namesIn(settings).contains(namespace);
+        }
+
+        /// Returns whether `next` is equal to these rules, apart from the preferred leaders of namespaces.
+        public boolean isEqualApartFromLeaders(Rules next) {
+            return replicas == next.replicas && SettingsText.isEqualApartFromLeaders(settings, next.settings);
         }
 
         /// Returns the namespace that `next` adds or stores differently, or null if there is none.
@@ -139,7 +157,8 @@ public record FormedCluster(
                         0,
                         0),
                 List.of(),
-                Planning.NOTHING);
+                Planning.NOTHING,
+                LeaderPlacement.NONE);
     }
 
     private static @Nullable String validationError(List<Member> members, List<Lost> lost, PartitionMap partitionMap) {
@@ -168,7 +187,43 @@ public record FormedCluster(
 
     /// Returns the same epoch with other stewards.
     public FormedCluster withStewards(Stewards newStewards) {
-        return new FormedCluster(cluster, terms, members, partitionMap, rules, newStewards, lost, planning);
+        return new FormedCluster(cluster, terms, members, partitionMap, rules, newStewards, lost, planning, placement);
+    }
+
+    /// Returns the next epoch, in which only the sites differ. No partition gets a new epoch, and no address is
+    /// recorded.
+    public FormedCluster nextWithSites(Sites sites) {
+        return new FormedCluster(
+                cluster,
+                terms,
+                members,
+                new PartitionMap(epoch() + 1, partitionMap.partitions(), ContactOrder.replicaSetsOf(partitionMap)),
+                rules,
+                stewards,
+                lost,
+                planning,
+                new LeaderPlacement(sites, placement.changes() + 1));
+    }
+
+    /// Returns whether nothing but the placement of leaders has changed since the cluster was formed.
+    public boolean isAsFormed() {
+        return epoch() == 1 + placement.changes();
+    }
+
+    /// Returns a function that orders the replicas of a partition, best leader first. Its argument must be in
+    /// [ContactOrder]. The function is not thread-safe.
+    ///
+    /// @param leaders the zones or node names that a namespace prefers, best first
+    public UnaryOperator<List<NodeId>> leaderOrder(List<String> leaders) {
+        Map<NodeId, Integer> preferenceByNode = new TreeMap<>();
+        for (Member member : members) {
+            leaders.stream()
+                    .filter(member::matches)
+                    .findFirst()
+                    .ifPresent(name -> preferenceByNode.put(member.node(), leaders.indexOf(name)));
+        }
+        LeaderOrder order = new LeaderOrder(placement.sites());
+        return voters -> order.of(voters, preferenceByNode);
     }
 
     /// Returns the number of the epoch. It is the common version of the members, the placement and the settings.

@@ -3,6 +3,7 @@ package io.murmur.cluster.bootstrap.durable;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,6 +24,12 @@ public final class SettingsText {
     /// from the namespace's position in the text. Configuration files do not have this key.
     public static final String GROUP_RANGE = "group-range";
 
+    /// The key for the preferred leaders. [#parse] returns its value as a list in brackets, such as `[a,b]`.
+    public static final String LEADERS = "leaders";
+
+    /// Separates the elements of a list in the text, where a comma already separates the settings.
+    public static final String LIST_SEPARATOR = "+";
+
     /// The default values of keys that are missing in a text. They must never change, because clusters may have been
     /// formed before these keys existed.
     private static final SortedMap<String, String> DEFAULTS = defaults();
@@ -32,11 +39,51 @@ public final class SettingsText {
     private static SortedMap<String, String> defaults() {
         SortedMap<String, String> values = new TreeMap<>();
         values.put("commit", "off");
+        values.put(LEADERS, "[]");
+        values.put("max-staleness", "unbounded");
         values.put("protocol", "active");
         values.put("read-repair", "blocking");
+        values.put("reads", "linearizable");
         values.put("sloppy", "off");
         values.put("together", "on");
         return values;
+    }
+
+    /// Returns the value that a key has if the text omits it.
+    public static String defaultOf(String key) {
+        return Objects.requireNonNull(DEFAULTS.get(key), key);
+    }
+
+    /// Returns the elements of a list such as `[a,b]`. The brackets are optional.
+    public static List<String> elementsOf(String list) {
+        String inner = list.startsWith("[") && list.endsWith("]") ? list.substring(1, list.length() - 1) : list;
+        return inner.isBlank()
+                ? List.of()
+                : Stream.of(inner.split(",", -1)).map(String::strip).toList();
+    }
+
+    /// Returns the zones and node names that each namespace prefers as its leaders.
+    public static SortedMap<String, List<String>> leadersIn(String text) {
+        SortedMap<String, List<String>> leaders = new TreeMap<>();
+        parse(text).forEach((name, values) -> leaders.put(name, elementsOf(values.getOrDefault(LEADERS, ""))));
+        return leaders;
+    }
+
+    /// Returns whether any namespace has leaders or proposers.
+    public static boolean hasLeaders(String text) {
+        return parse(text).values().stream()
+                .map(values -> ReplicationProtocol.fromSettingName(values.get("protocol")))
+                .anyMatch(protocol -> protocol == ReplicationProtocol.RAFT || protocol == ReplicationProtocol.PAXOS);
+    }
+
+    /// Returns whether two texts are equal apart from the preferred leaders.
+    static boolean isEqualApartFromLeaders(String one, String other) {
+        var first = parse(one);
+        var second = parse(other);
+        Stream.concat(first.values().stream(), second.values().stream())
+                .toList()
+                .forEach(values -> values.remove(LEADERS));
+        return !first.isEmpty() && first.equals(second);
     }
 
     /// Returns the configuration key for a key in the text. The text keeps the former names, because nodes of earlier
@@ -104,7 +151,10 @@ public final class SettingsText {
                     return Collections.emptySortedMap();
                 }
                 String storedKey = pair.substring(0, equalsIndex);
-                values.put(configurationKeyOf(storedKey), pair.substring(equalsIndex + 1));
+                String value = pair.substring(equalsIndex + 1);
+                values.put(
+                        configurationKeyOf(storedKey),
+                        storedKey.equals(LEADERS) ? "[" + value.replace(LIST_SEPARATOR, ",") + "]" : value);
             }
             namespaces.put(entry.substring(0, braceIndex), values);
         }

@@ -107,6 +107,9 @@ public record NodeStatus(
     /// @param protocol `active` (synchronous), `passive` (asynchronous), `raft` or `paxos`
     /// @param commit `two-phase` or `three-phase`; null if the namespace does not allow transactions across Raft
     ///     groups
+    /// @param preferredLeaders the setting `leaders`: zones or node names, best first; null if the cluster chooses
+    /// @param reads `stale`; null if reads are not stale by default
+    /// @param maxStalenessSeconds the maximum age of a stale read; null if it is unbounded
     public record Namespace(
             String name,
             int writeOwners,
@@ -115,7 +118,16 @@ public record NodeStatus(
             boolean sloppy,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String commit) {}
+            String commit,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            List<String> preferredLeaders,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String reads,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Double maxStalenessSeconds) {}
 
     /// A member, as seen by the node that returned this status.
     ///

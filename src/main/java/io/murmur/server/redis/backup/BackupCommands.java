@@ -22,6 +22,7 @@ import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.shard.GroupPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -108,6 +109,18 @@ public final class BackupCommands {
 
     /// Returns the settings of a namespace in the syntax of `bin/murmur plan namespace`.
     private static List<String> settingsOf(Namespace namespace) {
+        List<String> settings = new ArrayList<>(storageSettingsOf(namespace));
+        // The preferred leaders are left out, because a cluster that restores the backup may have other nodes.
+        if (namespace.readsStale()) {
+            settings.add("reads=stale");
+        }
+        if (namespace.maxStalenessMillis() > 0) {
+            settings.add("max-staleness=" + namespace.maxStalenessMillis() + "ms");
+        }
+        return settings;
+    }
+
+    private static List<String> storageSettingsOf(Namespace namespace) {
         String protocol = "protocol=" + namespace.protocol().settingName();
         return switch (namespace.kind()) {
             case NamespaceKind.Raft(var together) ->
