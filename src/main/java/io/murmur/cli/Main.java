@@ -22,6 +22,7 @@ import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.process.HostNames;
 import io.murmur.cli.process.ProcessControl;
 import io.murmur.cli.recover.RecoverCommand;
+import io.murmur.cli.regions.RegionsCommand;
 import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.cli.status.StatusCommand;
 import io.murmur.cli.training.TrainingCommand;
@@ -79,6 +80,7 @@ public final class Main {
                 .addSubcommand(new VerifyCommand(environment))
                 .addSubcommand(new ExplainCommand(environment))
                 .addSubcommand(new OutagesCommand(environment))
+                .addSubcommand(new RegionsCommand(environment))
                 .addSubcommand(new DatabasesCommand(environment))
                 .addSubcommand(new TransactionsCommand(environment))
                 .addSubcommand(new ConfigCommand(environment))

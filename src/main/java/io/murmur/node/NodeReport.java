@@ -9,6 +9,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.consensus.group.message.GroupId;
 import io.murmur.leaderless.audit.AuditRefused;
 import io.murmur.leaderless.outage.ConflictOutcome;
 import io.murmur.leaderless.outage.ConflictingKey;
@@ -30,6 +31,8 @@ import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.session.RefusedSelects;
+import io.murmur.shard.GroupPlan;
+import io.murmur.shard.hosting.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Identity;
 import io.murmur.storage.rocks.StorageCounters;
@@ -74,6 +77,7 @@ final class NodeReport implements NodeView {
             ClusterTracker tracker,
             ReplicaStatistics replicas,
             ReplicationModels models,
+            ConsensusGroups consensus,
             TransactionService transactions,
             OutageWatch outages,
             LongSupplier connections,
@@ -82,6 +86,21 @@ final class NodeReport implements NodeView {
 
         AgreedSettings agreed() {
             return agreedSettings.get();
+        }
+
+        Geography geography() {
+            Map<NodeId, String> zones = new TreeMap<>();
+            tracker.formed().members().forEach(member -> zones.put(member.node(), member.zone()));
+            GroupPlan plan = consensus.plan();
+            ShardStatistics statistics = consensus.statistics();
+            Map<GroupId, NodeId> leaders = statistics == null ? Map.of() : statistics.leaders();
+            List<Group> groups = plan.replicas().entrySet().stream()
+                    .map(group -> new Group(
+                            plan.namespaceOf(group.getKey()).name(),
+                            group.getValue().voters(),
+                            leaders.get(group.getKey())))
+                    .toList();
+            return new Geography(zones, tracker.linkTimes(), features.has(Feature.LEADER_PLACEMENT), groups);
         }
 
         NodeStatus.Databases databases() {
@@ -312,6 +331,12 @@ final class NodeReport implements NodeView {
                 formed.partitionMap(),
                 current.agreed().namespaces(),
                 current.agreed().overruled());
+    }
+
+    @Override
+    public Geography geography() {
+        Membership current = membership;
+        return current == null ? Geography.UNKNOWN : current.geography();
     }
 
     /// Sets the source of the client activity, once the Redis server is bound.

@@ -405,6 +405,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 tracker,
                 replicas,
                 models,
+                consensus,
                 new CrossGroupTransactionService(consensus, tracker::wallMillis),
                 outages,
                 redisServer::connections,

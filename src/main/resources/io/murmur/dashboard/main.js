@@ -11,6 +11,7 @@ import { namespacesView } from "./namespaces.js";
 import { dashboardOf, get } from "./node.js";
 import { outagesView } from "./outages.js";
 import { overviewView } from "./overview.js";
+import { regionsView } from "./regions.js";
 import { ringView } from "./ring.js";
 
 const POLL_MILLIS = 2000;
@@ -21,6 +22,7 @@ const GAP_SECONDS = 8;
 const VIEWS = new Map([
   ["overview", overviewView],
   ["namespaces", namespacesView],
+  ["regions", regionsView],
   ["ring", ringView],
   ["key", keyView],
   ["outages", outagesView],

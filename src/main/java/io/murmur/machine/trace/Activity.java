@@ -9,15 +9,18 @@ import org.jspecify.annotations.Nullable;
 /// @param seconds the length of the sampled period; 0 if sampling has only just begun
 /// @param hotKeys the most used keys, most frequent first
 /// @param slowCommands the slow commands, newest first; they can be older than the period
-public record Activity(double seconds, List<Load> loads, List<HotKey> hotKeys, List<SlowCommand> slowCommands) {
+/// @param medians the median latencies; they can cover more time than the period
+public record Activity(
+        double seconds, List<Load> loads, List<HotKey> hotKeys, List<SlowCommand> slowCommands, List<Median> medians) {
 
     /// The activity of a node that does not serve yet.
-    public static final Activity NONE = new Activity(0, List.of(), List.of(), List.of());
+    public static final Activity NONE = new Activity(0, List.of(), List.of(), List.of(), List.of());
 
     public Activity {
         loads = List.copyOf(loads);
         hotKeys = List.copyOf(hotKeys);
         slowCommands = List.copyOf(slowCommands);
+        medians = List.copyOf(medians);
     }
 
     /// A latency, divided into its [TimeKind]s.
@@ -57,6 +60,9 @@ public record Activity(double seconds, List<Load> loads, List<HotKey> hotKeys, L
             double errorsPerSecond,
             Delay mean,
             double p99Seconds) {}
+
+    /// The median latency of the recent reads or writes of one namespace. Failed commands are left out.
+    public record Median(String namespace, boolean writes, double seconds, int samples) {}
 
     /// A key that was the first key of many commands.
     public record HotKey(Key key, String namespace, double readsPerSecond, double writesPerSecond) {}

@@ -2,7 +2,9 @@ package io.murmur.server.http;
 
 import io.murmur.leaderless.audit.AuditRefused;
 import io.murmur.machine.Key;
+import io.murmur.server.http.regions.RegionAnalysis;
 import io.murmur.server.http.status.Liveness;
+import io.murmur.server.http.status.RegionFacts;
 import io.murmur.server.http.status.StatusJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,6 +44,8 @@ final class HttpRoutes {
     static final String CUTS = "/cuts";
     static final String OVERVIEW = "/overview";
     static final String COMMANDS = "/commands";
+    static final String REGIONS = "/regions";
+    static final String REGION_FACTS = "/regions/facts";
     private static final String ALL_PATHS = String.join(
             ", ",
             List.of(
@@ -51,6 +55,7 @@ final class HttpRoutes {
                     VERIFY,
                     EXPLAIN,
                     CUTS,
+                    REGIONS,
                     DatabasesPage.PATH,
                     RecoverPage.PATH,
                     PlanPage.PATH,
@@ -109,6 +114,8 @@ final class HttpRoutes {
                     withAgreement(agreement -> view.outagesWithConflicts()
                             .thenApply(outages ->
                                     jsonResponse(200, StatusJson.write(OutageReport.of(view, agreement, outages)))));
+                case REGIONS -> withRegionFacts(facts -> StatusJson.write(RegionAnalysis.of(List.of(facts))));
+                case REGION_FACTS -> withRegionFacts(StatusJson::write);
                 default -> CompletableFuture.completedFuture(routeInMemory(request));
             };
         } catch (RuntimeException failure) {
@@ -183,6 +190,13 @@ final class HttpRoutes {
         } catch (IllegalArgumentException invalid) {
             return CompletableFuture.completedFuture(textResponse(400, String.valueOf(invalid.getMessage())));
         }
+    }
+
+    /// Responds with a document about regions. It is computed on a thread of its own, because that takes a while in a
+    /// large cluster, and the health checks must not wait for it.
+    private CompletionStage<HttpResponse> withRegionFacts(Function<RegionFacts, byte[]> toJson) {
+        return withAgreement(agreement -> CompletableFuture.supplyAsync(
+                () -> jsonResponse(200, toJson.apply(RegionsReport.of(view, agreement))), Thread::startVirtualThread));
     }
 
     /// Turns a refused audit into a 503 response. Rethrows any other failure.

@@ -3,6 +3,7 @@ package io.murmur.server.http;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
@@ -74,6 +75,34 @@ public interface NodeView {
             overruled = List.copyOf(overruled);
         }
     }
+
+    /// The distances between the nodes, and the places of the replicas and leaders.
+    ///
+    /// @param zones the zone of each member; empty if it has none
+    /// @param isUpgraded whether all members are known to support the placement of leaders, shortcuts and local reads
+    /// @param groups the groups of all `raft` and `paxos` namespaces
+    record Geography(Map<NodeId, String> zones, LinkTimes linkTimes, boolean isUpgraded, List<Group> groups) {
+
+        /// The geography of a node that is not in a cluster.
+        public static final Geography UNKNOWN = new Geography(Map.of(), LinkTimes.NONE, false, List.of());
+
+        public Geography {
+            zones = Map.copyOf(zones);
+            groups = List.copyOf(groups);
+        }
+    }
+
+    /// A group of a namespace.
+    ///
+    /// @param voters the replicas, in the order in which they should lead or propose
+    /// @param leader the leader that this node's replica follows; null if there is no such replica or leader
+    record Group(String namespace, List<NodeId> voters, @Nullable NodeId leader) {
+        public Group {
+            voters = List.copyOf(voters);
+        }
+    }
+
+    Geography geography();
 
     /// Returns the plain port, which serves Redis clients without support for Redis Cluster, or 0 if there is none.
     int singlePort();

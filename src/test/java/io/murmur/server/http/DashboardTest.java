@@ -107,7 +107,11 @@ final class DashboardTest {
     @Test
     void showsLatencyBreakdownPerNamespace() throws Exception {
         view.have(new Activity(
-                2, List.of(new Activity.Load("orders", true, 1_500, 0, DELAY, 0.750)), List.of(), List.of()));
+                2,
+                List.of(new Activity.Load("orders", true, 1_500, 0, DELAY, 0.750)),
+                List.of(),
+                List.of(),
+                List.of()));
         open("#namespaces");
 
         browser().awaitText("orders\twrites\t1,500\t0\t200 ms\t750 ms", "paxos", "W=2 R=2");
@@ -145,7 +149,8 @@ final class DashboardTest {
                 List.of(),
                 List.of(new Activity.HotKey(Key.of("orders:" + MARKUP), "orders", 300, 40)),
                 List.of(new Activity.SlowCommand(
-                        0, List.of("GET", MARKUP), MARKUP, DELAY, new Span(Stage.MAJORITY, FakeNodeView.id(1), 1)))));
+                        0, List.of("GET", MARKUP), MARKUP, DELAY, new Span(Stage.MAJORITY, FakeNodeView.id(1), 1))),
+                List.of()));
         open("#commands");
         browser().awaitText("orders:" + MARKUP + "\torders\t300\t40", "GET " + MARKUP, "majority at b");
         assertEquals(

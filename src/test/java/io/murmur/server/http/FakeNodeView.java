@@ -73,6 +73,7 @@ public final class FakeNodeView implements NodeView {
     private volatile boolean broken;
     private volatile int fetching;
     private volatile Activity activity = Activity.NONE;
+    private volatile Geography geography = Geography.UNKNOWN;
 
     @Override
     public int singlePort() {
@@ -395,6 +396,15 @@ public final class FakeNodeView implements NodeView {
 
     public void have(Activity changed) {
         activity = changed;
+    }
+
+    @Override
+    public Geography geography() {
+        return geography;
+    }
+
+    public void have(Geography changed) {
+        geography = changed;
     }
 
     @Override

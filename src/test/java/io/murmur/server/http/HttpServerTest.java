@@ -119,7 +119,8 @@ final class HttpServerTest {
         assertEquals(404, response.statusCode());
         assertEquals(
                 "There is no page at this path. The pages are /health/live, /health/ready, /status, /verify, /explain,"
-                        + " /cuts, /databases, /recover, /plan, /transactions, /metrics, /overview, /commands, and the"
+                        + " /cuts, /regions, /databases, /recover, /plan, /transactions, /metrics, /overview,"
+                        + " /commands, and the"
                         + " dashboard at /.\n",
                 response.body());
     }

@@ -106,6 +106,21 @@ public final class StatusJson {
         return read(json, TransactionsDocument.class);
     }
 
+    public static byte[] write(RegionsDocument regions) {
+        return toJson(regions);
+    }
+
+    public static byte[] write(RegionFacts facts) {
+        return toJson(facts);
+    }
+
+    /// Parses [RegionFacts].
+    ///
+    /// @throws IOException if the JSON is not such a document; the message says why
+    public static RegionFacts readRegionFacts(byte[] json) throws IOException {
+        return read(json, RegionFacts.class);
+    }
+
     private static <T> T read(byte[] json, Class<T> type) throws IOException {
         T document = MAPPER.readValue(json, type);
         // Jackson returns null for the JSON text `null`.

@@ -34,6 +34,11 @@ public final class Texts {
         return seconds < 1 ? whole(seconds * 1000) + " ms" : withOneDecimal(seconds) + " s";
     }
 
+    /// Formats a network latency in milliseconds, such as `0.4 ms` or `49 ms`.
+    public static String latency(double seconds) {
+        return rate(seconds * 1000) + " ms";
+    }
+
     /// Formats a duration with its two largest units, such as `3 h 20 min`.
     public static String duration(double seconds) {
         long whole = Math.round(seconds);

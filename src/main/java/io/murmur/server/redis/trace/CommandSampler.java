@@ -9,6 +9,7 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class CommandSampler {
 
     private final NamespaceSource namespaces;
     private final SlowLog slowLog;
+    private final RecentLatencies latencies = new RecentLatencies();
 
     private volatile long sampleUntilNanos;
     /// The sampling interval: on average, one in `interval` commands is sampled.
@@ -78,6 +80,13 @@ public final class CommandSampler {
 
     private synchronized void add(SamplePeriod.Sample sample) {
         current.add(sample);
+        Key key = sample.key();
+        if (key != null && !sample.hasFailed()) {
+            // The time of the last read is exact enough for the age of a sample.
+            long lastReadNanos = sampleUntilNanos - IDLE_TIMEOUT_NANOS;
+            String namespace = namespaces.current().of(key).name();
+            latencies.add(namespace, sample.isWrite(), sample.delay().total(), lastReadNanos);
+        }
         if (current.size() % (2 * TARGET_SAMPLES) == 0) {
             interval = Math.min(2 * interval, INTERVAL_MAX);
         }
@@ -112,7 +121,12 @@ public final class CommandSampler {
                 lastPeriod.period().hotKeys(currentNamespaces, lastPeriod.seconds()),
                 slowLog.newest(SLOW_COMMANDS_MAX).stream()
                         .map(CommandSampler::toSlowCommand)
-                        .toList());
+                        .toList(),
+                medians(nowNanos));
+    }
+
+    private synchronized List<Activity.Median> medians(long nowNanos) {
+        return latencies.medians(nowNanos);
     }
 
     /// Starts a new period if sampling had stopped or the current period is long enough. Returns the last complete
