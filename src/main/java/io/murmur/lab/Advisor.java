@@ -26,10 +26,12 @@ final class Advisor {
 
     private static final String NAMESPACE = "app";
 
+    private final Network network;
     private final List<LabResult.OfProtocol> measurements;
     private final List<LabResult.Fault> faults;
 
-    Advisor(List<LabResult.OfProtocol> measurements, List<LabResult.Fault> faults) {
+    Advisor(Network network, List<LabResult.OfProtocol> measurements, List<LabResult.Fault> faults) {
+        this.network = network;
         this.measurements = List.copyOf(measurements);
         this.faults = List.copyOf(faults);
     }
@@ -41,6 +43,7 @@ final class Advisor {
                         .map(best -> new Recommendation.Alternative(
                                 otherNeed, otherNeed.description(), best.protocol(), best.meanMillis())))
                 .toList();
+        PlacementAdvice placement = PlacementAdvice.forNetwork(network);
         return choose(need)
                 .map(best -> new Recommendation(
                         need,
@@ -49,14 +52,16 @@ final class Advisor {
                         best.protocol().hocon(NAMESPACE),
                         "bin/murmur plan namespace " + NAMESPACE + " "
                                 + String.join(" ", best.protocol().settings()) + "\nbin/murmur plan commit",
-                        alternatives))
+                        alternatives,
+                        placement))
                 .orElseGet(() -> new Recommendation(
                         need,
                         null,
                         List.of("No protocol of this run has passed its checks and suits " + need.description() + "."),
                         null,
                         null,
-                        alternatives));
+                        alternatives,
+                        placement));
     }
 
     private Stream<LabResult.UnderFault> underFaults(Protocol protocol) {
@@ -122,7 +127,7 @@ final class Advisor {
                         + best.leader() + ".";
             case PAXOS -> "Each command can use only one key, and a key can hold 2 MiB.";
             case TWO_PHASE -> "The keys of an unfinished transaction stay locked while its coordinator is down.";
-            case THREE_PHASE -> "Its leaders are spread over all nodes. Keys that share a {tag} save the extra round.";
+            case THREE_PHASE -> "It has a leader for each partition. Keys that share a {tag} save the extra round.";
         };
     }
 }

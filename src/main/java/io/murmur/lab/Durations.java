@@ -17,5 +17,6 @@ public record Durations(
         long faultMillis) {
 
     public static final Durations QUICK = new Durations(2_000, 4_000, 2_000, 800, 1_500, 6_000);
+    public static final Durations LATENCY_ONLY = new Durations(2_000, 12_000, 0, 0, 0, 0);
     public static final Durations FULL = new Durations(15_000, 20_000, 10_000, 3_000, 10_000, 12_000);
 }

@@ -90,8 +90,8 @@ final class FaultScenario {
             protocols.forEach(protocol ->
                     loads.put(protocol, new SteadyLoad(testbed, sharedItems(protocol), startNanos, executor)));
             Pause.millis(BEFORE_FAULT_MILLIS);
-            int victim = testbed.leaderOf(
-                    Protocol.RAFT, sharedItems(Protocol.RAFT).getFirst().key());
+            int victim = Leaders.find(testbed, Protocol.RAFT)
+                    .of(sharedItems(Protocol.RAFT).getFirst().key());
             long faultStartNanos = isKill ? kill(victim) : isolate(victim);
             Pause.until(faultStartNanos + TimeUnit.MILLISECONDS.toNanos(faultMillis));
             loads.forEach((protocol, load) -> load.switchTo(items(protocol, "-after")));

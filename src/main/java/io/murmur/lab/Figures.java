@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.stream.DoubleStream;
 
 /// Helper methods that compute and format the numbers in the lab's result.
-final class Figures {
+public final class Figures {
 
     private Figures() {}
 
     /// Returns the smallest value such that at least `share` of the values are less than or equal to it.
-    static double quantile(DoubleStream values, double share) {
+    public static double quantile(DoubleStream values, double share) {
         double[] sorted = values.sorted().toArray();
         return sorted[Math.clamp((long) Math.ceil(share * sorted.length) - 1, 0, sorted.length - 1)];
     }
@@ -26,7 +26,7 @@ final class Figures {
     }
 
     /// Formats a value with one decimal if it is below 10, and otherwise without decimals.
-    static String formatBrief(double value) {
+    public static String formatBrief(double value) {
         // Values from 9.95 would round to "10.0".
         return String.format(Locale.ROOT, value < 9.95 ? "%.1f" : "%,.0f", value);
     }

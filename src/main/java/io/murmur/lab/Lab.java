@@ -11,28 +11,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// One run of `murmur lab`. It starts a local cluster, measures each protocol, injects faults and recommends a
 /// protocol.
 ///
+/// @param isLatencyOnly whether to leave out the measurements under load and the faults
 /// @param command the command-line arguments, which the report shows
 public record Lab(
-        Network network, Mix mix, List<Protocol> protocols, Need need, Durations durations, List<String> command) {
+        Network network,
+        Mix mix,
+        List<Protocol> protocols,
+        Need need,
+        Durations durations,
+        boolean isLatencyOnly,
+        List<String> command) {
 
     /// The CPU usage at or above which the result notes that this machine limited the throughput.
     static final double BUSY_CPU_PERCENT = 75;
 
+    /// The error of the simulated round trips above which the result has a note.
+    private static final double PROXY_ERROR_MILLIS_MAX = 1;
+
     private static final List<String> FAULTS = List.of(LabResult.Fault.PARTITION, LabResult.Fault.KILL);
     private static final List<String> MEMORY_FILE_SYSTEMS = List.of("tmpfs", "ramfs");
 
-    public boolean isQuick() {
-        return durations.equals(Durations.QUICK);
+    /// Returns whether the run is too short for Java's optimising compiler to pay off.
+    public boolean isShort() {
+        return !durations.equals(Durations.FULL);
+    }
+
+    private List<String> faultKinds() {
+        return isLatencyOnly ? List.of() : FAULTS;
     }
 
     public int stepCount() {
         // One step for starting the nodes, then the measurements, then the faults.
-        return 1 + Measurements.stepCount(protocols.size()) + FAULTS.size() * FaultScenario.STEPS;
+        return 1 + Measurements.stepCount(protocols, isLatencyOnly) + faultKinds().size() * FaultScenario.STEPS;
     }
 
     /// Starts the nodes, runs all steps, and kills the nodes.
@@ -44,9 +59,10 @@ public record Lab(
         try (Testbed testbed = new Testbed(directory, network, mix, program, environment)) {
             progress.beginStep("starting " + network.size() + " nodes");
             testbed.start();
-            List<LabResult.OfProtocol> measured = new Measurements(testbed, protocols, durations, progress).run();
+            Measurements.Results measured =
+                    new Measurements(testbed, protocols, durations, progress).run(isLatencyOnly);
             List<LabResult.Fault> faults = new ArrayList<>();
-            for (String kind : FAULTS) {
+            for (String kind : faultKinds()) {
                 faults.add(new FaultScenario(testbed, protocols, kind).run(durations.faultMillis(), progress));
             }
             String fileSystem = Files.getFileStore(directory).type();
@@ -57,9 +73,11 @@ public record Lab(
                     describeMachine(fileSystem),
                     network,
                     mix,
-                    measured,
+                    measured.proxyErrorMillis(),
+                    measured.protocols(),
+                    measured.localReads(),
                     faults,
-                    new Advisor(measured, faults).recommend(need),
+                    new Advisor(network, measured.protocols(), faults).recommend(need),
                     notes(measured, fileSystem));
         }
     }
@@ -70,10 +88,24 @@ public record Lab(
                 + Runtime.version().feature();
     }
 
-    private List<String> notes(List<LabResult.OfProtocol> measured, String fileSystem) {
+    private List<String> notes(Measurements.Results results, String fileSystem) {
+        List<LabResult.OfProtocol> measured = results.protocols();
         List<String> notes = new ArrayList<>();
-        if (protocols.contains(Protocol.RAFT) && leaderLocationMatters()) {
-            notes.add(leaderNote());
+        if (!results.areLeadersSettled()) {
+            notes.add("Some leaders did not reach the best location in time, or moved while latency was measured.");
+        }
+        if (Math.abs(results.proxyErrorMillis()) > PROXY_ERROR_MILLIS_MAX) {
+            notes.add("The simulated round trips were off by " + Figures.formatExact(results.proxyErrorMillis())
+                    + " ms on average, because this machine was busy.");
+        }
+        String unansweredProtocols = namesOf(
+                measured,
+                result -> result.locations().stream()
+                        .flatMap(location -> Stream.of(location.writes(), location.reads()))
+                        .anyMatch(latency -> latency == null || latency.failed() > 0));
+        if (!unansweredProtocols.isEmpty()) {
+            notes.add("Some commands of " + unansweredProtocols
+                    + " failed at low load. The median and p99 do not include them.");
         }
         String cpuBoundProtocols = namesOf(measured, result -> result.cpuPercent() >= BUSY_CPU_PERCENT);
         if (!cpuBoundProtocols.isEmpty()) {
@@ -92,12 +124,15 @@ public record Lab(
         String failingProtocols = namesOf(
                 measured,
                 result -> result.locations().stream()
-                        .anyMatch(location -> location.throughput().failedPercent() > 0));
+                        .anyMatch(location -> location.throughput() != null
+                                && location.throughput().failedPercent() > 0));
         if (!failingProtocols.isEmpty()) {
             notes.add(
                     "Some commands of " + failingProtocols + " failed at full load. They do not count as throughput.");
         }
-        if (mix.readPercent() == 100 || mix.readPercent() == 0) {
+        if (isLatencyOnly) {
+            notes.add("Only latency was measured, so the recommendation does not consider faults.");
+        } else if (mix.readPercent() == 100 || mix.readPercent() == 0) {
             notes.add("Your mix does not both read and write, so the throughput test cannot find stale reads. The"
                     + " latency test and the faults use both.");
         }
@@ -105,31 +140,11 @@ public record Lab(
             notes.add("The data was in memory (" + fileSystem
                     + "), where syncs cost nothing. Use --data with a directory on a disk.");
         }
-        if (isQuick()) {
-            notes.add("A quick run has few samples, so its p99 is rough, and its nodes run without the optimising"
+        if (isShort()) {
+            notes.add("A short run has few samples, so its p99 is rough, and its nodes run without the optimising"
                     + " compiler.");
         }
         return notes;
-    }
-
-    /// Returns whether the predicted latency of `raft` depends on the location of its leader.
-    private boolean leaderLocationMatters() {
-        return IntStream.range(0, network.size())
-                        .mapToDouble(new Prediction(network)::meanMillisViaLeader)
-                        .distinct()
-                        .count()
-                > 1;
-    }
-
-    private String leaderNote() {
-        Prediction prediction = new Prediction(network);
-        return "You cannot choose where raft has its leader. Its round trips predict a mean of "
-                + IntStream.range(0, network.size())
-                        .mapToObj(leader ->
-                                Figures.formatBrief(prediction.meanMillisViaLeader(leader)) + " ms with the leader in "
-                                        + network.locations().get(leader))
-                        .collect(Collectors.joining(", "))
-                + ".";
     }
 
     private static String namesOf(List<LabResult.OfProtocol> measured, Predicate<LabResult.OfProtocol> filter) {

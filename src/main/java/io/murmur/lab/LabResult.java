@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param command the command-line arguments of the run
 /// @param at when the run ended, in ISO 8601
+/// @param proxyErrorMillis the mean time by which the simulated round trips were too long while latency was measured
+/// @param localReads the reads of `raft` that need no other node; empty if `raft` was not measured
 /// @param notes caveats about the measurements
 public record LabResult(
         int format,
@@ -18,7 +20,9 @@ public record LabResult(
         String machine,
         Network network,
         Mix mix,
+        double proxyErrorMillis,
         List<OfProtocol> protocols,
+        List<LocalRead> localReads,
         List<Fault> faults,
         Recommendation recommendation,
         List<String> notes) {
@@ -28,21 +32,43 @@ public record LabResult(
     /// The measurements of one protocol without faults.
     ///
     /// @param leader the location of the single leader of `raft`; null for other protocols
+    /// @param leaders the locations of the Raft leaders or Paxos proposers after the latency measurement
     /// @param meanMillis the mean latency of all commands at low load, including reads and commands on the hot key
     /// @param cpuPercent the share of this machine's CPU that the nodes and the lab used during the throughput
-    ///     measurement
+    ///     measurement; 0 if only latency was measured
     /// @param tail the write latency (y, in ms) at each percentile (x), over all locations
     /// @param freshness the percentage of reads (y) that see a write, by the time since the write was acknowledged
     ///     (x, in ms)
     record OfProtocol(
             Protocol protocol,
             @Nullable String leader,
+            List<Leading> leaders,
             double meanMillis,
             double cpuPercent,
             List<AtLocation> locations,
             List<Point> tail,
             List<Point> freshness,
             List<Contended> contention) {}
+
+    /// A location with the number of groups that its node leads.
+    record Leading(String location, int groups) {}
+
+    /// One kind of local read at one location. Its lower bound is 0.
+    ///
+    /// @param kind `session` or `stale`, followed by `-after-write` for reads that directly follow a write of the same
+    ///     key on their connection
+    /// @param commands the number of reads that were answered
+    /// @param medianMillis null if no read was answered
+    /// @param p99Millis null if no read was answered
+    /// @param stalePercent the share of reads that missed a write which was acknowledged before they began
+    record LocalRead(
+            String kind,
+            String location,
+            int commands,
+            int failed,
+            @Nullable Double medianMillis,
+            @Nullable Double p99Millis,
+            double stalePercent) {}
 
     record Point(double x, double y) {}
 
@@ -56,21 +82,27 @@ public record LabResult(
     ///
     /// @param writes the write latency; null if no write was acknowledged
     /// @param reads the read latency; null if no read was acknowledged
+    /// @param throughput null if only latency was measured
+    /// @param cost null if only latency was measured
     record AtLocation(
             String location,
             @Nullable Latency writes,
             @Nullable Latency reads,
-            Throughput throughput,
-            Cost cost) {}
+            @Nullable Throughput throughput,
+            @Nullable Cost cost) {}
 
     /// The latency of acknowledged commands at low load. The network, processing and waiting times are means over
     /// the traced commands that are nearest to the median.
     ///
+    /// @param failed the number of commands that were not acknowledged. The times do not include them
+    /// @param lowerBoundMillis the lowest latency that the network allows for the protocol's guarantees
     /// @param predictedMillis the median that the round-trip times alone would give
     record Latency(
             int commands,
+            long failed,
             double medianMillis,
             double p99Millis,
+            double lowerBoundMillis,
             double predictedMillis,
             double networkMillis,
             double processingMillis,

@@ -1,8 +1,9 @@
 package io.murmur.lab;
 
+import io.murmur.lab.probe.Protocol;
 import io.murmur.tool.TextTable;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,12 @@ public final class LabText {
     public static String render(LabResult result) {
         LabText text = new LabText(result);
         return Stream.of(
-                        Stream.of(text.formatSetup(), text.formatLatencies(), text.formatCosts()),
+                        Stream.of(
+                                text.formatSetup(),
+                                text.formatLatencies(),
+                                text.formatLeaders(),
+                                text.formatLocalReads(),
+                                text.formatCosts()),
                         result.faults().stream().map(text::fault),
                         Stream.of(text.formatNotes(), text.formatRecommendation()))
                 .flatMap(parts -> parts)
@@ -32,18 +38,12 @@ public final class LabText {
 
     private String formatSetup() {
         Network network = result.network();
-        List<String> links = new ArrayList<>();
-        for (int one = 0; one < network.size(); one++) {
-            for (int other = one + 1; other < network.size(); other++) {
-                links.add(network.locations().get(one) + " - "
-                        + network.locations().get(other) + " " + Figures.formatExact(network.roundTrip(one, other))
-                        + " ms");
-            }
-        }
         String jitter =
                 network.jitterMillis() == 0 ? "" : ", jitter " + Figures.formatExact(network.jitterMillis()) + " ms";
+        String relativeJitter =
+                network.jitterPercent() == 0 ? "" : ", jitter " + Figures.formatExact(network.jitterPercent()) + "%";
         String loss = network.lossPercent() == 0 ? "" : ", loss " + Figures.formatExact(network.lossPercent()) + "%";
-        return "Round trips: " + String.join(", ", links) + jitter + loss + "\nMix: "
+        return "Round trips: " + network.describeRoundTrips() + jitter + relativeJitter + loss + "\nMix: "
                 + result.mix().text() + "\nMachine: " + result.machine() + "\n";
     }
 
@@ -68,38 +68,78 @@ public final class LabText {
     }
 
     private String formatLatencies() {
-        List<String> headings = List.of("write", "predicted", "network", "processing", "waiting", "p99", "read");
-        return "Median latency in ms, at low load. All columns but the last are for writes\n"
-                + table(headings, (_, atLocation) -> cellsOf(atLocation.writes(), atLocation.reads()));
+        List<String> headings = List.of("median", "bound", "predicted", "p99", "network", "processing", "waiting");
+        return "Write latency in ms, at low load\n"
+                + table(headings, (_, atLocation) -> cellsOf(atLocation.writes()))
+                + "\nRead latency in ms, at low load\n"
+                + table(headings, (_, atLocation) -> cellsOf(atLocation.reads()));
     }
 
-    private static Stream<String> cellsOf(LabResult.@Nullable Latency writes, LabResult.@Nullable Latency reads) {
-        Stream<String> writeCells = writes == null
-                ? Stream.of(NONE, NONE, NONE, NONE, NONE, NONE)
+    private static Stream<String> cellsOf(LabResult.@Nullable Latency latency) {
+        return latency == null
+                ? Stream.of(NONE, NONE, NONE, NONE, NONE, NONE, NONE)
                 : Stream.of(
-                                writes.medianMillis(),
-                                writes.predictedMillis(),
-                                writes.networkMillis(),
-                                writes.processingMillis(),
-                                writes.waitingMillis(),
-                                writes.p99Millis())
+                                latency.medianMillis(),
+                                latency.lowerBoundMillis(),
+                                latency.predictedMillis(),
+                                latency.p99Millis(),
+                                latency.networkMillis(),
+                                latency.processingMillis(),
+                                latency.waitingMillis())
                         .map(Figures::formatBrief);
-        return Stream.concat(writeCells, Stream.of(reads == null ? NONE : Figures.formatBrief(reads.medianMillis())));
+    }
+
+    private String formatLeaders() {
+        return result.protocols().stream()
+                .filter(protocol -> !protocol.leaders().isEmpty())
+                .map(protocol -> (protocol.protocol() == Protocol.PAXOS ? "Proposers of " : "Leaders of ")
+                        + protocol.protocol().displayName() + ": "
+                        + protocol.leaders().stream()
+                                .map(leading -> leading.groups() + " in " + leading.location())
+                                .collect(Collectors.joining(", "))
+                        + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private String formatLocalReads() {
+        if (result.localReads().isEmpty()) {
+            return "";
+        }
+        TextTable table = new TextTable();
+        table.row(List.of("read", "client", "median", "bound", "p99", "stale reads", "failed"));
+        for (LabResult.LocalRead read : result.localReads()) {
+            table.row(List.of(
+                    read.location().equals(result.network().locations().getFirst()) ? read.kind() : "",
+                    read.location(),
+                    read.medianMillis() == null ? NONE : Figures.formatBrief(read.medianMillis()),
+                    Figures.formatBrief(0),
+                    read.p99Millis() == null ? NONE : Figures.formatBrief(read.p99Millis()),
+                    percent(read.stalePercent()),
+                    Integer.toString(read.failed())));
+        }
+        return "Latency of local reads of raft in ms, at low load\n" + table.text();
     }
 
     private String formatCosts() {
+        if (result.protocols().getFirst().locations().getFirst().throughput() == null) {
+            return "";
+        }
         List<String> headings = List.of("commands/s", "stale reads", "conflicts", "messages", "bytes", "syncs");
         return "Throughput with " + result.mix().connections()
                 + " connections per location, and the cost of one command\n"
-                + table(
-                        headings,
-                        (_, atLocation) -> Stream.of(
-                                Figures.formatBrief(atLocation.throughput().perSecond()),
-                                percent(atLocation.throughput().stalePercent()),
-                                percent(atLocation.throughput().conflictPercent()),
-                                Figures.formatBrief(atLocation.cost().messages()),
-                                Figures.formatBrief(atLocation.cost().bytes()),
-                                Figures.formatBrief(atLocation.cost().syncs())));
+                + table(headings, (_, atLocation) -> costCellsOf(atLocation));
+    }
+
+    private static Stream<String> costCellsOf(LabResult.AtLocation atLocation) {
+        LabResult.Throughput throughput = Objects.requireNonNull(atLocation.throughput());
+        LabResult.Cost cost = Objects.requireNonNull(atLocation.cost());
+        return Stream.of(
+                Figures.formatBrief(throughput.perSecond()),
+                percent(throughput.stalePercent()),
+                percent(throughput.conflictPercent()),
+                Figures.formatBrief(cost.messages()),
+                Figures.formatBrief(cost.bytes()),
+                Figures.formatBrief(cost.syncs()));
     }
 
     /// Formats a percentage. A very small value is shown as `<0.1%`, so that a rare event does not look like zero.
@@ -169,6 +209,8 @@ public final class LabText {
             text.append("  For " + other.description() + " (--needs "
                     + other.need().word() + "): " + other.protocol().displayName() + ".\n");
         }
+        text.append("Placement:\n");
+        advice.placement().reasons().forEach(reason -> text.append("  " + reason + "\n"));
         return text + (advice.hocon() == null ? "" : "\n" + advice.hocon() + "\n");
     }
 }

@@ -6,9 +6,7 @@ import io.murmur.machine.Key;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -36,24 +34,23 @@ final class Latencies {
     private final Testbed testbed;
     private final Protocol protocol;
     private final List<Recorded> samples;
-    /// The leader of each partition that the commands used.
-    private final Map<Integer, Integer> leaderByPartition = new TreeMap<>();
+    private final Prediction prediction;
+    private final Leaders leaders;
+    private final boolean haveLeadersMoved;
 
-    /// Runs a light load for `millis`, and looks up the leaders of the keys that it used.
+    /// Writes each key once, and then runs a light load for `millis`.
     Latencies(Testbed testbed, Protocol protocol, long millis) throws IOException, InterruptedException {
         this.testbed = testbed;
         this.protocol = protocol;
         double readPercent =
                 Math.clamp(testbed.mix().readPercent(), READ_OR_WRITE_PERCENT_MIN, 100 - READ_OR_WRITE_PERCENT_MIN);
-        this.samples = Load.light(testbed, protocol, testbed.mix().withReads(readPercent), TRACED_SHARE)
-                .run(millis);
-        for (String key : samples.stream()
-                .flatMap(sample -> sample.item().keys().stream())
-                .toList()) {
-            if (!leaderByPartition.containsKey(partitionOf(key))) {
-                leaderByPartition.put(partitionOf(key), testbed.leaderOf(protocol, key));
-            }
-        }
+        this.prediction = new Prediction(testbed.network());
+        Load load = Load.light(testbed, protocol, testbed.mix().withReads(readPercent), TRACED_SHARE);
+        Leaders leadersBefore = Leaders.find(testbed, protocol);
+        load.populateKeys();
+        this.samples = load.run(millis);
+        this.leaders = Leaders.find(testbed, protocol);
+        this.haveLeadersMoved = !leaders.equals(leadersBefore);
     }
 
     private static int partitionOf(String key) {
@@ -64,10 +61,17 @@ final class Latencies {
     @Nullable
     String leader() {
         return protocol == Protocol.RAFT
-                ? testbed.network()
-                        .locations()
-                        .get(leaderByPartition.values().iterator().next())
+                ? testbed.network().locations().get(leaders.of(samples.getFirst().item().key()))
                 : null;
+    }
+
+    /// Returns where the leaders were at the end of the measurement.
+    List<LabResult.Leading> leaders() {
+        return leaders.countIn(testbed.network());
+    }
+
+    boolean haveLeadersMoved() {
+        return haveLeadersMoved;
     }
 
     /// Returns the commands that were not traced. Tracing distorts the latency, because a traced transaction
@@ -95,8 +99,8 @@ final class Latencies {
 
     /// Returns the latency of the writes or the reads at one location, or null if none of them was acknowledged.
     LabResult.@Nullable Latency latencyAt(int location, boolean isWrite) {
-        Predicate<Recorded> isWanted =
-                sample -> sample.node() == location && sample.isWrite() == isWrite && sample.isAcknowledged();
+        Predicate<Recorded> isSent = sample -> sample.node() == location && sample.isWrite() == isWrite;
+        Predicate<Recorded> isWanted = isSent.and(Recorded::isAcknowledged);
         List<Recorded> untraced = untraced().filter(isWanted).toList();
         if (untraced.isEmpty()) {
             return null;
@@ -111,8 +115,10 @@ final class Latencies {
         List<Recorded.Delays> nearMedian = traced.subList(0, Math.ceilDiv(traced.size(), NEAREST_ONE_IN));
         return new LabResult.Latency(
                 untraced.size(),
+                samples.stream().filter(isSent.and(isWanted.negate())).count(),
                 median,
                 quantile(untraced, Recorded::latencyMillis, 0.99),
+                prediction.lowerBoundMillis(protocol, location),
                 quantile(untraced, this::predictedMillis, 0.5),
                 mean(nearMedian, Recorded.Delays::networkMillis),
                 mean(nearMedian, Recorded.Delays::processingMillis),
@@ -120,18 +126,13 @@ final class Latencies {
     }
 
     private double predictedMillis(Recorded command) {
-        List<Integer> keyLeaders = command.item().keys().stream()
-                .map(Latencies::partitionOf)
-                .sorted()
-                .map(partition -> Objects.requireNonNull(leaderByPartition.get(partition)))
-                .toList();
-        return new Prediction(testbed.network())
-                .predictMillis(
-                        protocol,
-                        command.isWrite(),
-                        command.node(),
-                        keyLeaders,
-                        testbed.replicasOf(command.item().key()));
+        List<Integer> keyLeaders = protocol.isLeaderless()
+                ? List.of()
+                : command.item().keys().stream()
+                        .sorted(Comparator.comparingInt(Latencies::partitionOf))
+                        .map(leaders::of)
+                        .toList();
+        return prediction.predictMillis(protocol, command.isWrite(), command.node(), keyLeaders);
     }
 
     /// Returns the write latency at each percentile for which there are enough samples.
@@ -147,7 +148,7 @@ final class Latencies {
                 .toList();
     }
 
-    private static double quantile(List<Recorded> commands, ToDoubleFunction<Recorded> millis, double share) {
+    static double quantile(List<Recorded> commands, ToDoubleFunction<Recorded> millis, double share) {
         return Figures.round(Figures.quantile(commands.stream().mapToDouble(millis), share));
     }
 

@@ -26,9 +26,9 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
 
     /// A light load is 8 connections with 5 commands per second each, at each location. At that rate, commands
     /// rarely wait for the CPU or the disk, even on a machine with two cores.
-    private static final int LIGHT_CONNECTIONS = 8;
+    static final int LIGHT_CONNECTIONS = 8;
 
-    private static final long LIGHT_SPACING_MILLIS = 200;
+    static final long LIGHT_SPACING_MILLIS = 200;
 
     /// Returns a load that is light enough to measure the network and the protocol, and not this machine.
     static Load light(Testbed testbed, Protocol protocol, Mix mix, double tracedShare) {
@@ -39,8 +39,7 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
         return new Load(testbed, protocol, testbed.mix(), testbed.mix().connections(), 0, 0);
     }
 
-    /// Returns the items of one connection. There is one item for each node, and that node is the item's preferred
-    /// leader.
+    /// Returns the items of one connection. There are as many as nodes, in consecutive partitions.
     private List<Item> itemsOf(int location, int connection) {
         int nodeCount = testbed.network().size();
         // Each pair of connection and location gets its own block of consecutive item numbers.
@@ -54,7 +53,7 @@ record Load(Testbed testbed, Protocol protocol, Mix mix, int connections, long s
         return testbed.item(protocol, "hot", 0);
     }
 
-    /// Writes all keys once, so that reads find values and leaders are elected.
+    /// Writes all keys once, so that reads find values, leaders are elected, and Paxos proposers hold promises.
     void populateKeys() throws IOException, InterruptedException {
         int nodeCount = testbed.network().size();
         var _ = Parallel.times(nodeCount * Math.max(connections, LIGHT_CONNECTIONS), number -> {

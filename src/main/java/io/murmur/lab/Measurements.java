@@ -5,6 +5,7 @@ import io.murmur.lab.probe.History;
 import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
 import io.murmur.lab.probe.Recorded;
+import io.murmur.lab.proxy.DelayError;
 import io.murmur.tool.Parallel;
 import io.murmur.tool.Pause;
 import io.murmur.wire.message.Audience;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Measures the throughput, cost, read freshness and latency of each protocol, and its behaviour under contention.
 /// [Lab] runs these measurements before it injects faults.
@@ -43,6 +45,22 @@ final class Measurements {
             MessageKind.USERS_COMPARED,
             MessageKind.ANNOUNCED);
 
+    /// The results of all measurements.
+    ///
+    /// @param areLeadersSettled whether the leaders reached the best locations, and stayed while latency was measured
+    record Results(
+            List<LabResult.OfProtocol> protocols,
+            List<LabResult.LocalRead> localReads,
+            boolean areLeadersSettled,
+            double proxyErrorMillis) {}
+
+    /// The results of one protocol apart from its latency at low load.
+    private record UnderLoad(
+            FullLoad full,
+            List<LabResult.Cost> costs,
+            List<LabResult.Point> freshness,
+            List<LabResult.Contended> contention) {}
+
     private final Testbed testbed;
     private final List<Protocol> protocols;
     private final Durations durations;
@@ -58,25 +76,48 @@ final class Measurements {
     }
 
     /// Returns the number of progress steps that [#run] reports.
-    static int stepCount(int protocols) {
-        // Each protocol has a step for warm-up, throughput, cost and latency. Freshness and each level of contention
-        // have one for all protocols.
-        return 4 * protocols + 1 + CONTENTION_PERCENTS.size();
+    static int stepCount(List<Protocol> protocols, boolean isLatencyOnly) {
+        // Each protocol has a step for warm-up and latency. Placement has one, and so do the local reads of raft.
+        int latencySteps = 2 * protocols.size() + 1 + (protocols.contains(Protocol.RAFT) ? 1 : 0);
+        // Each protocol has a step for throughput and cost. Freshness and each level of contention have one for all.
+        return latencySteps + (isLatencyOnly ? 0 : 2 * protocols.size() + 1 + CONTENTION_PERCENTS.size());
     }
 
-    List<LabResult.OfProtocol> run() throws IOException, InterruptedException {
-        // Warm up before adding the network delays. More commands run that way, and the preferred leaders win their
-        // elections.
+    Results run(boolean isLatencyOnly) throws IOException, InterruptedException {
         for (Protocol protocol : protocols) {
             progress.beginStep("warming up " + protocol.displayName());
             Load.full(testbed, protocol).populateKeys();
             var _ = Load.full(testbed, protocol).run(durations.warmUpMillis());
         }
-        testbed.network().applyTo(testbed.cluster().proxy());
-        // Measure at full load first, so that the nodes learn the new round-trip times.
+        progress.beginStep("waiting for the placement of leaders");
+        boolean haveLeadersArrived = Leaders.awaitSettled(testbed, protocols);
+        List<UnderLoad> underLoad = isLatencyOnly ? List.of() : measureUnderLoad();
+        DelayError proxyError = testbed.cluster().proxy().delayError();
+        proxyError.reset();
+        List<LabResult.OfProtocol> results = new ArrayList<>();
+        boolean haveLeadersMoved = false;
+        for (Protocol protocol : protocols) {
+            progress.beginStep("latency of " + protocol.displayName());
+            Latencies latencies = new Latencies(testbed, protocol, durations.latencyMillis());
+            haveLeadersMoved |= latencies.haveLeadersMoved();
+            results.add(resultOf(protocol, latencies, isLatencyOnly ? null : underLoad.get(results.size())));
+        }
+        double proxyErrorMillis = Figures.round(proxyError.meanRoundTripMillis());
+        List<LabResult.LocalRead> localReads = List.of();
+        if (protocols.contains(Protocol.RAFT)) {
+            progress.beginStep("local reads");
+            localReads = new LocalReads(testbed).measure(durations.latencyMillis());
+        }
+        testbed.requireRunning();
+        return new Results(results, localReads, haveLeadersArrived && !haveLeadersMoved, proxyErrorMillis);
+    }
+
+    private List<UnderLoad> measureUnderLoad() throws IOException, InterruptedException {
         List<FullLoad> fullLoads = new ArrayList<>();
         for (Protocol protocol : protocols) {
             progress.beginStep("throughput of " + protocol.displayName());
+            // The leaders may have moved since the warm-up, and a new Paxos proposer needs an extra round for each key.
+            Load.full(testbed, protocol).populateKeys();
             fullLoads.add(measureFullLoad(protocol));
         }
         List<List<LabResult.Cost>> costs = new ArrayList<>();
@@ -86,39 +127,39 @@ final class Measurements {
         }
         progress.beginStep("freshness of reads");
         List<List<LabResult.Point>> freshness = Parallel.map(protocols, this::freshness);
-        List<Latencies> latencies = new ArrayList<>();
-        for (Protocol protocol : protocols) {
-            progress.beginStep("latency of " + protocol.displayName());
-            latencies.add(new Latencies(testbed, protocol, durations.latencyMillis()));
-        }
         List<List<LabResult.Contended>> levels = new ArrayList<>();
         for (double percent : CONTENTION_PERCENTS) {
             progress.beginStep("contention of " + Figures.formatExact(percent) + "%");
             levels.add(Parallel.map(protocols, protocol -> measureContention(protocol, percent)));
         }
-        testbed.requireRunning();
         return IntStream.range(0, protocols.size())
-                .mapToObj(i -> new LabResult.OfProtocol(
-                        protocols.get(i),
-                        latencies.get(i).leader(),
-                        latencies.get(i).meanMillis(),
-                        fullLoads.get(i).cpuPercent(),
-                        byLocation(latencies.get(i), fullLoads.get(i), costs.get(i)),
-                        latencies.get(i).writePercentiles(),
+                .mapToObj(i -> new UnderLoad(
+                        fullLoads.get(i),
+                        costs.get(i),
                         freshness.get(i),
                         levels.stream().map(level -> level.get(i)).toList()))
                 .toList();
     }
 
-    private List<LabResult.AtLocation> byLocation(Latencies latencies, FullLoad full, List<LabResult.Cost> costs) {
-        return IntStream.range(0, locations)
+    private LabResult.OfProtocol resultOf(Protocol protocol, Latencies latencies, @Nullable UnderLoad load) {
+        List<LabResult.AtLocation> byLocation = IntStream.range(0, locations)
                 .mapToObj(location -> new LabResult.AtLocation(
                         testbed.network().locations().get(location),
                         latencies.latencyAt(location, true),
                         latencies.latencyAt(location, false),
-                        full.locations().get(location),
-                        costs.get(location)))
+                        load == null ? null : load.full().locations().get(location),
+                        load == null ? null : load.costs().get(location)))
                 .toList();
+        return new LabResult.OfProtocol(
+                protocol,
+                latencies.leader(),
+                latencies.leaders(),
+                latencies.meanMillis(),
+                load == null ? 0 : load.full().cpuPercent(),
+                byLocation,
+                latencies.writePercentiles(),
+                load == null ? List.of() : load.freshness(),
+                load == null ? List.of() : load.contention());
     }
 
     private record FullLoad(double cpuPercent, List<LabResult.Throughput> locations) {}

@@ -1,39 +1,57 @@
 package io.murmur.lab;
 
+import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.cluster.ring.QuorumCost;
 import io.murmur.lab.probe.Protocol;
-import io.murmur.node.configuration.ConfigurationFile;
+import io.murmur.machine.NodeId;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /// Predicts the latency of a command from the round-trip times alone. It assumes that the client is at the same
-/// location as its node.
-final class Prediction {
+/// location as its node, and that every location has a replica. Locations are identified by their index.
+public final class Prediction {
 
-    /// The time after which a read also asks the remaining replicas.
-    private static final double HEDGE_MILLIS =
-            ConfigurationFile.reference().getDuration("murmur.coordinator.hedge-after", TimeUnit.MILLISECONDS);
+    private static final double MICROS_PER_MILLI = 1_000;
 
-    private final Network network;
+    /// A location is as good for leaders as the best one if its mean latency is within this factor plus this margin.
+    private static final double EQUAL_FACTOR = 1.1;
 
-    Prediction(Network network) {
-        this.network = network;
+    private static final double EQUAL_MILLIS = 1;
+
+    private final List<NodeId> nodes;
+    private final LinkTimes times;
+
+    public Prediction(Network network) {
+        this.nodes = IntStream.rangeClosed(1, network.size()).mapToObj(NodeId::new).toList();
+        LinkTimes.Builder builder = LinkTimes.builder();
+        for (int from = 0; from < network.size(); from++) {
+            for (int to = 0; to < from; to++) {
+                builder.put(nodes.get(from), nodes.get(to), Math.round(network.roundTrip(from, to) * MICROS_PER_MILLI));
+            }
+        }
+        this.times = builder.build();
+    }
+
+    /// Returns the time that a client needs to hear from a majority. No protocol with the guarantees of `protocol` can
+    /// be faster, unless it relies on clocks. `passive` needs no majority.
+    public double lowerBoundMillis(Protocol protocol, int client) {
+        return protocol == Protocol.PASSIVE
+                ? 0
+                : QuorumCost.lowerBoundMicros(times, nodes.get(client), nodes) / MICROS_PER_MILLI;
     }
 
     /// Returns the predicted latency of a command in milliseconds. A Paxos write is assumed to need one round,
     /// because the same proposer has written the key before.
     ///
     /// @param leaders the leaders of the command's keys, in the order of their Raft groups
-    /// @param replicas the replicas of the command's first key, in the order of the partition map
-    double predictMillis(
-            Protocol protocol, boolean isWrite, int client, List<Integer> leaders, List<Integer> replicas) {
+    double predictMillis(Protocol protocol, boolean isWrite, int client, List<Integer> leaders) {
         double slowestMillis = leaders.stream()
                 .mapToDouble(leader -> millisViaLeader(client, leader))
                 .max()
                 .orElse(0);
         return switch (protocol) {
-            case PASSIVE -> 0;
-            case ACTIVE -> isWrite ? network.roundTripToMajority(client) : quorumReadMillis(client, replicas);
+            case PASSIVE, ACTIVE -> lowerBoundMillis(protocol, client);
             case RAFT, PAXOS -> slowestMillis;
             // A read fetches the versions of its keys, and then their values.
             case TWO_PHASE -> isWrite ? slowestMillis : 2 * slowestMillis;
@@ -44,26 +62,30 @@ final class Prediction {
 
     /// Returns the mean latency over all client locations if this node is the leader.
     double meanMillisViaLeader(int leader) {
-        return IntStream.range(0, network.size())
+        return IntStream.range(0, nodes.size())
                 .mapToDouble(client -> millisViaLeader(client, leader))
                 .average()
                 .orElse(0);
     }
 
-    /// Returns the latency of a quorum read. The read asks the replicas in the order of the partition map, not the
-    /// nearest ones. It asks the remaining replicas only if the first ones are slow.
-    private double quorumReadMillis(int client, List<Integer> replicas) {
-        double firstChoiceMillis = replicas.stream()
-                .filter(replica -> replica != client)
-                .limit(network.size() / 2)
-                .mapToDouble(replica -> network.roundTrip(client, replica))
-                .max()
-                .orElse(0);
-        return Math.min(firstChoiceMillis, HEDGE_MILLIS + network.roundTripToMajority(client));
+    /// Returns all locations, the best one for leaders first.
+    public List<Integer> leaderRanking() {
+        return IntStream.range(0, nodes.size())
+                .boxed()
+                .sorted(Comparator.comparingDouble(this::meanMillisViaLeader))
+                .toList();
     }
 
-    /// Returns the round trip from the client to the leader plus the round trip from the leader to a majority.
+    /// Returns the best location for leaders, followed by those that are about as good.
+    List<Integer> bestLeaders() {
+        List<Integer> ranking = leaderRanking();
+        double limitMillis = EQUAL_FACTOR * meanMillisViaLeader(ranking.getFirst()) + EQUAL_MILLIS;
+        return ranking.stream()
+                .filter(leader -> meanMillisViaLeader(leader) <= limitMillis)
+                .toList();
+    }
+
     private double millisViaLeader(int client, int leader) {
-        return network.roundTrip(client, leader) + network.roundTripToMajority(leader);
+        return QuorumCost.waitMicros(times, nodes.get(client), nodes.get(leader), nodes) / MICROS_PER_MILLI;
     }
 }

@@ -11,13 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// @param hocon the configuration of a namespace `app` with this protocol; null if there is no protocol
 /// @param plan the commands that add that namespace to a running cluster; null if there is no protocol
 /// @param alternatives the best protocol for each other need
+/// @param placement where leaders and proposers should be
 record Recommendation(
         Need need,
         @Nullable Protocol protocol,
         List<String> reasons,
         @Nullable String hocon,
         @Nullable String plan,
-        List<Alternative> alternatives) {
+        List<Alternative> alternatives,
+        PlacementAdvice placement) {
 
     /// The best protocol for another need.
     ///

@@ -159,7 +159,7 @@ public final class RoundTripFile {
             }
             matrix.add(row);
         }
-        return new Network(String.valueOf(file.getFileName()), locations, matrix, 0, 0);
+        return new Network(String.valueOf(file.getFileName()), locations, matrix);
     }
 
     private double meanRoundTrip(String from, String to) throws CommandFailed {

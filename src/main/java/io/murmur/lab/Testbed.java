@@ -9,7 +9,6 @@ import io.murmur.lab.probe.Client;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
-import io.murmur.machine.Key;
 import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,10 +27,10 @@ import java.util.stream.Stream;
 
 /// The running cluster of the lab. It has one node at each location, and every node has a replica of every key.
 /// Thread-safe.
-final class Testbed implements AutoCloseable {
+public final class Testbed implements AutoCloseable {
 
     /// The partitions of the cluster. There are only a few, so that all leaders are elected during the warm-up.
-    static final Partitions PARTITIONS = new Partitions(16);
+    public static final Partitions PARTITIONS = new Partitions(16);
 
     private static final long READY_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long POLL_MILLIS = 100;
@@ -42,13 +41,12 @@ final class Testbed implements AutoCloseable {
     private final Mix mix;
     private final FreePorts ports = new FreePorts();
     private final AtomicLong lastValue = new AtomicLong();
-    private volatile List<List<Integer>> replicas = List.of();
     private volatile List<Integer> preferredLeaders = List.of();
 
     /// Writes the configuration files. The nodes are not started until [#start] is called.
     ///
     /// @param program the command that runs `murmur`, to which arguments are appended
-    Testbed(Path directory, Network network, Mix mix, List<String> program, Map<String, String> environment)
+    public Testbed(Path directory, Network network, Mix mix, List<String> program, Map<String, String> environment)
             throws IOException {
         this.network = network;
         this.mix = mix;
@@ -77,15 +75,16 @@ final class Testbed implements AutoCloseable {
         this.inspector = new Inspector(nodes);
     }
 
-    /// Starts the nodes, and waits until they are ready. Their links have no delay yet.
-    void start() throws IOException, InterruptedException {
+    /// Starts the nodes, and waits until they are ready.
+    public void start() throws IOException, InterruptedException {
+        // Delay the links from the start, so that the nodes never measure other round trips.
+        network.applyTo(cluster.proxy());
         cluster.startAll();
         awaitReady();
-        replicas = inspector.replicas(0);
         preferredLeaders = inspector.preferredLeaders(0);
     }
 
-    void awaitReady() throws IOException, InterruptedException {
+    public void awaitReady() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + READY_TIMEOUT_NANOS;
         for (int node = 0; node < network.size(); node++) {
             while (!inspector.isReady(node) || !reachesAll(node)) {
@@ -104,7 +103,7 @@ final class Testbed implements AutoCloseable {
     }
 
     /// Fails if a node has exited, because all further measurements would be wrong.
-    void requireRunning() throws IOException {
+    public void requireRunning() throws IOException {
         for (int node = 0; node < network.size(); node++) {
             if (!cluster.isAlive(node)) {
                 throw new IOException(failureMessage(node, "has ended"));
@@ -118,15 +117,15 @@ final class Testbed implements AutoCloseable {
                         "\n  ", Objects.requireNonNull(cluster.child(node)).lastLogLines());
     }
 
-    LocalCluster cluster() {
+    public LocalCluster cluster() {
         return cluster;
     }
 
-    Inspector inspector() {
+    public Inspector inspector() {
         return inspector;
     }
 
-    Network network() {
+    public Network network() {
         return network;
     }
 
@@ -134,47 +133,37 @@ final class Testbed implements AutoCloseable {
         return mix;
     }
 
-    Client client(int location) {
+    public Client client(int location) {
         return new Client(location, cluster.nodes().get(location), mix.valueBytes());
     }
 
     /// Returns a value that no other write uses.
-    String nextValue() {
+    public String nextValue() {
         return "v" + lastValue.incrementAndGet();
     }
 
-    /// Returns the item with this number in a named series. Consecutive numbers have different preferred leaders,
-    /// in round-robin order. The two keys of an item for a commit protocol have different leaders.
-    Item item(Protocol protocol, String series, int number) {
-        int size = network.size();
+    /// Returns the item with this number in a named series. Consecutive numbers have their first key in consecutive
+    /// partitions. The two keys of an item for a commit protocol are in different Raft groups.
+    public Item item(Protocol protocol, String series, int number) {
         String name = mix.key() + "-" + series + number;
-        String key = keyWithLeader(number % size, number / size, protocol, name);
-        return protocol.isCommitProtocol()
-                ? new Item(protocol, List.of(key, keyWithLeader((number + 1) % size, number / size, protocol, name)))
-                : new Item(protocol, List.of(key));
+        int first = number % PARTITIONS.count();
+        List<Integer> partitions =
+                protocol.isCommitProtocol() ? List.of(first, partnerOf(first, preferredLeaders)) : List.of(first);
+        return new Item(
+                protocol,
+                partitions.stream()
+                        .map(partition -> Item.keyInPartition(partition, PARTITIONS, protocol.displayName(), name))
+                        .toList());
     }
 
-    /// Returns a key whose preferred leader is `node`. `turn` cycles through the partitions of that node.
-    private String keyWithLeader(int node, int turn, Protocol protocol, String name) {
-        List<Integer> partitions = IntStream.range(0, PARTITIONS.count())
-                .filter(partition -> preferredLeaders.get(partition) == node)
-                .boxed()
-                .toList();
-        return Item.keyInPartition(partitions.get(turn % partitions.size()), PARTITIONS, protocol.displayName(), name);
-    }
-
-    /// Returns the replicas of a key, in the order in which nodes query them.
-    List<Integer> replicasOf(String key) {
-        return replicas.get(PARTITIONS.of(Key.of(key)));
-    }
-
-    /// Returns the node that orders the commands on a key: its Raft leader or its Paxos proposer. The key must have
-    /// been used before.
-    int leaderOf(Protocol protocol, String key) throws IOException, InterruptedException {
-        int leader = protocol.isLeaderless() || protocol == Protocol.PAXOS
-                ? -1
-                : inspector.indexOf(inspector.replica(0, key).leader());
-        return leader >= 0 ? leader : preferredLeaders.get(PARTITIONS.of(Key.of(key)));
+    /// Returns the partition for the second key of a transaction. It has another leader than `first`, unless one node
+    /// leads all partitions.
+    static int partnerOf(int first, List<Integer> leaders) {
+        return IntStream.range(1, leaders.size())
+                .map(distance -> (first + distance) % leaders.size())
+                .filter(partition -> !leaders.get(partition).equals(leaders.get(first)))
+                .findFirst()
+                .orElse((first + 1) % leaders.size());
     }
 
     /// Returns the total CPU time that the nodes and this process have used.

@@ -17,6 +17,7 @@ const quoted = (word) => (/^[\w%.,:=/-]+$/.test(word) ? word : `'${word.replaceA
 function heading() {
   const impairments = [
     network.jitterMillis > 0 && `jitter ${network.jitterMillis} ms`,
+    network.jitterPercent > 0 && `jitter ${network.jitterPercent}%`,
     network.lossPercent > 0 && `loss ${network.lossPercent}%`,
   ].filter(Boolean);
   return [
@@ -39,7 +40,7 @@ function heading() {
 }
 
 function advice() {
-  const { protocol, reasons, hocon, plan, alternatives } = recommendation;
+  const { protocol, reasons, hocon, plan, alternatives, placement } = recommendation;
   const others = alternatives.map((one) =>
     html("li", {}, `For ${one.description}: `, html("strong", {}, one.protocol), ` (${millis(one.meanMillis)})`),
   );
@@ -50,6 +51,7 @@ function advice() {
     hocon && [muted("In the configuration of a new cluster:"), html("pre", {}, hocon)],
     plan && [muted("In a running cluster:"), html("pre", {}, plan)],
     html("ul", {}, others),
+    html("p", {}, html("strong", {}, "Placement. "), placement.reasons.join(" ")),
   );
   box.classList.add("advice");
   return box;
@@ -72,12 +74,19 @@ function roundTrips() {
   );
 }
 
+/** Returns a remark on the groups that a location leads, if there are any. */
+function leadership({ protocol, leaders }, location) {
+  const groups = leaders.find((one) => one.location === location)?.groups;
+  const role = protocol === "paxos" ? "proposer" : "leader";
+  return groups > 0 && muted(groups === 1 ? ` (${role})` : ` (${groups} ${role}s)`);
+}
+
 /** Returns a table with one row for each protocol and location. */
 function byLocation(titles, cellsOf) {
   const rows = protocols.flatMap((one) =>
     one.locations.map((at, index) => [
       html("strong", { class: index === 0 ? "opens" : "repeats" }, one.protocol),
-      [at.location, at.location === one.leader && muted(" (leader)")],
+      [at.location, leadership(one, at.location)],
       ...cellsOf(at, one),
     ]),
   );
@@ -89,7 +98,7 @@ function latencies(kind, title) {
   const longest = 1.03 * Math.max(...all.flatMap((one) => [one.medianMillis, one.predictedMillis]));
   const cells = (at) => {
     const one = at[kind];
-    if (!one) return [muted("–"), "", "", ""];
+    if (!one) return [muted("–"), "", "", "", ""];
     const parts = PARTS.map((part) => one[`${part}Millis`]);
     const sum = parts.reduce((a, b) => a + b) || 1;
     const drawn = bar(
@@ -98,16 +107,36 @@ function latencies(kind, title) {
     );
     drawn.append(html("b", { style: { left: `${(100 * one.predictedMillis) / longest}%` } }));
     const median = html("span", { class: one.asPredicted ? null : "unexpected" }, millis(one.medianMillis));
-    return [median, millis(one.predictedMillis), millis(one.p99Millis), drawn];
+    return [median, millis(one.lowerBoundMillis), millis(one.predictedMillis), millis(one.p99Millis), drawn];
   };
   return (
     all.length > 0 &&
     card(
       title,
-      "At low load. The prediction counts only round trips. The commit protocols use two keys with different leaders.",
-      byLocation(["median#", "predicted#", "p99#", "where the median goes"], cells),
+      "At low load. The bound is the least that the network allows, and the prediction counts only round trips. " +
+        "The commit protocols use two keys in different Raft groups.",
+      byLocation(["median#", "bound#", "predicted#", "p99#", "where the median goes"], cells),
       legend([...PARTS.map((part) => [part, part]), ["predicted", "predicted"]]),
     )
+  );
+}
+
+function localReads() {
+  const time = (number) => (number === undefined ? muted("–") : millis(number));
+  const rows = result.localReads.map((one) => [
+    html("strong", { class: one.location === network.locations[0] ? "opens" : "repeats" }, one.kind),
+    one.location,
+    time(one.medianMillis),
+    millis(0),
+    time(one.p99Millis),
+    percent(one.stalePercent),
+    count(one.failed),
+  ]);
+  const titles = ["read", "client", "median#", "bound#", "p99#", "stale reads#", "failed#"];
+  return card(
+    "Local reads of raft",
+    "A node answers these from its own replica, so they can miss recent writes. A session always sees its own writes.",
+    html("div", { class: "grouped" }, table(titles, rows)),
   );
 }
 
@@ -180,8 +209,8 @@ document.querySelector("main").append(
     html("div", { class: "columns wide-first" }, advice(), roundTrips()),
     latencies("writes", "Write latency"),
     latencies("reads", "Read latency"),
-    graphs(),
-    costs(),
+    result.localReads.length > 0 && localReads(),
+    protocols[0].locations[0].throughput && [graphs(), costs()],
     result.faults.map((fault) => faultCard(fault, network.locations)),
     result.notes.length > 0 &&
       card(

@@ -40,7 +40,7 @@ public final class LabCommand implements Callable<Integer> {
 
     private static final long STOP_TIMEOUT_MILLIS = 15_000;
 
-    /// The JVM flag that turns off the optimising compiler in a quick run. The compilers of several new JVMs would
+    /// The JVM flag that turns off the optimising compiler in a short run. The compilers of several new JVMs would
     /// keep a small machine busy for the whole run and distort the measurements.
     private static final String QUICK_COMPILER_FLAG = "-XX:CompilationMode=quick-only";
 
@@ -99,7 +99,7 @@ public final class LabCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         Progress progress = new Progress(err, context.isTerminal(), lab.stepCount());
         Path directory = Files.createTempDirectory(dataParent.toAbsolutePath(), "murmur-lab-");
-        List<String> javaCommand = lab.isQuick()
+        List<String> javaCommand = lab.isShort()
                 ? JavaCommand.build(context.mainClass(), QUICK_COMPILER_FLAG)
                 : JavaCommand.build(context.mainClass());
         LabResult result;

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -55,10 +54,10 @@ final class LabOptions {
 
     @Option(
             names = "--jitter",
-            paramLabel = "TIME",
-            converter = MillisConverter.class,
-            description = "Each round trip varies by up to this much. Default: 0ms.")
-    private double jitterMillis;
+            paramLabel = "AMOUNT",
+            converter = JitterConverter.class,
+            description = "Each round trip varies by up to this time or share, such as 2ms or 20%%. Default: 0ms.")
+    private Jitter jitter = new Jitter(0, 0);
 
     @Option(
             names = "--loss",
@@ -121,6 +120,23 @@ final class LabOptions {
             description = "Finish within three minutes, with fewer samples. A full run takes about eight.")
     private boolean isQuick;
 
+    @Option(
+            names = "--latency-only",
+            description = "Measure only the latency at low load, without throughput and faults. Takes about two"
+                    + " minutes, or one with --quick.")
+    private boolean isLatencyOnly;
+
+    record Jitter(double millis, double percent) {}
+
+    static final class JitterConverter implements ITypeConverter<Jitter> {
+        @Override
+        public Jitter convert(String text) {
+            return text.contains("%")
+                    ? new Jitter(0, parse(text, Amounts::percent))
+                    : new Jitter(parse(text, Amounts::millis), 0);
+        }
+    }
+
     static final class MillisConverter implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
@@ -166,11 +182,12 @@ final class LabOptions {
             selectedProtocols.add(parseChoice("--protocols", word, Protocol.values(), Protocol::displayName));
         }
         return new Lab(
-                network().withJitterAndLoss(jitterMillis, lossPercent),
+                network().withJitter(jitter.millis(), jitter.percent()).withLoss(lossPercent),
                 new Mix(readPercent, valueBytes, contentionPercent, connections, key),
                 List.copyOf(selectedProtocols),
                 parseChoice("--needs", need, Need.values(), Need::word),
-                isQuick ? Durations.QUICK : Durations.FULL,
+                isQuick ? Durations.QUICK : isLatencyOnly ? Durations.LATENCY_ONLY : Durations.FULL,
+                isLatencyOnly,
                 command);
     }
 
@@ -191,12 +208,7 @@ final class LabOptions {
         } else if (roundTripFile != null) {
             return RoundTripFile.read(roundTripFile);
         }
-        Network profileNetwork = Network.profile(profile == null ? "zones" : profile.toLowerCase(Locale.ROOT));
-        if (profileNetwork == null) {
-            throw usageError("--profile is \"" + profile + "\"; it must be one of " + Network.PROFILES
-                    + ". For a file, use --round-trips");
-        }
-        return profileNetwork;
+        return Network.requireProfile(profile == null ? "zones" : profile);
     }
 
     private static <T> T parseChoice(String option, String given, T[] choices, Function<T, String> word)

@@ -98,6 +98,15 @@ public final class Client implements AutoCloseable {
         return connection;
     }
 
+    /// Sends a command that changes the state of the current connection.
+    ///
+    /// @throws IOException if the node refuses it
+    public void configure(List<String> command) throws IOException {
+        if (ensureConnected().call(command.toArray(String[]::new)) instanceof Reply.Failure failure) {
+            throw new IOException(String.join(" ", command) + " has failed: " + failure.text());
+        }
+    }
+
     /// Sends a `PING` and waits for the reply.
     public void ping() throws IOException {
         RedisConnection openConnection = ensureConnected();

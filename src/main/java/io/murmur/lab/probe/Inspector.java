@@ -45,6 +45,12 @@ public final class Inspector implements AutoCloseable {
         }
     }
 
+    /// The nodes that lead a consensus group, as their indexes.
+    ///
+    /// @param leader the Raft leader or the Paxos proposer; -1 if the replica knows no leader
+    /// @param preferred the node that should lead
+    public record Leadership(int leader, int preferred) {}
+
     private final List<DevNode> nodes;
     private final NodeHttp http = NodeHttp.anonymous(null);
     private final HttpClient client = http.client(TIMEOUT);
@@ -95,7 +101,7 @@ public final class Inspector implements AutoCloseable {
     }
 
     /// Returns the indexes of each partition's replicas, in the order of the partition map.
-    public List<List<Integer>> replicas(int node) throws IOException, InterruptedException {
+    private List<List<Integer>> replicas(int node) throws IOException, InterruptedException {
         NodeStatus.Partitions partitions = status(node, true).partitions();
         if (partitions == null || partitions.each() == null) {
             throw new IOException(nodes.get(node).name() + " belongs to no cluster yet");
@@ -105,8 +111,8 @@ public final class Inspector implements AutoCloseable {
                 .toList();
     }
 
-    /// Returns, for each partition, the index of the node to which Redis Cluster clients are sent. While all nodes
-    /// are up, that node is the preferred leader in spread `raft` namespaces and the proposer in `paxos`
+    /// Returns, for each partition, the index of the node to which Redis Cluster clients are sent. If all nodes are
+    /// equally near, that node is the preferred leader in spread `raft` namespaces and the proposer in `paxos`
     /// namespaces.
     public List<Integer> preferredLeaders(int node) throws IOException, InterruptedException {
         Partitions partitions = new Partitions(replicas(node).size());
@@ -141,13 +147,13 @@ public final class Inspector implements AutoCloseable {
         return nodes.stream().map(DevNode::name).toList().indexOf(name);
     }
 
-    /// Returns the value of a series in `/metrics`, such as `murmur_transactions_total{outcome="retried"}`. Returns
-    /// 0 if the series does not exist.
+    /// Returns the value of a series in `/metrics`, such as `murmur_transactions_total{outcome="retried"}`. For a name
+    /// without labels, returns the sum of all its series. Returns 0 if there is none.
     public double metric(int node, String series) throws IOException, InterruptedException {
         return new String(get(node, "/metrics"), StandardCharsets.UTF_8)
                 .lines()
-                .filter(line -> line.startsWith(series + " "))
-                .mapToDouble(line -> Double.parseDouble(line.substring(series.length() + 1)))
+                .filter(line -> line.startsWith(series + " ") || line.startsWith(series + "{"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
     }
 
@@ -167,11 +173,27 @@ public final class Inspector implements AutoCloseable {
         var _ = requireOkBody(node, client.send(request, HttpResponse.BodyHandlers.ofByteArray()));
     }
 
+    private Explanation explainLocally(int node, String key) throws IOException, InterruptedException {
+        String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
+        return StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
+    }
+
+    /// Returns what one node knows about the leader of a `raft` or `paxos` key. For `paxos`, it assumes that all nodes
+    /// are up.
+    public Leadership leadership(int node, String key) throws IOException, InterruptedException {
+        Explanation explanation = explainLocally(node, key);
+        int preferred = indexOf(explanation.owners().getFirst());
+        Explanation.ConsensusDetails consensus = explanation.led();
+        if (explanation.namespace().conflict().equals(Explanation.BY_MAJORITY)) {
+            return new Leadership(preferred, preferred);
+        }
+        return new Leadership(indexOf(consensus == null ? null : consensus.leader()), preferred);
+    }
+
     /// Reads a key from the local storage of one node. Unlike a client's read, this contacts no other node and
     /// repairs nothing.
     public Replica replica(int node, String key) throws IOException, InterruptedException {
-        String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
-        Explanation explanation = StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
+        Explanation explanation = explainLocally(node, key);
         if (explanation.replicas().isEmpty()) {
             throw new IOException(nodes.get(node).name() + " cannot show its replica yet");
         }

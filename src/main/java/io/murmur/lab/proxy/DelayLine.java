@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 
 /// Writes messages to a socket in order, each after its delay. Only one thread at a time may call it.
-final class DelayLine {
+public final class DelayLine {
 
     /// The maximum size of the queued messages. Beyond it, the sender blocks, as it would on a full TCP window.
     private static final int QUEUED_BYTES_MAX = 128 << 20;
@@ -25,6 +25,7 @@ final class DelayLine {
 
     private final Socket socket;
     private final Runnable closeConnection;
+    private final DelayError error;
     private final BlockingQueue<DelayedMessage> queue = new LinkedBlockingQueue<>();
     private final Semaphore capacity = new Semaphore(QUEUED_BYTES_MAX);
 
@@ -32,14 +33,19 @@ final class DelayLine {
     /// much earlier.
     private long lateNanos;
 
+    /// When the previous message was due. A message never overtakes it.
+    private long lastDueNanos = System.nanoTime();
+
     /// @param closeConnection closes the connection. It is called once, after the last message or after a failed write
-    DelayLine(Socket socket, Runnable closeConnection) {
+    /// @param error receives the deviation of each message from its delay
+    public DelayLine(Socket socket, Runnable closeConnection, DelayError error) {
         this.socket = socket;
         this.closeConnection = closeConnection;
+        this.error = error;
         FaultProxy.startThread(this::drain);
     }
 
-    void send(byte[] message, long delayNanos) throws IOException {
+    public void send(byte[] message, long delayNanos) throws IOException {
         if (delayNanos == 0 && capacity.availablePermits() == QUEUED_BYTES_MAX) {
             // No message is queued or being written, so this thread can write the message directly.
             socket.getOutputStream().write(message);
@@ -50,7 +56,7 @@ final class DelayLine {
     }
 
     /// Closes the connection after the queued messages have been written and this delay has passed.
-    void closeAfter(long delayNanos) {
+    public void closeAfter(long delayNanos) {
         queue.add(new DelayedMessage(END, System.nanoTime() + delayNanos));
     }
 
@@ -76,6 +82,8 @@ final class DelayLine {
             Pause.until(wakeNanos);
             lateNanos += (Math.min(System.nanoTime() - wakeNanos, LATE_NANOS_MAX) - lateNanos) / SMOOTHING;
         }
+        lastDueNanos += Math.max(0, next.dueNanos() - lastDueNanos);
+        error.add(System.nanoTime() - lastDueNanos);
         return next;
     }
 }

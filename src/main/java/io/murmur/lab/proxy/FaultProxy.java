@@ -35,6 +35,7 @@ public final class FaultProxy implements AutoCloseable {
     private final AtomicReferenceArray<LinkQuality> linkQualities;
     private final Map<Integer, List<ServerSocket>> listeners = new TreeMap<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
+    private final DelayError delayError = new DelayError();
     private volatile Consumer<Transit> observer = _ -> {};
 
     /// Creates a proxy with perfect links. It does not listen yet.
@@ -105,6 +106,10 @@ public final class FaultProxy implements AutoCloseable {
     public synchronized void stopListening(int node) {
         listeners.getOrDefault(node, List.of()).forEach(FaultProxy::closeQuietly);
         listeners.remove(node);
+    }
+
+    public DelayError delayError() {
+        return delayError;
     }
 
     public LinkQuality quality(int from, int to) {

@@ -27,7 +27,7 @@ public record LinkQuality(double roundTripMillis, double jitterMillis, double lo
 
     /// Returns a random delay for a message. Nodes communicate over TCP, so a lost packet is modelled as a
     /// retransmission delay.
-    long delayNanos(int bytes, RandomGenerator random) {
+    public long delayNanos(int bytes, RandomGenerator random) {
         double millis = Math.max(0, roundTripMillis + jitterMillis * random.nextDouble(-1, 1)) / 2;
         // The probability that none of the message's packets is lost.
         double deliveryProbability = Math.pow(1 - loss, Math.ceil(bytes / PACKET_BYTES));

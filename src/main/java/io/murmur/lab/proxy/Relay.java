@@ -49,7 +49,7 @@ final class Relay {
     }
 
     private void forward(Socket source, Socket sink, boolean isFromSource) {
-        DelayLine delayLine = new DelayLine(sink, this::close);
+        DelayLine delayLine = new DelayLine(sink, this::close, proxy.delayError());
         RandomGenerator random = new SplittableRandom();
         try {
             DataInputStream in = new DataInputStream(new BufferedInputStream(source.getInputStream()));
