@@ -35,6 +35,10 @@ public record Network(
     public Network {
         locations = List.copyOf(locations);
         roundTripMillis = roundTripMillis.stream().map(List::copyOf).toList();
+        int size = locations.size();
+        if (roundTripMillis.size() != size || roundTripMillis.stream().anyMatch(row -> row.size() != size)) {
+            throw new IllegalArgumentException("a network needs a round trip for each pair of locations");
+        }
     }
 
     /// Creates a network without jitter and loss.

@@ -9,6 +9,7 @@ const PLACES = [
 ];
 const LEVELS = { ready: "healthy", starting: "warning", killed: "failing", elsewhere: "warning" };
 const DELAYS = [100, 400];
+const SITE_CHARS = 14;
 const FLIGHT_MILLIS = 650;
 
 /** Returns a button. The view executes the button's action when it is clicked. */
@@ -39,10 +40,11 @@ export function networkCard() {
       parts,
     );
 
-  function link({ one, other, cut, delayMillis }, at) {
+  function link({ one, other, cut, baseMillis, delayMillis }, at) {
     const [[x1, y1], [x2, y2]] = [PLACES[one], PLACES[other]];
     const [x, y] = [(x1 + x2) / 2, (y1 + y2) / 2];
-    const text = cut ? "cut" : delayMillis > 0 ? `+${delayMillis} ms` : "link";
+    const plain = delayMillis > 0 ? `+${delayMillis} ms` : "link";
+    const text = cut ? "cut" : baseMillis > 0 ? `${Number((baseMillis + delayMillis).toFixed(1))} ms` : plain;
     return selectable(
       `link-${at}`,
       `link ${cut ? "failing" : delayMillis > 0 ? "warning" : "healthy"}`,
@@ -54,15 +56,16 @@ export function networkCard() {
     );
   }
 
-  function node({ name, state }, at) {
+  function node({ name, site, state }, at) {
     const [x, y] = PLACES[at];
     return selectable(
       `node-${at}`,
       `node ${LEVELS[state]}`,
-      `${name}: ${state}`,
+      `${name}${site ? ` in ${site}` : ""}: ${state}`,
       svg("rect", { x: x - 46, y: y - 25, width: 92, height: 50, rx: 10 }),
-      svg("text", { class: "name", x, y: y - 3 }, name),
-      svg("text", { x, y: y + 13 }, state),
+      svg("text", { class: "name", x, y: y - (site ? 9 : 3) }, name),
+      site ? svg("text", { x, y: y + 5 }, site.length > SITE_CHARS ? `${site.slice(0, SITE_CHARS - 1)}…` : site) : [],
+      svg("text", { x, y: y + (site ? 18 : 13) }, state),
     );
   }
 

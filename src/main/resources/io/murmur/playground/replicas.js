@@ -67,7 +67,8 @@ export function replicasCard(act) {
         show(grid, empty(text, html("br"), actionButton("Add the namespaces", "set-up", {}, { class: null })));
         return;
       }
-      const head = [html("span"), state.nodes.map((node) => html("span", { class: "head" }, node.name))];
+      const title = ({ name: node, site }) => html("span", { class: "head" }, site ? `${node}, ${site}` : node);
+      const head = [html("span"), state.nodes.map(title)];
       const cells = rows.map((row) => [
         html("strong", { title: row.key }, row.protocol),
         state.nodes.map((node, at) => cell(row, at, node.name)),

@@ -69,19 +69,30 @@ final class LabIT {
         assertEquals(0, lab.waitFor(), () -> text("out") + text("err"));
         assertEquals(List.of(), Directories.listEntries(folder.resolve("data")));
         for (String part :
-                List.of("Virginia - Ohio 11 ms", "BLOCKED until the restart", "murmur.namespaces.app { protocol = ")) {
+                List.of(
+                        "Virginia - Ohio 11 ms",
+                        "Leaders of raft: 1 in Ohio",
+                        "Proposers of paxos: 16 in Ohio",
+                        "Leaders are fastest in Ohio",
+                        "BLOCKED until the restart",
+                        "murmur.namespaces.app { protocol = ")) {
             assertTrue(text("out").contains(part), () -> text("out"));
         }
         String page = text("murmur-lab.html");
         int at = page.indexOf('{', page.indexOf("id=\"result\""));
         JsonNode result = new JsonMapper().readTree(page.substring(at, page.indexOf("</script>", at)));
         assertMeasurements(result.path("protocols"));
+        assertLocalReads(result.path("localReads"));
         assertPartition(result.path("faults").path(0));
         assertKill(result.path("faults").path(1));
         try (Browser browser = new Browser()) {
             browser.open(folder.resolve("murmur-lab.html").toUri().toString());
             browser.awaitText(
-                    "Recommendation: ", "keys named " + MARKUP, MARKUP + "-partition", "blocked until the restart");
+                    "Recommendation: ",
+                    "Local reads of raft",
+                    "keys named " + MARKUP,
+                    MARKUP + "-partition",
+                    "blocked until the restart");
             assertEquals(
                     0,
                     browser.evaluate("document.querySelectorAll('main script').length")
@@ -119,6 +130,16 @@ final class LabIT {
                                 && at.at("/cost/syncs").asDouble() > 0,
                         at::toString);
                 assertTrue(isPassive || at.at("/throughput/stalePercent").asDouble() == 0, at::toString);
+            }
+        }
+    }
+
+    private static void assertLocalReads(JsonNode reads) {
+        assertEquals(4 * 3, reads.size());
+        for (JsonNode read : reads) {
+            assertTrue(read.path("commands").asInt() > 0, read::toString);
+            if (read.path("kind").asText().equals("session-after-write")) {
+                assertEquals(0, read.path("stalePercent").asDouble(), read::toString);
             }
         }
     }

@@ -8,23 +8,25 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Tests the latency predictions for the profile `usa`, whose nodes are Virginia (0), Ohio (1) and Oregon (2).
+/// Tests the latency predictions. The nodes of the profile `usa` are Virginia (0), Ohio (1) and Oregon (2).
 final class PredictionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         PASSIVE     | true  | 0   | 0 0 0
         ACTIVE      | true  | 0   | 11 11 49
-        ACTIVE      | false | 0   | 71 49 73
-        RAFT        | true  | 0   | 11 22 84
-        PAXOS       | true  | 2   | 122 98 49
-        TWO_PHASE   | true  | 0 1 | 22 22 84
-        TWO_PHASE   | false | 0 1 | 44 44 168
-        THREE_PHASE | true  | 0 1 | 33 44 168
-        THREE_PHASE | true  | 1 0 | 44 33 144
+        ACTIVE      | false | 0   | 11 11 49
+        RAFT        | true  | 1   | 11 11 49
+        RAFT        | false | 0   | 11 11 73
+        PAXOS       | true  | 2   | 73 49 49
+        TWO_PHASE   | true  | 0 1 | 11 11 73
+        TWO_PHASE   | false | 1 1 | 22 22 98
+        THREE_PHASE | true  | 0 1 | 22 22 146
+        THREE_PHASE | true  | 1 0 | 22 22 122
         """)
     void addsUpTheRoundTripsOfEachClient(Protocol protocol, boolean isWrite, String leaders, String expected) {
         Prediction prediction = new Prediction(Objects.requireNonNull(Network.profile("usa")));
@@ -34,7 +36,31 @@ final class PredictionTest {
                 expected,
                 IntStream.range(0, 3)
                         .mapToObj(client -> Figures.formatExact(
-                                prediction.predictMillis(protocol, isWrite, client, nodes, List.of(2, 0, 1))))
+                                prediction.predictMillis(protocol, isWrite, client, nodes)))
                         .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        usa      | 11 11 49       | Ohio
+        europe   | 10 10 15       | London
+        atlantic | 71 71 73       | Virginia
+        five     | 71 49 73 71 86 | Ohio
+        """)
+    void findsTheLowerBoundAndTheBestLeader(String profile, String bounds, String best) throws Exception {
+        Network network = Network.requireProfile(profile);
+        Prediction prediction = new Prediction(network);
+        assertEquals(
+                bounds,
+                IntStream.range(0, network.size())
+                        .mapToObj(client -> Figures.formatExact(prediction.lowerBoundMillis(Protocol.RAFT, client)))
+                        .collect(Collectors.joining(" ")));
+        assertEquals(best, network.locations().get(prediction.bestLeaders().getFirst()));
+    }
+
+    @Test
+    void needsAMajorityBeyondTheLeaderWithFiveSites() throws Exception {
+        Prediction prediction = new Prediction(Network.requireProfile("five"));
+        assertEquals(11 + 49, prediction.predictMillis(Protocol.RAFT, true, 0, List.of(1)));
     }
 }

@@ -2,8 +2,11 @@ package io.murmur.cli.dev;
 
 import io.murmur.cli.command.CommandContext;
 import io.murmur.cli.process.GracefulExit;
+import io.murmur.lab.Network;
+import io.murmur.lab.RoundTripFile;
 import io.murmur.lab.dev.DevDirectory;
 import io.murmur.lab.dev.PortCheck;
+import io.murmur.lab.dev.SiteZones;
 import io.murmur.lab.dev.StatusDisplay;
 import io.murmur.lab.dev.Supervisor;
 import io.murmur.lab.local.ChildNode;
@@ -59,6 +62,7 @@ public final class DevCommand implements Callable<Integer> {
     private static final int DEFAULT_BASE_PORT = 7000;
     private static final int BASE_PORT_MAX = 65_000;
     private static final long STOP_TIMEOUT_MILLIS = 15_000;
+    private static final Callable<String> NO_SET_UP = () -> "";
 
     /// The location of the data. At most one of the options may be given.
     static final class DataOptions {
@@ -107,6 +111,20 @@ public final class DevCommand implements Callable<Integer> {
             description = "Connect the nodes directly, which is faster. The playground needs a proxy between them.")
     private boolean isWithoutPlayground;
 
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "Delay the links as in this network of 'murmur lab', with one node per site: "
+                    + Network.PROFILES + ". Later starts keep the network.")
+    private @Nullable String profile;
+
+    @Option(
+            names = "--round-trips",
+            paramLabel = "FILE",
+            description = "Like --profile, with your own 3 to 5 sites. Each line has two sites and their round-trip"
+                    + " time in ms, such as: Paris, Berlin, 18")
+    private @Nullable Path roundTripFile;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -121,12 +139,30 @@ public final class DevCommand implements Callable<Integer> {
         if (basePort < 1 || basePort > BASE_PORT_MAX) {
             throw usageError("--base-port is " + basePort + "; it must be from 1 to " + BASE_PORT_MAX);
         }
+        if (profile != null && roundTripFile != null) {
+            throw usageError("give only one of --profile and --round-trips");
+        } else if (isNetworkGiven() && (restartNumber != null || isWithoutPlayground)) {
+            throw usageError("--profile and --round-trips need the proxy between the nodes, so they do not work with"
+                    + " --node or --no-playground");
+        }
         if (dataOptions != null && dataOptions.temporary) {
             return runTemporary();
         }
         DevDirectory directory = new DevDirectory(
                 dataOptions == null || dataOptions.data == null ? Path.of("murmur-data") : dataOptions.data);
         return restartNumber == null ? runAll(directory) : restartNode(directory, restartNumber);
+    }
+
+    private boolean isNetworkGiven() {
+        return profile != null || roundTripFile != null;
+    }
+
+    /// Returns the network of the options, or else that of an earlier start, or null if there is neither.
+    private @Nullable Network chooseNetwork(DevDirectory directory) throws IOException, CommandFailed {
+        if (profile != null) {
+            return Network.requireProfile(profile);
+        }
+        return roundTripFile != null ? RoundTripFile.read(roundTripFile) : directory.network();
     }
 
     private ParameterException usageError(String message) {
@@ -151,7 +187,8 @@ public final class DevCommand implements Callable<Integer> {
         if (sharedConfig != null) {
             ConfigurationFile.requireSettings(sharedConfig);
         }
-        List<DevNode> nodes = IntStream.rangeClosed(1, chooseNodeCount(directory))
+        Network network = chooseNetwork(directory);
+        List<DevNode> nodes = IntStream.rangeClosed(1, chooseNodeCount(directory, network))
                 .mapToObj(nodeNumber -> directory.node(nodeNumber, DevNode.Ports.fromBase(basePort, nodeNumber)))
                 .toList();
         PortCheck.requireFree(
@@ -163,48 +200,93 @@ public final class DevCommand implements Callable<Integer> {
         for (DevNode node : nodes) {
             loadSettings(node);
         }
-        String readyMessage = "All " + nodes.size() + " nodes are ready.\n";
-        String noPlaygroundReason = findReasonAgainstPlayground(nodes);
-        LocalCluster cluster = clusterOf(nodes, noPlaygroundReason == null);
-        if (noPlaygroundReason != null) {
-            String dashboard = dashboardOf(nodes.getFirst()) + " (no playground: " + noPlaygroundReason + ")";
-            return supervise(directory, cluster, readyMessage + connectionHints(nodes, directory, dashboard));
+        String noProxyReason = findReasonAgainstProxy(nodes);
+        if (noProxyReason != null && isNetworkGiven()) {
+            throw new CommandFailed(ExitCode.USAGE, "the links cannot be delayed: " + noProxyReason);
+        } else if (network != null && isNetworkGiven()) {
+            directory.saveNetwork(network);
         }
-        if (isNew) {
+        if (isNew && noProxyReason == null && nodes.size() == DEFAULT_NODE_COUNT) {
             // Write the configurations again, with the playground. Only the complete settings could show that it is
             // usable.
             directory.writeConfigs(nodes, sharedConfig, context.environment(), true);
+        }
+        return noProxyReason == null
+                ? startAll(directory, nodes, network)
+                : startWithoutProxy(directory, nodes, network != null, noProxyReason);
+    }
+
+    private int startWithoutProxy(DevDirectory directory, List<DevNode> nodes, boolean hasNetwork, String reason)
+            throws Exception {
+        String dashboard =
+                dashboardOf(nodes.getFirst()) + " (no playground" + (hasNetwork ? " or delays: " : ": ") + reason + ")";
+        String readyMessage = allReady(nodes) + connectionHints(nodes, directory, dashboard);
+        return supervise(directory, clusterOf(nodes, false), readyMessage, NO_SET_UP);
+    }
+
+    private int startAll(DevDirectory directory, List<DevNode> nodes, @Nullable Network network) throws Exception {
+        boolean hasPlayground = nodes.size() == DEFAULT_NODE_COUNT;
+        LocalCluster cluster = clusterOf(nodes, hasPlayground || network != null);
+        String readyMessage = allReady(nodes);
+        Callable<String> setUp = NO_SET_UP;
+        if (network != null) {
+            network.applyTo(cluster.proxy());
+            readyMessage += networkHints(nodes, network);
+            setUp = new SiteZones(nodes, network, isNetworkGiven())::assign;
+        }
+        if (!hasPlayground) {
+            String dashboard =
+                    dashboardOf(nodes.getFirst()) + " (no playground: it needs " + DEFAULT_NODE_COUNT + " nodes)";
+            return supervise(directory, cluster, readyMessage + connectionHints(nodes, directory, dashboard), setUp);
         }
         // No node has the number 0, so its HTTP port serves the dashboard. If that port is taken, port 0 picks a free
         // one.
         int port = DevNode.Ports.fromBase(basePort, 0).http();
         try (PlaygroundServer server =
-                new PlaygroundServer(cluster, PortProbe.bindError(DevNode.HOST, port) == null ? port : 0)) {
-            return supervise(
-                    directory,
-                    cluster,
-                    readyMessage + connectionHints(nodes, directory, server.url() + " (with the playground)"));
+                new PlaygroundServer(cluster, network, PortProbe.bindError(DevNode.HOST, port) == null ? port : 0)) {
+            String dashboard = server.url() + " (with the playground)";
+            return supervise(directory, cluster, readyMessage + connectionHints(nodes, directory, dashboard), setUp);
         }
     }
 
-    /// Returns the reason why the playground cannot be used, or null if it can.
-    private @Nullable String findReasonAgainstPlayground(List<DevNode> nodes) throws BadSettings {
+    private static String allReady(List<DevNode> nodes) {
+        return "All " + nodes.size() + " nodes are ready.\n";
+    }
+
+    private static String networkHints(List<DevNode> nodes, Network network) {
+        String sites = nodes.stream()
+                .map(node -> node.name() + " in " + network.locations().get(node.number() - 1))
+                .collect(Collectors.joining(", "));
+        return "  sites     " + sites + "\n  links     " + network.describeRoundTrips() + "\n";
+    }
+
+    /// Returns the reason why the nodes cannot be connected through the proxy, or null if they can.
+    private @Nullable String findReasonAgainstProxy(List<DevNode> nodes) throws BadSettings {
         NodeSettings settings = loadSettings(nodes.getFirst());
         if (isWithoutPlayground) {
             return "--no-playground";
-        } else if (nodes.size() != DEFAULT_NODE_COUNT) {
-            return "it needs " + DEFAULT_NODE_COUNT + " nodes";
         } else if (settings.tls().isOn() || !settings.access().isOpen()) {
             return "it works only without TLS and without a password";
         }
         return null;
     }
 
-    private int chooseNodeCount(DevDirectory directory) throws CommandFailed {
+    private int chooseNodeCount(DevDirectory directory, @Nullable Network network) throws CommandFailed {
+        int nodeCount = requestedOrExistingCount(directory, network == null ? DEFAULT_NODE_COUNT : network.size());
+        if (network != null && network.size() != nodeCount) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "the network " + network.name() + " has " + network.size() + " sites, but the cluster has "
+                            + nodeCount + " nodes. Leave out --nodes, or choose another directory with --data.");
+        }
+        return nodeCount;
+    }
+
+    private int requestedOrExistingCount(DevDirectory directory, int defaultCount) throws CommandFailed {
         int existingCount = directory.nodeCount();
         int nodeCount = requestedNodeCount != null
                 ? requestedNodeCount
-                : existingCount == 0 ? DEFAULT_NODE_COUNT : existingCount;
+                : existingCount == 0 ? defaultCount : existingCount;
         if (nodeCount < 1 || nodeCount > DevDirectory.NODES_MAX) {
             throw usageError("--nodes is " + nodeCount + "; it must be from 1 to " + DevDirectory.NODES_MAX);
         }
@@ -236,9 +318,12 @@ public final class DevCommand implements Callable<Integer> {
                 settings.place().internalPort());
         DevNode node = directory.node(again, ports);
         PortCheck.requireFree(List.of(node), "Is " + node.name() + " running already?");
-        String readyMessage =
-                node.name() + " is ready.\n" + connectionHints(List.of(node), directory, dashboardOf(node));
-        return supervise(directory, clusterOf(List.of(node), false), readyMessage);
+        String networkHint = directory.network() == null
+                ? ""
+                : "  links     not fully delayed; for that, start the node in the playground or restart all nodes\n";
+        String readyMessage = node.name() + " is ready.\n" + networkHint
+                + connectionHints(List.of(node), directory, dashboardOf(node));
+        return supervise(directory, clusterOf(List.of(node), false), readyMessage, NO_SET_UP);
     }
 
     /// Loads the configuration as the node will, so that problems are reported once here and not by every node.
@@ -291,12 +376,13 @@ public final class DevCommand implements Callable<Integer> {
                 .collect(Collectors.joining(", "));
     }
 
-    private int supervise(DevDirectory directory, LocalCluster cluster, String readyMessage) throws Exception {
+    private int supervise(DevDirectory directory, LocalCluster cluster, String readyMessage, Callable<String> setUp)
+            throws Exception {
         PrintWriter out = spec.commandLine().getOut();
         StatusDisplay display = new StatusDisplay(out, context.isTerminal());
         NodeHttp http = httpOf(cluster.nodes().getFirst());
         Supervisor supervisor =
-                new Supervisor(display, new Supervisor.Messages(readyMessage, again(directory)), cluster, http);
+                new Supervisor(display, new Supervisor.Messages(readyMessage, again(directory)), cluster, http, setUp);
         GracefulExit exit = new GracefulExit(context.process());
         return exit.run(
                 () -> {

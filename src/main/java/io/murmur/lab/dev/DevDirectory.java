@@ -1,9 +1,15 @@
 package io.murmur.lab.dev;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigUtil;
+import io.murmur.lab.Network;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.playground.PlaygroundServer;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import io.murmur.tool.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +19,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The directory of a development cluster. For the first node it contains `murmur-1.conf`, `murmur-1/` and
-/// `murmur-1.log`, and likewise for the others.
+/// `murmur-1.log`, and likewise for the others. `network.json` has the simulated network, if there is one.
 ///
 /// @param root the absolute path of the directory
 public record DevDirectory(Path root) {
@@ -22,6 +28,7 @@ public record DevDirectory(Path root) {
     public static final int NODES_MAX = 9;
 
     private static final int REPLICAS = 3;
+    private static final String NETWORK_FILE = "network.json";
 
     public DevDirectory {
         root = root.toAbsolutePath().normalize();
@@ -73,6 +80,30 @@ public record DevDirectory(Path root) {
     /// Returns the namespaces of the cluster in this directory.
     public DevNamespaces namespaces() throws IOException {
         return DevNamespaces.detect(Files.readString(configOf(1)));
+    }
+
+    /// Returns the network that an earlier start has saved, or null if there is none.
+    public @Nullable Network network() throws IOException, CommandFailed {
+        Path file = root.resolve(NETWORK_FILE);
+        if (!Files.exists(file)) {
+            return null;
+        }
+        try {
+            Network network = new JsonMapper().readValue(Files.readAllBytes(file), Network.class);
+            if (network != null && network.size() == nodeCount()) {
+                return network;
+            }
+        } catch (JsonProcessingException _) {
+            // The message below also covers a file that cannot be parsed.
+        }
+        throw new CommandFailed(
+                ExitCode.USAGE,
+                file + " does not describe a network of " + nodeCount() + " sites. Delete it, or give --profile.");
+    }
+
+    /// Saves the network for later starts.
+    public void saveNetwork(Network network) throws IOException {
+        Files.writeString(root.resolve(NETWORK_FILE), Json.format(network));
     }
 
     private static String quote(String text) {

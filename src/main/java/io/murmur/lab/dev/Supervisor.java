@@ -7,7 +7,10 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeHttp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +45,18 @@ public final class Supervisor {
     private final LocalCluster cluster;
     private final List<ChildNode> reportedExits = new ArrayList<>();
     private final CountDownLatch stop = new CountDownLatch(1);
+    private final FutureTask<String> setUp;
+    private boolean hasStartedSetUp;
     private boolean hasReportedReady;
 
     /// Creates a supervisor.
     ///
     /// @param http the HTTP settings for the health requests to the nodes
-    public Supervisor(StatusDisplay display, Messages messages, LocalCluster cluster, NodeHttp http) {
+    /// @param setUp runs once when all nodes are ready, before the message that says so. It returns a warning for the
+    ///     user, or an empty text
+    public Supervisor(
+            StatusDisplay display, Messages messages, LocalCluster cluster, NodeHttp http, Callable<String> setUp) {
+        this.setUp = new FutureTask<>(setUp);
         this.http = http;
         this.display = display;
         this.messages = messages;
@@ -77,7 +86,7 @@ public final class Supervisor {
         return ExitCode.FAILURE;
     }
 
-    /// Updates the display, and returns whether all nodes are ready.
+    /// Updates the display, and returns whether all nodes are ready and set up.
     private boolean refreshDisplay(HealthProbe probe) throws InterruptedException {
         List<ObservedNode> states = new ArrayList<>();
         List<String> lines = new ArrayList<>();
@@ -93,11 +102,19 @@ public final class Supervisor {
                 .forEach(this::reportExit);
         display.show(lines);
         boolean areReady = states.stream().allMatch(ObservedNode::isReady);
-        if (!hasReportedReady && areReady) {
-            hasReportedReady = true;
-            display.printMessage(messages.ready());
+        if (!hasStartedSetUp && areReady) {
+            hasStartedSetUp = true;
+            // Use another thread, so that the display and Ctrl-C keep working meanwhile.
+            Thread.startVirtualThread(setUp);
         }
-        return areReady;
+        if (!hasReportedReady && areReady && setUp.isDone()) {
+            hasReportedReady = true;
+            String warning = setUp.state() == Future.State.SUCCESS
+                    ? setUp.resultNow()
+                    : "The set-up has failed: " + setUp.exceptionNow();
+            display.printMessage(messages.ready() + (warning.isEmpty() ? "" : "\n" + warning));
+        }
+        return hasReportedReady && areReady;
     }
 
     private ObservedNode observe(DevNode node, @Nullable ChildNode child, HealthProbe probe)

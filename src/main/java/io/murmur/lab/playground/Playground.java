@@ -1,5 +1,6 @@
 package io.murmur.lab.playground;
 
+import io.murmur.lab.Network;
 import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.probe.Client;
 import io.murmur.lab.probe.CrashDuringWrites;
@@ -36,6 +37,7 @@ final class Playground {
     private static final long RECORDING_MILLIS_MAX = 30_000;
 
     private final LocalCluster cluster;
+    private final @Nullable Network network;
     private final FaultProxy proxy;
     private final Inspector inspector;
     private final PlaygroundKeys keys;
@@ -43,8 +45,10 @@ final class Playground {
     private final int nodeCount;
     private volatile RecoveryLog recoveryLog = new RecoveryLog(0, List.of(), (_, _) -> false);
 
-    Playground(LocalCluster cluster, Inspector inspector) {
+    /// @param network the simulated network; null if links have no delay
+    Playground(LocalCluster cluster, @Nullable Network network, Inspector inspector) {
         this.cluster = cluster;
+        this.network = network;
         this.proxy = cluster.proxy();
         this.inspector = inspector;
         this.keys = new PlaygroundKeys(inspector);
@@ -64,7 +68,9 @@ final class Playground {
         for (int first = 0; first < nodeCount; first++) {
             for (int second = first + 1; second < nodeCount; second++) {
                 LinkQuality quality = proxy.quality(first, second);
-                links.add(new PlaygroundState.Link(first, second, quality.isCut(), quality.roundTripMillis()));
+                double baseMillis = baseMillis(first, second);
+                links.add(new PlaygroundState.Link(
+                        first, second, quality.isCut(), baseMillis, quality.roundTripMillis() - baseMillis));
             }
         }
         long nanos = System.nanoTime();
@@ -80,16 +86,26 @@ final class Playground {
                 recoveryLog.snapshot());
     }
 
+    private double baseMillis(int first, int second) {
+        return network == null ? 0 : network.roundTrip(first, second);
+    }
+
+    /// Returns the quality of a connected link to whose round trip the user has added `delayMillis`.
+    LinkQuality connectedLink(int first, int second, int delayMillis) {
+        return new LinkQuality(baseMillis(first, second) + delayMillis, 0, 0, false);
+    }
+
     private PlaygroundState.Node node(int node) throws InterruptedException {
+        String site = network == null ? null : network.locations().get(node);
         String name = cluster.nodes().get(node).name();
         try {
             NodeStatus status = inspector.status(node, false);
             String state = !cluster.isAlive(node) ? "elsewhere" : status.node().isReady() ? "ready" : "starting";
-            return new PlaygroundState.Node(name, state, (int) status.members().stream()
+            return new PlaygroundState.Node(name, site, state, (int) status.members().stream()
                     .filter(NodeStatus.Member::reachable)
                     .count());
         } catch (IOException unreachable) {
-            return new PlaygroundState.Node(name, cluster.isAlive(node) ? "starting" : "killed", 0);
+            return new PlaygroundState.Node(name, site, cluster.isAlive(node) ? "starting" : "killed", 0);
         }
     }
 
@@ -204,8 +220,11 @@ final class Playground {
             startRecording(
                     (from, to) -> killed.contains(from) || killed.contains(to) || cutLinks.contains(List.of(from, to)));
         }
-        IntStream.range(0, nodeCount * nodeCount)
-                .forEach(pair -> proxy.setQuality(pair / nodeCount, pair % nodeCount, LinkQuality.PERFECT));
+        for (int first = 0; first < nodeCount; first++) {
+            for (int second = 0; second < first; second++) {
+                proxy.setQuality(first, second, connectedLink(first, second, 0));
+            }
+        }
         for (int node : killed) {
             cluster.start(node);
         }

@@ -1,7 +1,6 @@
 package io.murmur.lab.playground;
 
 import io.murmur.lab.probe.Protocol;
-import io.murmur.lab.proxy.LinkQuality;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -48,12 +47,8 @@ final class PlaygroundActions {
             }
             case "set-up" -> playground.setUp();
             case "key" -> playground.renameKey(parameters.getOrDefault("name", ""));
-            case "cut" -> playground.setLink(node("one"), otherNodeParameter(), LinkQuality.PERFECT.cut(true));
-            case "connect" ->
-                playground.setLink(
-                        node("one"),
-                        otherNodeParameter(),
-                        new LinkQuality(intParameter("delay", DELAY_MILLIS_MAX), 0, 0, false));
+            case "cut" -> setLink(0, true);
+            case "connect" -> setLink(intParameter("delay", DELAY_MILLIS_MAX), false);
             case "isolate" -> playground.isolate(node("node"));
             case "kill" -> playground.kill(node("node"));
             case "start" -> playground.start(node("node"));
@@ -61,6 +56,13 @@ final class PlaygroundActions {
             default -> throw new Refusal("The playground has no such action.");
         }
         return new ActionResult(null, null);
+    }
+
+    private void setLink(int delayMillis, boolean isCut) throws Refusal, IOException, InterruptedException {
+        int one = node("one");
+        int other = otherNodeParameter();
+        playground.setLink(
+                one, other, playground.connectedLink(one, other, delayMillis).cut(isCut));
     }
 
     private int node(String name) throws Refusal {

@@ -7,21 +7,18 @@ import io.murmur.lab.probe.Protocol;
 import io.murmur.machine.Key;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
-import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Manages the playground's key in each protocol. The playground has its own namespaces, so it never touches the
 /// user's keys. Thread-safe.
 final class PlaygroundKeys {
 
     private static final int NAME_CHARS_MAX = 100;
-    private static final long POLL_MILLIS = 100;
-    private static final long PLAN_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Inspector inspector;
     private volatile String name = "cart";
@@ -63,9 +60,13 @@ final class PlaygroundKeys {
     void refresh(int node) throws IOException, InterruptedException {
         if (preferredLeaders.isEmpty()
                 && protocolsWithoutNamespace(node).isEmpty()
-                && inspector.plan(node).running() == null) {
+                && !isChangingNamespace(inspector.plan(node).running())) {
             preferredLeaders = inspector.preferredLeaders(node);
         }
+    }
+
+    private static boolean isChangingNamespace(PlanDocument.@Nullable Progress plan) {
+        return plan != null && plan.changes().stream().anyMatch(change -> change.contains("namespace"));
     }
 
     private List<Protocol> protocolsWithoutNamespace(int node) throws IOException, InterruptedException {
@@ -80,36 +81,15 @@ final class PlaygroundKeys {
     /// Adds the missing namespaces with plans, as an operator would, and waits until the plans have finished.
     synchronized void addNamespaces(int node) throws Refusal, IOException, InterruptedException {
         for (Protocol protocol : protocolsWithoutNamespace(node)) {
-            PlanDocument plan = inspector.plan(node);
-            if (plan.draft() != null || plan.running() != null) {
-                throw new Refusal("The cluster has a draft or a running plan. Finish it with bin/murmur plan first.");
+            List<String> arguments = Stream.concat(Stream.of(namespaceOf(protocol)), protocol.settings().stream())
+                    .toList();
+            try {
+                inspector.runPlan(node, "namespace", List.of(arguments));
+            } catch (IOException failed) {
+                throw new Refusal("A namespace was not added. " + failed.getMessage());
             }
-            inspector.executePlanAction(
-                    node,
-                    "namespace",
-                    Stream.concat(Stream.of(namespaceOf(protocol)), protocol.settings().stream())
-                            .toList());
-            commitPlan(node);
         }
         refresh(node);
-    }
-
-    private void commitPlan(int node) throws Refusal, IOException, InterruptedException {
-        try {
-            inspector.executePlanAction(node, "commit", List.of());
-        } catch (IOException refused) {
-            inspector.executePlanAction(node, "abort", List.of());
-            throw refused;
-        }
-        long deadline = System.nanoTime() + PLAN_TIMEOUT_NANOS;
-        PlanDocument plan = inspector.plan(node);
-        while (plan.running() != null && System.nanoTime() - deadline < 0) {
-            Pause.millis(POLL_MILLIS);
-            plan = inspector.plan(node);
-        }
-        if (plan.running() != null || !plan.succeeded()) {
-            throw new Refusal("A namespace was not added. bin/murmur plan says why.");
-        }
     }
 
     /// Returns the item of each protocol, or an empty list until the namespaces exist.

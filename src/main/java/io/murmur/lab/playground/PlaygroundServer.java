@@ -3,6 +3,7 @@ package io.murmur.lab.playground;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.murmur.lab.Network;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.probe.Inspector;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Serves the dashboard and the playground on the loopback address. It forwards the dashboard's own requests to the
 /// first node that responds, so the page keeps working when any node is killed.
@@ -56,11 +58,12 @@ public final class PlaygroundServer implements AutoCloseable {
     /// Starts the server.
     ///
     /// @param cluster a cluster with a proxy, whose nodes require neither a password nor TLS
+    /// @param network the network that the proxy simulates; null if links have no delay
     /// @param port the port to listen on; 0 for any free port
-    public PlaygroundServer(LocalCluster cluster, int port) throws IOException {
+    public PlaygroundServer(LocalCluster cluster, @Nullable Network network, int port) throws IOException {
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         this.inspector = new Inspector(cluster.nodes());
-        this.playground = new Playground(cluster, inspector);
+        this.playground = new Playground(cluster, network, inspector);
         this.nodeCount = cluster.nodes().size();
         server.setExecutor(executor);
         server.createContext("/", this::handle);

@@ -23,11 +23,16 @@ record PlaygroundState(
 
     /// The state of one node.
     ///
+    /// @param site the location of the node in the simulated network; null without such a network
     /// @param state `ready`, `starting`, `killed`, or `elsewhere` if another process started the node
     /// @param reaches the number of nodes that this node considers reachable, including itself
-    record Node(String name, String state, int reaches) {}
+    record Node(String name, @Nullable String site, String state, int reaches) {}
 
-    record Link(int one, int other, boolean cut, double delayMillis) {}
+    /// The state of the link between two nodes.
+    ///
+    /// @param baseMillis the round trip of the simulated network, or 0
+    /// @param delayMillis the time that the user has added to that round trip
+    record Link(int one, int other, boolean cut, double baseMillis, double delayMillis) {}
 
     /// The replicas of the key in one protocol.
     ///

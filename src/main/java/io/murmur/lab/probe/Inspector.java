@@ -9,6 +9,7 @@ import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.Address;
 import io.murmur.tool.NodeHttp;
+import io.murmur.tool.Pause;
 import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class Inspector implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(2);
+    private static final long POLL_MILLIS = 100;
     private static final int OK = 200;
 
     /// The state of a key in the replica on one node.
@@ -161,8 +164,38 @@ public final class Inspector implements AutoCloseable {
         return StatusJson.readPlan(get(node, "/plan"));
     }
 
+    /// Drafts one change for each list of arguments, commits the plan, and waits until it has finished.
+    ///
+    /// @throws IOException if the cluster has another draft or plan, or if this plan fails
+    public void runPlan(int node, String action, List<List<String>> changes) throws IOException, InterruptedException {
+        PlanDocument plan = plan(node);
+        if (plan.draft() != null || plan.running() != null) {
+            throw new IOException("The cluster has a draft or a running plan. Finish it with bin/murmur plan first.");
+        }
+        try {
+            for (List<String> arguments : changes) {
+                executePlanAction(node, action, arguments);
+            }
+            executePlanAction(node, "commit", List.of());
+        } catch (IOException refused) {
+            if (plan(node).draft() != null) {
+                executePlanAction(node, "abort", List.of());
+            }
+            throw refused;
+        }
+        long deadline = System.nanoTime() + PLAN_TIMEOUT.toNanos();
+        plan = plan(node);
+        while (plan.running() != null && System.nanoTime() - deadline < 0) {
+            Pause.millis(POLL_MILLIS);
+            plan = plan(node);
+        }
+        if (plan.running() != null || !plan.succeeded()) {
+            throw new IOException("The plan has not succeeded. bin/murmur plan says why.");
+        }
+    }
+
     /// Executes an action of `murmur plan`.
-    public void executePlanAction(int node, String action, List<String> arguments)
+    private void executePlanAction(int node, String action, List<String> arguments)
             throws IOException, InterruptedException {
         StringBuilder path = new StringBuilder("/plan?cluster=" + plan(node).cluster() + "&action=" + action);
         arguments.forEach(

@@ -3,11 +3,16 @@ package io.murmur.lab.dev;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.lab.Network;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
 import io.murmur.machine.Key;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.server.http.status.PlanDocument;
+import io.murmur.tool.CommandFailed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -167,5 +172,39 @@ final class DevDirectoryTest {
         assertEquals(
                 formed.cluster(),
                 NodeSettings.load(nodes(3).getFirst().config(), Map.of()).cluster());
+    }
+
+    @Test
+    void remembersTheNetwork() throws Exception {
+        folder.writeConfigs(nodes(3), null, Map.of(), true);
+        assertNull(folder.network());
+        folder.saveNetwork(Network.requireProfile("usa"));
+        assertEquals(Network.requireProfile("usa"), new DevDirectory(folder.root()).network());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "null", "{}", "{\"locations\": [\"a\", \"b\", \"c\"], \"roundTripMillis\": [[0], [1], [2]]}"})
+    void refusesADamagedNetwork(String content) throws Exception {
+        folder.writeConfigs(nodes(3), null, Map.of(), true);
+        Files.writeString(folder.root().resolve("network.json"), content);
+        String message = String.valueOf(
+                assertThrows(CommandFailed.class, folder::network).getMessage());
+        assertTrue(message.contains("network.json does not describe a network of 3 sites"), message);
+    }
+
+    @Test
+    void keepsTheUsersZonesUnlessANetworkIsGiven() throws Exception {
+        List<PlanDocument.Node> members = List.of(
+                member("murmur-1", "Virginia"), member("murmur-2", "mine"), member("murmur-3", ""), member("n4", ""));
+        Network usa = Network.requireProfile("usa");
+        assertEquals(List.of(List.of("murmur-3", "Oregon")), new SiteZones(nodes(3), usa, false).changesFor(members));
+        assertEquals(
+                List.of(List.of("murmur-2", "Ohio"), List.of("murmur-3", "Oregon")),
+                new SiteZones(nodes(3), usa, true).changesFor(members));
+    }
+
+    private static PlanDocument.Node member(String name, String zone) {
+        return new PlanDocument.Node(name, "", zone, 100, "member", true, true, 1, 1);
     }
 }
