@@ -459,6 +459,24 @@ public enum Safeguard {
     SAMPLE_PER_ATTEMPT,
     /// A Paxos proposer does not execute an attempt again once it has offered the reply. Protects: linearizability.
     OFFER_IS_FINAL,
+    /// A replica answers a session's read only when it has applied the session's index. Protects: sessions.
+    LOCAL_READ_AWAITS_INDEX,
+    /// A local read raises its session's index to the replica's applied index. Protects: sessions.
+    LOCAL_READ_RAISES_INDEX,
+    /// A session's read waits for the earlier requests of the session that are at the leader. Protects: sessions.
+    LOCAL_READ_FOLLOWS_EARLIER,
+    /// A write does not overtake the waiting local reads of its connection. Protects: the order of a connection.
+    WRITE_FOLLOWS_LOCAL_READS,
+    /// After a request whose log index is not known, a session's next read goes to the leader. Protects: sessions.
+    UNKNOWN_INDEX_NEEDS_LEADER,
+    /// The leader answers a session's or a bounded read of a key with a prepared change. Protects: sessions.
+    LOCAL_READ_AVOIDS_PREPARED,
+    /// The leader answers a session's or a bounded read of a key that seems to have expired. Protects: sessions.
+    LOCAL_READ_AVOIDS_EXPIRED,
+    /// A replica whose rows may contain a part of a snapshot answers no reads. Protects: sessions.
+    LOCAL_READ_NEEDS_WHOLE_ROWS,
+    /// A replica answers a read with a bound only if a recent barrier proves its age. Protects: bounded staleness.
+    STALE_READ_PROVES_AGE,
     /// A node invalidates all keys that its clients cache when it has missed a change. Protects: bounded staleness.
     RESET_AFTER_GAP,
     /// A node invalidates all keys that its clients cache once a second while a member does not reply. Protects:

@@ -451,6 +451,11 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasLocalReads() {
+        return cluster.order().features().has(Feature.LOCAL_READS);
+    }
+
+    @Override
     public boolean hasDatabases() {
         return cluster.order().features().has(Feature.DATABASES);
     }

@@ -2,6 +2,7 @@ package io.murmur.shard;
 
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Reply;
@@ -48,7 +49,7 @@ public final class ClientCommands implements ShardClients {
     /// Sends a command to the leader or proposer of its group. In a node, this is [Shard#call].
     @FunctionalInterface
     public interface Sender {
-        void call(GroupId group, GroupRequest call, int timeoutMillis);
+        void call(GroupId group, GroupRequest call, ReadMode mode, int timeoutMillis);
     }
 
     /// The limits for commands in flight.
@@ -64,7 +65,13 @@ public final class ClientCommands implements ShardClients {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private record QueuedCommand(
-            GroupId group, GroupRequest call, long weight, int timeoutMillis, long deadlineNanos, Receiver receiver) {}
+            GroupId group,
+            GroupRequest call,
+            ReadMode mode,
+            long weight,
+            int timeoutMillis,
+            long deadlineNanos,
+            Receiver receiver) {}
 
     private record StartedCommand(Receiver receiver, long weight) {}
 
@@ -100,6 +107,11 @@ public final class ClientCommands implements ShardClients {
     /// @param call the request. Its id is ignored, because this class assigns a new one
     /// @param timeoutMillis the longest time that the request may wait in the queue, and then again for its reply
     public void submit(GroupId group, GroupRequest call, int timeoutMillis, Receiver receiver) {
+        submit(group, call, ReadMode.LINEARIZABLE, timeoutMillis, receiver);
+    }
+
+    /// Queues a request that belongs to a local session, or that the local replica may answer.
+    public void submit(GroupId group, GroupRequest call, ReadMode mode, int timeoutMillis, Receiver receiver) {
         if (inFlight.incrementAndGet() > limits.commands()) {
             inFlight.decrementAndGet();
             receiver.onOverloaded();
@@ -111,8 +123,8 @@ public final class ClientCommands implements ShardClients {
             // would wake them.
             weight += call.mayBlock() ? 0 : command.weight();
         }
-        incoming.add(new QueuedCommand(
-                group, call, weight, timeoutMillis, System.nanoTime() + timeoutMillis * NANOS_PER_MILLI, receiver));
+        long deadlineNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
+        incoming.add(new QueuedCommand(group, call, mode, weight, timeoutMillis, deadlineNanos, receiver));
         wake();
     }
 
@@ -175,7 +187,7 @@ public final class ClientCommands implements ShardClients {
         } else {
             bytes += command.weight();
             startedById.put(++lastId, new StartedCommand(command.receiver(), command.weight()));
-            activeSender.call(command.group(), command.call().withId(lastId), command.timeoutMillis());
+            activeSender.call(command.group(), command.call().withId(lastId), command.mode(), command.timeoutMillis());
         }
     }
 

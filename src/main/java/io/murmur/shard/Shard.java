@@ -6,6 +6,8 @@ import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.local.ReadMode;
+import io.murmur.consensus.group.local.ReadOutcome;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.TransactionId;
@@ -118,7 +120,8 @@ public final class Shard implements AutoCloseable {
                 new Engine(settings.valueBytesMax(), dependencies.context().extension(), settings.safeguards()),
                 new Budget(settings.copyBytesPerSecond()),
                 new SplittableRandom(startNumber ^ dependencies.self().bits() ^ thread.nanos()));
-        this.groups = new GroupTable(dependencies, shared, protocols, startNumber, disk::isDamaged, commitCounts);
+        this.groups = new GroupTable(
+                dependencies, shared, protocols, startNumber, disk::isDamaged, commitCounts, this::forward);
         this.batches = new BatchLoop(dependencies.loop(), thread, peers, batch, files, groups);
         this.startupCatchUp = new CatchUp(peers, groups.hosted(), this::refreshStatistics);
         groups.startStoredReplicas();
@@ -153,11 +156,24 @@ public final class Shard implements AutoCloseable {
 
     // Clients and other nodes.
 
-    /// Sends a client's request to a group. The reply goes to [ShardClients].
-    ///
-    /// The request goes to the group's caller, which sends it to the leader or proposer. Only a request with keys
-    /// in several groups goes to the transaction coordinator instead.
+    /// Sends a client's linearizable request to a group. The reply goes to [ShardClients].
     public void call(GroupId group, GroupRequest request, int timeoutMillis) {
+        call(group, request, ReadMode.LINEARIZABLE, timeoutMillis);
+    }
+
+    /// Sends a client's request to a group, or has the local replica answer it if `mode` allows that.
+    public void call(GroupId group, GroupRequest request, ReadMode mode, int timeoutMillis) {
+        groups.localReads.submit(group, request, mode, timeoutMillis);
+    }
+
+    /// Returns the number of local and stale reads that have had this outcome. May be called from any thread.
+    public long countOf(ReadOutcome outcome) {
+        return groups.localReads.countOf(outcome);
+    }
+
+    /// Passes a request to the group's caller, which sends it to the leader or proposer. Only a request with keys
+    /// in several groups goes to the transaction coordinator instead.
+    private void forward(GroupId group, GroupRequest request, int timeoutMillis) {
         if (request.operation() instanceof CrossGroup crossGroup) {
             if (crossGroup.groups().stream().allMatch(participant -> admits(participant, request))) {
                 thread.run(() -> groups.transactions.touch().submit(request, crossGroup, timeoutMillis));
@@ -173,10 +189,10 @@ public final class Shard implements AutoCloseable {
         // The group is missing if its namespace has changed its protocol since the command was read.
         CalledGroup calledGroup = groups.called(group);
         if (calledGroup != null && disk.refuses(request.operation(), calledGroup.voters())) {
-            dependencies.clients().onReply(request.id(), ShardClients.DISK_FULL, new Served(dependencies.self(), 0));
+            groups.localReads.onReply(request.id(), ShardClients.DISK_FULL, new Served(dependencies.self(), 0));
             return false;
         } else if (calledGroup == null || !peers.reachesMajority(calledGroup.voters())) {
-            dependencies.clients().onNoReply(request.id(), false);
+            groups.localReads.onNoReply(request.id(), false);
             return false;
         }
         return true;

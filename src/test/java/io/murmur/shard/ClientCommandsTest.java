@@ -30,7 +30,7 @@ class ClientCommandsTest {
 
     @BeforeEach
     void open() {
-        commands.open((_, call, _) -> {
+        commands.open((_, call, _, _) -> {
             sent.add(call.connection());
             lastId = call.id();
         });

@@ -5,6 +5,7 @@ import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.leader.LeaderTerm;
 import io.murmur.consensus.group.leader.LogTime;
 import io.murmur.consensus.group.leader.SeenCommands;
+import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupMessage.AskRows;
@@ -59,6 +60,7 @@ public final class GroupReplica {
     private final Rows rows;
     private final GroupSettings settings;
     private final RandomGenerator random;
+    private final LocalReplica local;
     /// The replies of executed writes, as of the last applied entry. They are replicated so that a retry gets the
     /// same reply.
     private ResultMemory results;
@@ -100,6 +102,12 @@ public final class GroupReplica {
         this.appliedTerm = state.indexTerm();
         updateWallMillis(state.wallMillis());
         this.results = state.results().copy();
+        this.local = new LocalReplica(raft, engine, rows, settings, random);
+    }
+
+    /// Returns the view of the committed rows on which local reads run.
+    public LocalReplica local() {
+        return local;
     }
 
     /// Returns the Raft log, for queries only. All changes to the log must go through this class.
@@ -273,7 +281,9 @@ public final class GroupReplica {
     public void applySnapshotPage(Page page, GroupStep step) {
         SnapshotReceiver receiver = snapshot;
         if (receiver != null && raft.needsSnapshot() && receiver.term == raft.term()) {
-            receiver.apply(page, step);
+            if (receiver.apply(page, step)) {
+                local.onSnapshotPage(page.end() != null);
+            }
             GroupMessage.SnapshotEnd end = receiver.end();
             if (end != null) {
                 appliedIndex = end.index();
@@ -418,6 +428,7 @@ public final class GroupReplica {
         while (!hasSnapshot() && appliedIndex < raft.commitIndex()) {
             apply(raft.entry(appliedIndex + 1), wasLeader || leaderTerm != null, step);
         }
+        local.onApplied(appliedIndex, wallMillis);
         if (leaderTerm != null) {
             leaderTerm.sendDue(appliedIndex, wallMillis, results, step);
         }
@@ -443,6 +454,7 @@ public final class GroupReplica {
             } else {
                 rows.put(key, new Row(item, index));
             }
+            local.onRowChanged(key, item, index);
             if (leaderTerm != null) {
                 leaderTerm.noteCommitted(key, index);
             }

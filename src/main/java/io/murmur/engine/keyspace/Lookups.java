@@ -72,4 +72,10 @@ public final class Lookups {
             environment.recordLookups(hits, misses, expired);
         }
     }
+
+    /// Like [#report], for a workspace whose deletions of expired keys are discarded.
+    public void reportHitsAndMisses() {
+        expired = 0;
+        report();
+    }
 }

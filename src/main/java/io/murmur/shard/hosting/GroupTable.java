@@ -38,6 +38,7 @@ public final class GroupTable {
 
     public final Audits audits;
     public final HostedCoordinator transactions;
+    public final HostedLocalReads localReads;
 
     private final ShardDependencies dependencies;
     private final GroupHost.Shared shared;
@@ -55,7 +56,7 @@ public final class GroupTable {
     /// Notifies a replica of the last recovery. It is kept so that replicas that are created later are notified too.
     private Consumer<HostedGroup> recoveryNotification = _ -> {};
 
-    /// The callers, the audits and the transaction coordinator, for as long as they need ticks.
+    /// The callers, the audits, the local reads and the transaction coordinator, for as long as they need ticks.
     private final Set<Ticking> ticking = new LinkedHashSet<>();
 
     /// The replicas that have been active since their last tick.
@@ -68,13 +69,15 @@ public final class GroupTable {
     ///
     /// @param start the start number of this process, see [Caller]
     /// @param isDamaged tests whether the rows are known to be corrupt
+    /// @param forwarder sends the requests that the local replicas do not answer
     public GroupTable(
             ShardDependencies dependencies,
             GroupHost.Shared shared,
             Protocols protocols,
             long start,
             BooleanSupplier isDamaged,
-            CommitCounts counts) {
+            CommitCounts counts,
+            HostedLocalReads.Forwarder forwarder) {
         this.dependencies = dependencies;
         this.shared = shared;
         this.peers = shared.peers();
@@ -86,8 +89,9 @@ public final class GroupTable {
                 shared.batch(),
                 group -> protocols.of(group).kind() == GroupProtocol.RAFT,
                 shared.thread().nanos());
+        this.localReads = new HostedLocalReads(dependencies.clients(), shared, this, forwarder, isDamaged);
         this.transactions = new HostedCoordinator(dependencies, shared, this, caller, counts);
-        this.replies = new ReplyRouter(dependencies.clients(), transactions);
+        this.replies = new ReplyRouter(localReads, transactions);
         ticking.add(transactions);
         peers.replicas().forEach(this::updateCaller);
     }
@@ -127,6 +131,7 @@ public final class GroupTable {
         ticking.clear();
         ticking.addAll(called.values());
         ticking.add(audits);
+        ticking.add(localReads);
         ticking.add(transactions);
         tickLater();
     }
@@ -278,6 +283,8 @@ public final class GroupTable {
     }
 
     public void endBatch(GroupHost host) {
+        // Local reads go first, because the end of the batch releases the rows that were loaded for them.
+        localReads.resume(host.id());
         host.group().endBatch();
         active.add(host);
     }

@@ -113,17 +113,17 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
 
     @Override
     public void answer(long id, Reply reply, Served served) {
-        dependencies.clients().onReply(id, reply, served);
+        groups.localReads.onReply(id, reply, served);
     }
 
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
-        dependencies.clients().onNoReply(id, mayHaveRun);
+        groups.localReads.onNoReply(id, mayHaveRun);
     }
 
     @Override
     public boolean isClientWaiting(long id) {
-        return dependencies.clients().isAwaited(id);
+        return groups.localReads.isAwaited(id);
     }
 
     @Override

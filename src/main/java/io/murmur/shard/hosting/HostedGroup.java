@@ -1,8 +1,10 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.snapshot.RowSummaries;
 import io.murmur.consensus.raft.Witness;
 import io.murmur.machine.Key;
@@ -44,6 +46,16 @@ public interface HostedGroup {
 
     /// Deletes the keys that have expired.
     void expire();
+
+    // Local reads.
+
+    /// Returns the view on which local reads run, or null if the protocol has none.
+    default @Nullable LocalReplica localReplica() {
+        return null;
+    }
+
+    /// Reads rows from disk in the background, and keeps them until the end of the batch that follows.
+    default void load(WantedRows wanted) {}
 
     // Checkpoints.
 

@@ -2,6 +2,7 @@ package io.murmur.shard.raft;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupStep;
@@ -112,6 +113,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
                 : page.range().rows().stream()
                         .mapToLong(keyedRow -> keyedRow.row().item().weight())
                         .sum();
+    }
+
+    @Override
+    public LocalReplica localReplica() {
+        return replica.local();
     }
 
     @Override

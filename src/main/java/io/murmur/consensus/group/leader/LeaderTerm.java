@@ -543,6 +543,11 @@ public final class LeaderTerm {
                 checkReservedKeys(workspace);
                 yield KeyPages.answer(walk, rows, workspace);
             }
+            case GroupOperation.Barrier _ -> {
+                // The commit index is not enough: clients can know of commits that this leader has yet to learn of.
+                dependOn(raft.lastIndex());
+                yield Replies.OK;
+            }
             case GroupOperation.Cut(var command) -> {
                 dependOn(locks.lastIndex());
                 yield cuts.execute(command, arrived.sequence(), workspace, state.step.now());

@@ -20,13 +20,14 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's in-memory index of the open transactions across groups, and of the keys that they have locked. Each
-/// `LeaderTerm` has one instance. Not thread-safe.
+/// `LeaderTerm` has one instance, and local reads keep another for the committed rows. Not thread-safe.
 ///
 /// The locks themselves are stored in hidden rows, one [Participation] for each transaction. This table mirrors the
 /// newest state of those rows, committed or not: the leader passes every changed row to [#onRowChanged]. The table
@@ -230,13 +231,17 @@ public final class LockTable {
             throw new KeyLocked(holder);
         }
         for (Key key : readKeys) {
-            OpenTransaction transaction = byKey.get(key);
-            if (transaction != null
-                    && transaction.participation.changes().rows().containsKey(key)
-                    && safeguards.has(Safeguard.READ_WAITS_FOR_PREPARED)) {
-                throw new KeyLocked(transaction.participation.id());
+            if (hasPreparedChange(key) && safeguards.has(Safeguard.READ_WAITS_FOR_PREPARED)) {
+                throw new KeyLocked(
+                        Objects.requireNonNull(byKey.get(key)).participation.id());
             }
         }
+    }
+
+    /// Returns whether an open transaction will change this key if it commits.
+    public boolean hasPreparedChange(Key key) {
+        OpenTransaction transaction = byKey.get(key);
+        return transaction != null && transaction.participation.changes().rows().containsKey(key);
     }
 
     /// Checks a command that lists keys. The command must wait for prepared transactions that add or remove keys. It

@@ -17,6 +17,7 @@ public sealed interface GroupOperation
                 GroupOperation.Watch,
                 GroupOperation.Walk,
                 GroupOperation.Cut,
+                GroupOperation.Barrier,
                 FlushStep,
                 TransactionStep,
                 CrossGroup {
@@ -69,6 +70,10 @@ public sealed interface GroupOperation
     /// send it.
     record Cut(Request command) implements GroupOperation {}
 
+    /// A read of nothing, whose reply names a log index that includes every entry that was committed before the read
+    /// began. The index of an ordinary read includes only what that read has seen. Clients cannot send it.
+    record Barrier() implements GroupOperation {}
+
     /// Returns the commands of the operation. Every operation except a [TransactionStep] is sent between nodes in
     /// this form.
     default List<Request> commands() {
@@ -77,6 +82,7 @@ public sealed interface GroupOperation
             case Transaction(var commands, _) -> commands;
             case Watch(var command) -> List.of(command);
             case Cut(var command) -> List.of(command);
+            case Barrier _ -> List.of(Request.of("KV.BARRIER"));
             case TransactionStep.Prepare prepare -> prepare.part().commands();
             case TransactionStep.PrepareAt prepare -> prepare.part().commands();
             case TransactionStep.Read read -> read.part().commands();
@@ -125,6 +131,8 @@ public sealed interface GroupOperation
             return new Cut(command);
         } else if (command.is(0, FlushStep.COMMAND) && command.size() == 4) {
             return FlushStep.of(command);
+        } else if (command.is(0, "KV.BARRIER")) {
+            return new Barrier();
         } else if (command.is(0, "KV.LIST") && command.size() == 4) {
             return new ListKeys(command.number(1), command.number(2), command.number(3));
         } else if (command.is(0, "KV.COUNT") && command.size() == 3) {

@@ -80,9 +80,11 @@ public final class SnapshotReceiver {
     }
 
     /// Applies a page to the rows. Ignores any page other than the expected next one.
-    public void apply(Page page, RaftStep step) {
+    ///
+    /// @return whether the page was applied
+    public boolean apply(Page page, RaftStep step) {
         if (page.transferId() != transferId || page.previous() != appliedPage || end != null) {
-            return;
+            return false;
         }
         appliedPage = page.number();
         if (page.range() != null) {
@@ -102,6 +104,7 @@ public final class SnapshotReceiver {
         // A page without a range holds only changes. The transfer is then catching up with clients, and must not
         // pause.
         pauseEndNanos = step.now().nanosAfterMillis(page.range() == null ? 0 : PAUSE_MILLIS_MAX);
+        return true;
     }
 
     private void replaceRange(Range range) {

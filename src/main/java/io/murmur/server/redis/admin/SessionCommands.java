@@ -9,6 +9,7 @@ import io.murmur.server.redis.cluster.ClusterSnapshot;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.shard.SessionIndexes;
 
 /// Implements `KV.SESSION`, which begins or ends the [CausalSession] of a connection. A client can continue a session
 /// on another connection by passing the session's token.
@@ -17,7 +18,9 @@ import io.murmur.server.redis.command.CommandRegistry;
 /// commands belong to the session.
 final class SessionCommands {
 
-    private static final int TOKEN_INDEX = 2;
+    private static final int FIRST_OPTION = 2;
+    private static final Reply UPGRADE_REQUIRED = new Reply.Failure(
+            "NOTSUPPORTED", "not all members of the cluster run a version with local sessions; upgrade all of them");
 
     private final ShownClusterCache cluster;
 
@@ -30,22 +33,36 @@ final class SessionCommands {
     void registerIn(CommandRegistry registry) {
         registry.serveExclusively("KV.SESSION BEGIN", this::begin)
                 .serveExclusively("KV.SESSION TOKEN", this::token)
-                .serveExclusively("KV.SESSION END", SessionCommands::end);
+                .serveExclusively("KV.SESSION END", SessionCommands::end)
+                .serve("KV.READS", ReadsCommand::handle);
     }
 
     private void begin(Call call) {
         Request request = call.request();
-        if (request.size() > TOKEN_INDEX + 1) {
-            call.answer(Reply.error("syntax error: KV.SESSION BEGIN [token]"));
+        boolean isLocal = request.size() > FIRST_OPTION && request.is(FIRST_OPTION, "LOCAL");
+        int tokenIndex = isLocal ? FIRST_OPTION + 1 : FIRST_OPTION;
+        boolean isSync = isLocal && request.size() > tokenIndex && request.is(request.size() - 1, "SYNC");
+        int tokenCount = request.size() - tokenIndex - (isSync ? 1 : 0);
+        if (tokenCount > 1) {
+            call.answer(Reply.error("syntax error: KV.SESSION BEGIN [token] or KV.SESSION BEGIN LOCAL [token] [SYNC]"));
+            return;
+        } else if (isLocal && !cluster.hasLocalReads()) {
+            call.answer(UPGRADE_REQUIRED);
             return;
         }
         ClusterSnapshot snapshot = cluster.current().snapshot();
-        call.session()
-                .setCausalSession(
-                        request.size() > TOKEN_INDEX
-                                ? SessionToken.decode(
-                                        snapshot.clusterId(), snapshot.partitions(), request.bytesAt(TOKEN_INDEX))
-                                : new CausalSession(snapshot.partitions()));
+        CausalSession session = tokenCount == 1
+                ? SessionToken.decode(snapshot.clusterId(), snapshot.partitions(), request.bytesAt(tokenIndex))
+                : new CausalSession(snapshot.partitions());
+        boolean becomesLocal = isLocal && session.localIndexes() == null;
+        if (becomesLocal) {
+            session.setLocalIndexes(new SessionIndexes());
+        }
+        call.session().setCausalSession(session);
+        // The token of an ordinary session does not say what that session has seen of the Raft groups.
+        if (isSync || (becomesLocal && tokenCount == 1)) {
+            call.session().requireLeaders();
+        }
         call.answer(Replies.OK);
     }
 

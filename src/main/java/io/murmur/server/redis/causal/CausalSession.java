@@ -4,9 +4,11 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.shard.SessionIndexes;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The events (leaderless writes) that a client has seen. For each partition, a version vector holds the last event
 /// of each writer. A session belongs to one connection, and is used only on that connection's event loop.
@@ -15,9 +17,21 @@ public final class CausalSession {
     private final Partitions partitions;
     private final TreeMap<Integer, VersionVector> seenEvents = new TreeMap<>();
 
+    /// What a local session has seen of the Raft groups. Null in any other session.
+    private @Nullable SessionIndexes localIndexes;
+
     /// Creates a session that has seen no events.
     public CausalSession(Partitions partitions) {
         this.partitions = partitions;
+    }
+
+    public @Nullable SessionIndexes localIndexes() {
+        return localIndexes;
+    }
+
+    /// Makes this a local session.
+    public void setLocalIndexes(SessionIndexes indexes) {
+        localIndexes = indexes;
     }
 
     /// Attaches the events seen in the key's partition to an operation, before the operation is submitted.

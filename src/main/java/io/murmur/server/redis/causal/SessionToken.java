@@ -7,6 +7,7 @@ import io.murmur.bytes.TokenFormat;
 import io.murmur.bytes.XxHash64;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.shard.SessionIndexes;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -30,6 +31,10 @@ public final class SessionToken {
             out.varint(entry.getKey());
             entry.getValue().writeTo(out);
         }
+        SessionIndexes indexes = session.localIndexes();
+        if (indexes != null) {
+            indexes.writeTo(out);
+        }
         return FORMAT.finish(out);
     }
 
@@ -47,6 +52,10 @@ public final class SessionToken {
         for (int i = 0; i < entryCount; i++) {
             int partition = in.count(partitions.count() - 1);
             session.observe(partition, VersionVector.readFrom(in));
+        }
+        // Only the token of a local session continues here.
+        if (in.remaining() > 0) {
+            session.setLocalIndexes(SessionIndexes.readFrom(in));
         }
         in.expectEnd();
         return session;

@@ -23,6 +23,9 @@ public interface ClusterView {
     /// Returns whether all members support locks and fences. Once true, it stays true.
     boolean hasLocks();
 
+    /// Returns whether all members support local sessions. Once true, it stays true.
+    boolean hasLocalReads();
+
     /// Returns whether all members support `KV.ONCE` with a sequence number. Once true, it stays true.
     boolean hasSequencedOnce();
 

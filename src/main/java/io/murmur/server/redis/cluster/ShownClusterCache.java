@@ -47,6 +47,11 @@ public final class ShownClusterCache {
         return view.hasFenceBackups();
     }
 
+    /// Returns whether all members support local sessions.
+    public boolean hasLocalReads() {
+        return view.hasLocalReads();
+    }
+
     /// Returns whether all members support locks and fences.
     public boolean hasLocks() {
         return view.hasLocks();

@@ -58,6 +58,8 @@ final class GroupHandlers {
         if (isWritingScript(facts)) {
             // A script may call FLUSHDB or FLUSHALL, which needs extra checks (see `GuardedFlush`).
             sender.sendWithFlushGuard(call, group, request, onReply);
+        } else if (isRead(call, facts) && !call.requestForGroup().is(0, OnceCommands.NAME)) {
+            sender.sendRead(call, group, blockingIfAllowed(request, call, facts), onReply);
         } else {
             sender.send(call, group, isRead(call, facts), blockingIfAllowed(request, call, facts), onReply);
         }

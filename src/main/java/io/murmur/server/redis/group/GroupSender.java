@@ -3,6 +3,7 @@ package io.murmur.server.redis.group;
 import io.murmur.access.rules.User;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
@@ -118,11 +119,29 @@ public final class GroupSender {
     ///     retry
     /// @param onReply receives the group's reply or an error, on the connection's event loop
     void send(Call call, GroupId group, boolean isRead, GroupRequest groupRequest, Consumer<Reply> onReply) {
+        send(call, group, isRead, groupRequest, ReadModes.atLeader(call.session(), plan().namespaceOf(group)), onReply);
+    }
+
+    /// Sends a single command that only reads. The local replica answers it if the connection or the namespace has
+    /// chosen that.
+    void sendRead(Call call, GroupId group, GroupRequest groupRequest, Consumer<Reply> onReply) {
+        send(call, group, true, groupRequest, ReadModes.ofRead(call.session(), plan().namespaceOf(group)), onReply);
+    }
+
+    private void send(
+            Call call,
+            GroupId group,
+            boolean isRead,
+            GroupRequest groupRequest,
+            ReadMode mode,
+            Consumer<Reply> onReply) {
         Session session = call.session();
         long receivedNanos = System.nanoTime();
         // Only a single Raft group executes the requests of a connection in the order in which they were sent.
         boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(groupRequest.operation() instanceof CrossGroup);
-        session.groupOrder().submit(group, isRead, keepsOrder, () -> {
+        // A local session's reads never go back, so a read across groups must not overlap with other reads.
+        boolean mayOverlap = isRead && (keepsOrder || mode.session() == null);
+        session.groupOrder().submit(group, isRead, mayOverlap, keepsOrder, () -> {
             long sentNanos = System.nanoTime();
             meter.recordStart();
             AtomicBoolean hasDisconnected = new AtomicBoolean();
@@ -130,7 +149,7 @@ public final class GroupSender {
                 session.setDisconnectHook(() -> hasDisconnected.set(true));
             }
             CompletableFuture<TimedReply> replyFuture = new CompletableFuture<>();
-            commands.submit(group, groupRequest, timeoutMillis, new ClientCommands.Receiver() {
+            commands.submit(group, groupRequest, mode, timeoutMillis, new ClientCommands.Receiver() {
                 @Override
                 public void onReply(Reply reply, Served served) {
                     // The time that a blocking command waits is the client's choice, so it does not count as latency.

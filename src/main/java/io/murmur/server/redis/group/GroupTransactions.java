@@ -192,6 +192,10 @@ public final class GroupTransactions {
             call.answer(PROTOCOL_CHANGED);
             return;
         }
+        if (sequenced != null && isDiscard(call.request())) {
+            // The reply may be that of an earlier attempt, which has written to other groups as well.
+            call.session().requireLeaders();
+        }
         GroupRequest groupRequest = GroupSender.requestOf(call, operation);
         Consumer<Reply> onGroupReply =
                 new Settlement(sender, call, group, groupRequest).wrap(() -> Settlement.NO_KEY, onExecuted);

@@ -74,6 +74,7 @@ public final class KeyspaceCommands {
             flush.begin();
             return;
         }
+        call.session().requireLeaders();
         GroupPlan plan = groups.plan().get();
         // Each group belongs to one partition. This node flushes the groups of the partitions that it lists.
         List<GroupId> localGroups = plan.replicas().keySet().stream()

@@ -31,10 +31,11 @@ public final class GroupOrder {
     /// Runs `start` as soon as the command may be sent, possibly at once. The caller must call [#onReply] when the
     /// command has its reply.
     ///
+    /// @param mayOverlap whether the command only reads, and may overlap with other reads of any group
     /// @param keepsOrder whether the group executes commands in the order in which they are sent
-    public void submit(GroupId target, boolean isRead, boolean keepsOrder, Runnable start) {
+    public void submit(GroupId target, boolean isRead, boolean mayOverlap, boolean keepsOrder, Runnable start) {
         hasWritten |= !isRead;
-        PendingSend command = new PendingSend(target, isRead, keepsOrder, start);
+        PendingSend command = new PendingSend(target, mayOverlap, keepsOrder, start);
         if (waiting.isEmpty() && mayStart(command)) {
             start(command);
         } else {

@@ -12,6 +12,7 @@ import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.causal.CausalSession;
 import io.murmur.server.redis.causal.ConnectionWrites;
 import io.murmur.server.redis.cluster.MapReader;
+import io.murmur.shard.SessionIndexes;
 import io.murmur.tracking.Invalidations;
 import io.murmur.tracking.Reader;
 import io.murmur.tracking.Tracking;
@@ -58,6 +59,7 @@ public final class Session {
     private boolean isDisconnecting;
     private @Nullable Runnable disconnectHook;
     private volatile @Nullable CausalSession causalSession;
+    private volatile ReadChoice readChoice = ReadChoice.DEFAULT;
     private volatile int database;
     private final ConnectionWrites writes = new ConnectionWrites();
     private final GroupOrder groupOrder = new GroupOrder();
@@ -90,6 +92,7 @@ public final class Session {
         // A `CLIENT REPLY SKIP` that came just before still applies to the reply to RESET.
         replyMode = replyMode == ReplyMode.SKIP_THIS ? ReplyMode.SKIP_THIS : ReplyMode.ON;
         causalSession = null;
+        readChoice = ReadChoice.DEFAULT;
         endTransaction(false);
         watch(WatchedKeys.NONE);
         database = 0;
@@ -410,6 +413,35 @@ public final class Session {
     /// Starts a causal session, or ends it if `session` is null.
     public void setCausalSession(@Nullable CausalSession session) {
         causalSession = session;
+    }
+
+    /// Returns the log indexes of this connection's local session, or null if it has no such session.
+    public @Nullable SessionIndexes localIndexes() {
+        CausalSession session = causalSession;
+        return session == null ? null : session.localIndexes();
+    }
+
+    /// Sends the local session's next read of each Raft group to the leader. A command calls this if it changes
+    /// groups whose replies do not pass the session.
+    public void requireLeaders() {
+        SessionIndexes indexes = localIndexes();
+        if (indexes != null) {
+            indexes.requireLeaders();
+        }
+    }
+
+    /// Returns whether the client has asked for stale reads without a bound, which work on a node that is cut off.
+    public boolean usesStaleReads() {
+        ReadChoice choice = readChoice;
+        return choice.kind() == ReadChoice.Kind.STALE && choice.maxAgeMillis() == 0;
+    }
+
+    public ReadChoice readChoice() {
+        return readChoice;
+    }
+
+    public void setReadChoice(ReadChoice choice) {
+        readChoice = choice;
     }
 
     /// Returns the record of this connection's leaderless writes, for `WAIT`.

@@ -39,7 +39,7 @@ final class GroupListingTest {
         Queue<Runnable> tasks = new ArrayDeque<>();
         List<String> sent = new ArrayList<>();
         ClientCommands commands = new ClientCommands(tasks::add, new ClientCommands.Limits(10, 1 << 20));
-        commands.open((_, call, _) -> {
+        commands.open((_, call, _, _) -> {
             sent.add(call.commands().getFirst().text(0));
             Reply reply = sent.getLast().equals("DEL")
                     ? Reply.number(1)

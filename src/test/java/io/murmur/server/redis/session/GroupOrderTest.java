@@ -17,7 +17,8 @@ final class GroupOrderTest {
 
     private void submit(boolean keepsOrder, String... commands) {
         for (String command : commands) {
-            order.submit(GROUP, command.startsWith("read"), keepsOrder, () -> started.add(command));
+            boolean isRead = command.startsWith("read");
+            order.submit(GROUP, isRead, isRead, keepsOrder, () -> started.add(command));
         }
     }
 

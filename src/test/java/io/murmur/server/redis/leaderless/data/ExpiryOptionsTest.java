@@ -53,6 +53,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasLocalReads() {
+            return true;
+        }
+
+        @Override
         public boolean hasDatabases() {
             throw new AssertionError("only the time is asked for");
         }

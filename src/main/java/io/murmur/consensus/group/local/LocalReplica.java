@@ -1,0 +1,232 @@
+package io.murmur.consensus.group.local;
+
+import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.leader.LogTime;
+import io.murmur.consensus.group.locks.LockTable;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.RowOnDisk;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.engine.CommandDefect;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Executes reads on the committed rows of one replica, whether it leads or follows. `GroupReplica` owns it, and
+/// reports each change of the rows. Used only on the shard's thread.
+///
+/// ## Whole rows
+///
+/// The rows are *whole* if they are the group's state at the applied index. A snapshot transfer breaks this, because
+/// it writes newer rows among older ones. Those rows stay if the transfer is abandoned, and even survive a restart.
+/// The rows are whole again when a transfer completes, or when the replica has caught up with a leader whose log
+/// includes all pages: a leader of a later term, or the first leader after a start.
+public final class LocalReplica {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// The running time after which a command reads from disk directly, because a restart would waste too much work.
+    private static final int RESTARTABLE_MILLIS_MAX = 10;
+
+    /// The result of an attempt to execute a read.
+    public sealed interface Result {
+        record Answered(Reply reply) implements Result {}
+
+        record NeedsLeader(ReadOutcome reason) implements Result {}
+
+        record NeedsRows(WantedRows wanted) implements Result {}
+    }
+
+    /// What a read does with a key that has a prepared change or seems to have expired, and with other effects.
+    public enum Strictness {
+        /// The leader answers in all these cases.
+        STRICT,
+        /// The read ignores prepared changes, and does not see expired keys. The leader answers if the command has
+        /// other effects, such as storing a script.
+        STALE,
+        /// Like [#STALE], but the other effects are dropped, because no leader can be reached.
+        CUT_OFF
+    }
+
+    private final RaftReplica raft;
+    private final Engine engine;
+    private final Rows rows;
+    private final GroupSettings settings;
+    private final Safeguards safeguards;
+    private final RandomGenerator random;
+
+    private long appliedIndex;
+    private long wallMillis;
+    private boolean areRowsWhole;
+
+    /// The term in which this process last applied a snapshot page, or 0.
+    private long pageTerm;
+
+    /// The open transactions in the committed rows. Null until a read needs them, so that a replica without local
+    /// reads pays nothing.
+    private @Nullable LockTable locks;
+
+    public LocalReplica(RaftReplica raft, Engine engine, Rows rows, GroupSettings settings, RandomGenerator random) {
+        this.raft = raft;
+        this.engine = engine;
+        this.rows = rows;
+        this.settings = settings;
+        this.safeguards = settings.safeguards();
+        this.random = random;
+    }
+
+    /// Records that the committed entry at `index` has changed a row.
+    public void onRowChanged(Key key, @Nullable Item item, long index) {
+        if (locks != null) {
+            locks.onRowChanged(key, item, index);
+            locks.onApplied(index);
+        }
+    }
+
+    /// Records that a snapshot page has changed the rows.
+    public void onSnapshotPage(boolean isLast) {
+        areRowsWhole = isLast;
+        pageTerm = raft.term();
+        locks = null;
+    }
+
+    /// Records that the rows include all entries up to `index`.
+    ///
+    /// @param millis the group's time as of that entry
+    public void onApplied(long index, long millis) {
+        appliedIndex = index;
+        wallMillis = millis;
+        areRowsWhole = areRowsWhole || (raft.term() > pageTerm && index >= raft.commitIndex() && raft.isUpToDate());
+    }
+
+    long appliedIndex() {
+        return appliedIndex;
+    }
+
+    @Nullable
+    NodeId leader() {
+        return raft.leader();
+    }
+
+    /// Returns whether reads may use the rows.
+    boolean isUsable() {
+        return (areRowsWhole && raft.isMember() && !raft.needsSnapshot())
+                || !safeguards.has(Safeguard.LOCAL_READ_NEEDS_WHOLE_ROWS);
+    }
+
+    /// Executes a command, and discards its changes.
+    ///
+    /// @param readsDisk whether to wait for the disk here, instead of returning [Result.NeedsRows]
+    /// @param clock the monotonic time, which advances while the command runs
+    Result execute(
+            Request command, Client client, Strictness strictness, boolean readsDisk, Now now, LongSupplier clock) {
+        CommittedKeys keys = new CommittedKeys(strictness == Strictness.STRICT ? locks(now) : null, readsDisk, clock);
+        long millis = LogTime.now(wallMillis, now.wallMillis(), settings.environment());
+        Workspace workspace = new Workspace(keys, millis, settings.environment(), random, settings.changeBytesMax());
+        Reply reply;
+        try {
+            reply = engine.runOrAbortIfUnknown(command, workspace, client);
+            workspace.checkChangeLimit(Replies.estimateBytes(reply));
+        } catch (RowOnDisk missing) {
+            return new Result.NeedsRows(missing.wanted());
+        } catch (CommandDefect defect) {
+            reply = defect.reply();
+        } catch (Aborted aborted) {
+            reply = aborted.reply();
+        }
+        ReadOutcome outcome = outcomeOf(keys, workspace, reply, strictness);
+        if (outcome != ReadOutcome.LOCAL) {
+            return new Result.NeedsLeader(outcome);
+        }
+        // The leader counts an expired key when it deletes the key.
+        workspace.lookups().reportHitsAndMisses();
+        return new Result.Answered(reply);
+    }
+
+    private ReadOutcome outcomeOf(CommittedKeys keys, Workspace workspace, Reply reply, Strictness strictness) {
+        boolean hasExpired = workspace.lookups().hasExpired();
+        boolean lacksScript = reply instanceof Reply.Failure(var code, _) && code.equals("NOSCRIPT");
+        boolean hasEffects = workspace.changedBytes() != 0 && !hasExpired && strictness != Strictness.CUT_OFF;
+        if (keys.hasReadPrepared && safeguards.has(Safeguard.LOCAL_READ_AVOIDS_PREPARED)) {
+            // The transaction's client may already know that it has committed.
+            return ReadOutcome.PREPARED;
+        } else if (hasExpired
+                && strictness == Strictness.STRICT
+                && safeguards.has(Safeguard.LOCAL_READ_AVOIDS_EXPIRED)) {
+            // The leader may have extended the key's life, or have an earlier time.
+            return ReadOutcome.EXPIRED;
+        }
+        return keys.hasListed || lacksScript || hasEffects || workspace.takeBlocked() != null
+                ? ReadOutcome.COMMAND
+                : ReadOutcome.LOCAL;
+    }
+
+    private LockTable locks(Now now) {
+        if (locks == null) {
+            LockTable loaded = new LockTable(safeguards, now);
+            if (settings.environment().mayShareTransactions()) {
+                loaded.load(rows);
+            }
+            locks = loaded;
+        }
+        return locks;
+    }
+
+    /// One command's view of the committed rows.
+    private final class CommittedKeys implements StoredKeys {
+        /// The transactions whose prepared changes the command must not miss, or null if it may.
+        private final @Nullable LockTable transactions;
+
+        private final LongSupplier clock;
+        private final long startNanos;
+        private boolean readsDisk;
+        private boolean hasReadPrepared;
+        private boolean hasListed;
+
+        private CommittedKeys(@Nullable LockTable transactions, boolean readsDisk, LongSupplier clock) {
+            this.transactions = transactions;
+            this.readsDisk = readsDisk;
+            this.clock = clock;
+            this.startNanos = clock.getAsLong();
+        }
+
+        @Override
+        public @Nullable Item find(Key key) {
+            hasReadPrepared |= transactions != null && transactions.hasPreparedChange(key);
+            Row row = readsDisk ? rows.find(key) : rows.findInMemory(key);
+            return row == null ? null : row.item();
+        }
+
+        /// Ends the listing at once. The leader has to execute the command.
+        @Override
+        public NavigableMap<Key, @Nullable Item> pageAfter(int databaseMask, Key key, int limit) {
+            hasListed = true;
+            return new TreeMap<>();
+        }
+
+        @Override
+        public void checkTime() {
+            long millis = (clock.getAsLong() - startNanos) / NANOS_PER_MILLI;
+            readsDisk |= millis >= RESTARTABLE_MILLIS_MAX;
+            if (millis > settings.runMillisMax()) {
+                throw Aborted.timeLimitExceeded(settings.runMillisMax());
+            }
+        }
+    }
+}
