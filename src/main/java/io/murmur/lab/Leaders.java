@@ -1,7 +1,5 @@
 package io.murmur.lab;
 
-import io.murmur.lab.probe.Inspector;
-import io.murmur.lab.probe.Item;
 import io.murmur.lab.probe.Protocol;
 import io.murmur.machine.Key;
 import io.murmur.tool.Pause;
@@ -12,73 +10,61 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Where the Raft leaders or Paxos proposers of one protocol were at one moment. Locations are identified by their
-/// index.
+/// Where the Raft leaders or Paxos proposers of one protocol were at one moment.
 ///
-/// @param groups the groups in the order of their partitions; one for `raft`, and none for a leaderless protocol
-public record Leaders(List<Inspector.Leadership> groups) {
+/// @param locations the index of each group's location, in the order of the partitions. `raft` has one group, and a
+///     leaderless protocol has none
+public record Leaders(List<Integer> locations) {
 
     private static final long SETTLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(90);
-    private static final long POLL_MILLIS = 500;
+
+    /// The leaders must stay in place from one poll to the next, so the interval is longer than a handover.
+    private static final long POLL_MILLIS = 1_500;
 
     public Leaders {
-        groups = List.copyOf(groups);
+        locations = List.copyOf(locations);
     }
 
     /// Asks the first node where the leaders are.
-    public static Leaders find(Testbed testbed, Protocol protocol) throws IOException, InterruptedException {
-        List<Inspector.Leadership> groups = new ArrayList<>();
-        for (Item item : oneItemPerGroup(testbed, protocol)) {
-            groups.add(testbed.inspector().leadership(0, item.key()));
-        }
-        return new Leaders(groups);
+    static Leaders find(Testbed testbed, Protocol protocol) throws IOException {
+        return new Leaders(testbed.inspector().leaders(0, protocol.displayName()));
     }
 
-    private static List<Item> oneItemPerGroup(Testbed testbed, Protocol protocol) {
-        int groupCount = protocol.isLeaderless() ? 0 : protocol == Protocol.RAFT ? 1 : Testbed.PARTITIONS.count();
-        return IntStream.range(0, groupCount)
-                .mapToObj(partition -> testbed.item(protocol, "leader", partition))
-                .toList();
-    }
-
-    /// Waits until the cluster has moved all leaders of these protocols to the best locations, for at most 90 s. The
-    /// groups must have been used before, because an unused group elects no leader.
+    /// Waits until all leaders of these protocols stay at the best locations, for at most 90 s. The groups must have
+    /// been used before, because an unused group elects no leader.
     ///
     /// @return whether the leaders have arrived
     public static boolean awaitSettled(Testbed testbed, List<Protocol> protocols)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + SETTLE_TIMEOUT_NANOS;
         List<Integer> best = new Prediction(testbed.network()).bestLeaders();
-        for (Protocol protocol : protocols) {
-            while (!find(testbed, protocol).isSettledAt(best)) {
-                testbed.requireRunning();
-                if (System.nanoTime() - deadline > 0) {
-                    return false;
-                }
-                Pause.millis(POLL_MILLIS);
+        List<Integer> previous = List.of();
+        while (System.nanoTime() - deadline < 0) {
+            testbed.requireRunning();
+            List<Integer> current = new ArrayList<>();
+            for (Protocol protocol : protocols) {
+                current.addAll(find(testbed, protocol).locations());
             }
+            if (current.equals(previous) && best.containsAll(current)) {
+                return true;
+            }
+            previous = current;
+            Pause.millis(POLL_MILLIS);
         }
-        return true;
+        return false;
     }
 
-    /// Returns whether each group is led by its preferred node, and that node is at one of the `best` locations.
-    boolean isSettledAt(List<Integer> best) {
-        return groups.stream().allMatch(group -> group.leader() == group.preferred() && best.contains(group.leader()));
-    }
-
-    /// Returns the leader of a key's group. If the group had no leader, returns the node that it prefers.
+    /// Returns the leader of a key's group.
     int of(String key) {
-        Inspector.Leadership group = groups.get(groups.size() == 1 ? 0 : Testbed.PARTITIONS.of(Key.of(key)));
-        return group.leader() >= 0 ? group.leader() : group.preferred();
+        return locations.get(locations.size() == 1 ? 0 : Testbed.PARTITIONS.of(Key.of(key)));
     }
 
     /// Returns the locations that lead any group, each with its number of groups.
     List<LabResult.Leading> countIn(Network network) {
-        List<Integer> leaders = groups.stream().map(Inspector.Leadership::leader).toList();
         return IntStream.range(0, network.size())
-                .filter(leaders::contains)
+                .filter(locations::contains)
                 .mapToObj(location -> new LabResult.Leading(
-                        network.locations().get(location), Collections.frequency(leaders, location)))
+                        network.locations().get(location), Collections.frequency(locations, location)))
                 .toList();
     }
 }

@@ -14,10 +14,9 @@ public final class Prediction {
 
     private static final double MICROS_PER_MILLI = 1_000;
 
-    /// A location is as good for leaders as the best one if its mean latency is within this factor plus this margin.
-    private static final double EQUAL_FACTOR = 1.1;
-
-    private static final double EQUAL_MILLIS = 1;
+    // The cluster moves leaders only for a gain of more than both of these amounts.
+    private static final double EQUAL_FACTOR = 1.15;
+    private static final double EQUAL_MILLIS = 2;
 
     private final List<NodeId> nodes;
     private final LinkTimes times;
@@ -69,7 +68,7 @@ public final class Prediction {
     }
 
     /// Returns all locations, the best one for leaders first.
-    public List<Integer> leaderRanking() {
+    List<Integer> leaderRanking() {
         return IntStream.range(0, nodes.size())
                 .boxed()
                 .sorted(Comparator.comparingDouble(this::meanMillisViaLeader))
@@ -77,9 +76,10 @@ public final class Prediction {
     }
 
     /// Returns the best location for leaders, followed by those that are about as good.
-    List<Integer> bestLeaders() {
+    public List<Integer> bestLeaders() {
         List<Integer> ranking = leaderRanking();
-        double limitMillis = EQUAL_FACTOR * meanMillisViaLeader(ranking.getFirst()) + EQUAL_MILLIS;
+        double bestMillis = meanMillisViaLeader(ranking.getFirst());
+        double limitMillis = Math.max(EQUAL_FACTOR * bestMillis, bestMillis + EQUAL_MILLIS);
         return ranking.stream()
                 .filter(leader -> meanMillisViaLeader(leader) <= limitMillis)
                 .toList();

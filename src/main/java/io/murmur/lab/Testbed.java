@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public final class Testbed implements AutoCloseable {
 
     /// The partitions of the cluster. There are only a few, so that all leaders are elected during the warm-up.
-    public static final Partitions PARTITIONS = new Partitions(16);
+    static final Partitions PARTITIONS = new Partitions(16);
 
     private static final long READY_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long POLL_MILLIS = 100;

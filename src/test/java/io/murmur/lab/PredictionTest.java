@@ -55,7 +55,7 @@ final class PredictionTest {
                 IntStream.range(0, network.size())
                         .mapToObj(client -> Figures.formatExact(prediction.lowerBoundMillis(Protocol.RAFT, client)))
                         .collect(Collectors.joining(" ")));
-        assertEquals(best, network.locations().get(prediction.bestLeaders().getFirst()));
+        assertEquals(List.of(network.locations().indexOf(best)), prediction.bestLeaders());
     }
 
     @Test

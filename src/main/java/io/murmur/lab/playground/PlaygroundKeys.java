@@ -66,7 +66,7 @@ final class PlaygroundKeys {
     }
 
     private static boolean isChangingNamespace(PlanDocument.@Nullable Progress plan) {
-        return plan != null && plan.changes().stream().anyMatch(change -> change.contains("namespace"));
+        return plan != null && plan.changes().stream().anyMatch(change -> change.startsWith("namespace "));
     }
 
     private List<Protocol> protocolsWithoutNamespace(int node) throws IOException, InterruptedException {

@@ -203,7 +203,7 @@ public final class Client implements AutoCloseable {
     }
 
     /// Returns a field of a map, which RESP2 sends as a list of alternating names and values.
-    private static Reply fieldOf(Reply map, String name) {
+    static Reply fieldOf(Reply map, String name) {
         List<Reply> elements = elementsOf(map);
         int nameIndex = elements.indexOf(Reply.bulk(name));
         return nameIndex < 0 ? Replies.NULL : elements.get(nameIndex + 1);

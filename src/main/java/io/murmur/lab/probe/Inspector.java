@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableMap;
@@ -47,12 +48,6 @@ public final class Inspector implements AutoCloseable {
             values = List.copyOf(values);
         }
     }
-
-    /// The nodes that lead a consensus group, as their indexes.
-    ///
-    /// @param leader the Raft leader or the Paxos proposer; -1 if the replica knows no leader
-    /// @param preferred the node that should lead
-    public record Leadership(int leader, int preferred) {}
 
     private final List<DevNode> nodes;
     private final NodeHttp http = NodeHttp.anonymous(null);
@@ -206,27 +201,39 @@ public final class Inspector implements AutoCloseable {
         var _ = requireOkBody(node, client.send(request, HttpResponse.BodyHandlers.ofByteArray()));
     }
 
-    private Explanation explainLocally(int node, String key) throws IOException, InterruptedException {
-        String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
-        return StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
-    }
-
-    /// Returns what one node knows about the leader of a `raft` or `paxos` key. For `paxos`, it assumes that all nodes
-    /// are up.
-    public Leadership leadership(int node, String key) throws IOException, InterruptedException {
-        Explanation explanation = explainLocally(node, key);
-        int preferred = indexOf(explanation.owners().getFirst());
-        Explanation.ConsensusDetails consensus = explanation.led();
-        if (explanation.namespace().conflict().equals(Explanation.BY_MAJORITY)) {
-            return new Leadership(preferred, preferred);
+    /// Returns the index of the Raft leader or Paxos proposer of each group of a namespace, as one node knows them. For
+    /// a group without a leader, returns the node that should lead it. A leaderless namespace has no groups.
+    ///
+    /// @throws IOException if a group has no reachable replica
+    public List<Integer> leaders(int node, String namespace) throws IOException {
+        Reply topology;
+        try (RedisConnection connection =
+                new RedisConnection(nodes.get(node).ports().single())) {
+            topology = connection.call("KV.TOPOLOGY");
         }
-        return new Leadership(indexOf(consensus == null ? null : consensus.leader()), preferred);
+        if (topology instanceof Reply.Failure failure) {
+            throw new IOException(nodes.get(node).name() + ": " + failure.text());
+        }
+        List<Reply> members = Client.elementsOf(Client.fieldOf(topology, "nodes"));
+        List<Reply> positions = Client.elementsOf(Client.fieldOf(topology, "namespaces")).stream()
+                .filter(candidate -> Client.fieldOf(candidate, "name").equals(Reply.bulk(namespace)))
+                .flatMap(groups -> Client.elementsOf(Client.fieldOf(groups, "leaders")).stream())
+                .toList();
+        List<Integer> leaders = new ArrayList<>();
+        for (Reply position : positions) {
+            if (!(position instanceof Reply.Int(var index) && index >= 0)) {
+                throw new IOException(nodes.get(node).name() + " reaches no replica of a group of " + namespace);
+            }
+            leaders.add(indexOf(Client.fieldOf(members.get((int) index), "name").toString()));
+        }
+        return leaders;
     }
 
     /// Reads a key from the local storage of one node. Unlike a client's read, this contacts no other node and
     /// repairs nothing.
     public Replica replica(int node, String key) throws IOException, InterruptedException {
-        Explanation explanation = explainLocally(node, key);
+        String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
+        Explanation explanation = StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
         if (explanation.replicas().isEmpty()) {
             throw new IOException(nodes.get(node).name() + " cannot show its replica yet");
         }
