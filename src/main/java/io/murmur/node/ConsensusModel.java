@@ -214,8 +214,9 @@ final class ConsensusModel implements ReplicationModel {
     public CompletionStage<NodeView.KeyState> explain(Key key, Set<NodeId> unreachable, boolean isLocal) {
         GroupPlan plan = groups.plan();
         GroupId group = Objects.requireNonNull(plan.groupOf(key));
+        List<NodeId> voters = Objects.requireNonNull(plan.replicas().get(group)).voters();
         return groups.explain(group, key, isLocal)
-                .thenApply(keyReport -> new NodeView.ConsensusKey(plan.homeOf(group), keyReport));
+                .thenApply(keyReport -> new NodeView.ConsensusKey(plan.homeOf(group), voters, keyReport));
     }
 
     @Override

@@ -50,6 +50,11 @@ class MovesSimulationTest {
         RaftSeeds.WITH_MOVES.check();
     }
 
+    @Test
+    void raftKeepsGuaranteesWhileReplicasMoveAndLeadersArePlaced() {
+        RaftSeeds.WITH_PLACEMENTS.check();
+    }
+
     @ParameterizedTest
     @EnumSource
     void runsSeedTheSameWayTwice(Kind kind) {

@@ -45,7 +45,7 @@ final class ConsensusExplanationReport {
         this.report = consensusKey.shown();
         this.now = Instant.ofEpochMilli(view.wallMillis());
         this.isPaxos = agreement.namespaces().of(report.key()).isPaxos();
-        this.replicas = agreement.partitionMap().replicasOf(consensusKey.partition());
+        this.replicas = consensusKey.voters();
         this.currentRow = isPaxos ? rowOfMajority(report, replicas) : rowOfLeader(report);
     }
 

@@ -191,7 +191,8 @@ public interface NodeView {
     /// The state of a `raft` or `paxos` key.
     ///
     /// @param partition the partition in the partition map whose nodes hold the replicas
-    record ConsensusKey(int partition, ShownKey shown) implements KeyState {}
+    /// @param voters the replicas of the key's group, with the preferred leader or proposer first
+    record ConsensusKey(int partition, List<NodeId> voters, ShownKey shown) implements KeyState {}
 
     /// An outage, with the current state of the keys that were written on both sides of it. An outage is a period
     /// in which this node could not reach a peer.

@@ -10,10 +10,12 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.Planning.Change;
 import io.murmur.cluster.bootstrap.durable.Planning.Kind;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.PartitionMap.ReplicaSet;
+import io.murmur.cluster.ring.Sites;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +46,16 @@ public final class PlannedCluster {
 
     /// A new cluster of the nodes n1, n2 and so on.
     PlannedCluster(int nodes, int replicas, int partitions) {
+        this(nodes, replicas, partitions, SETTINGS);
+    }
+
+    PlannedCluster(int nodes, int replicas, int partitions, String settings) {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
             members.add(new Member("n" + i, new NodeId(++ids)));
             addresses.put("n" + i, addressOf("n" + i));
         }
-        var terms = new ClusterTerms(List.copyOf(addresses.keySet()), List.of(), replicas, partitions, SETTINGS);
+        var terms = new ClusterTerms(List.copyOf(addresses.keySet()), List.of(), replicas, partitions, settings);
         epochs.add(FormedCluster.firstEpoch(new ClusterId(0, 0x77), terms, members));
     }
 
@@ -61,11 +67,23 @@ public final class PlannedCluster {
         cluster.carryOut(
                 new Change(Kind.JOIN, "n5", ""), new Change(Kind.LOSE, "n1", ""), new Change(Kind.ZONE, "n2", "east"));
         cluster.commit(cluster.replicas(2));
+        cluster.order((last, _) -> last.nextWithSites(sitesInALine(last.nodes())));
         cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, true));
         cluster.order((last, viewpoint) -> Orders.pause(last, viewpoint, false));
         cluster.settle();
         cluster.carryOut(new Change(Kind.LEAVE, "n2", ""));
         return List.copyOf(cluster.epochs);
+    }
+
+    /// Returns a site for each node, with 10 ms between neighbours.
+    public static Sites sitesInALine(List<NodeId> nodes) {
+        LinkTimes.Builder times = LinkTimes.builder();
+        for (int a = 0; a < nodes.size(); a++) {
+            for (int b = 0; b < a; b++) {
+                times.put(nodes.get(a), nodes.get(b), 10_000L * (a - b));
+            }
+        }
+        return Objects.requireNonNull(Sites.measure(nodes, times.build()));
     }
 
     static String addressOf(String name) {

@@ -330,7 +330,10 @@ public final class FakeNodeView implements NodeView {
     @Override
     public CompletionStage<KeyState> explain(Key key, boolean isLocal) {
         if (!Objects.requireNonNull(agreement()).namespaces().of(key).isLeaderless()) {
-            return CompletableFuture.completedFuture(new ConsensusKey(3, Objects.requireNonNull(shown)));
+            return CompletableFuture.completedFuture(new ConsensusKey(
+                    3,
+                    Objects.requireNonNull(agreement()).partitionMap().replicasOf(3),
+                    Objects.requireNonNull(shown)));
         }
         KeyReport report = known;
         return report == null

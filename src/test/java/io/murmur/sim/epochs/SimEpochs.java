@@ -5,9 +5,11 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.cluster.plan.PlannedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.Move;
+import io.murmur.cluster.ring.Sites;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
@@ -27,6 +29,7 @@ import java.util.stream.IntStream;
 public final class SimEpochs {
 
     private static final int ORDERS_MAX = 10;
+    private static final int PLACEMENTS = 8;
     private static final int WEIGHT_MAX = 300;
 
     /// Carries messages between nodes.
@@ -164,6 +167,25 @@ public final class SimEpochs {
                 }
             });
         }
+    }
+
+    /// Schedules epochs with other link times within the next `nanos`, which change the order of the voters.
+    public void placeLeaders(long nanos) {
+        for (int left = PLACEMENTS; left > 0; left--) {
+            world.after(random.nextLong(nanos), () -> {
+                SimSteward asked = stewards.get(random.nextInt(stewards.size()));
+                Sites sites = random.nextInt(4) == 0 ? Sites.NONE : randomSites();
+                if (asked.shell().isRunning() && asked.isMember()) {
+                    asked.order((last, _) -> last.nextWithSites(sites));
+                }
+            });
+        }
+    }
+
+    private Sites randomSites() {
+        List<NodeId> line = new ArrayList<>(ids);
+        Collections.shuffle(line, random);
+        return PlannedCluster.sitesInALine(line);
     }
 
     private void order(SimSteward asked, Liberties liberties) {

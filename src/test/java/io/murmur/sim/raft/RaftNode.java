@@ -123,7 +123,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     private static Replicas replicasIn(FormedCluster formed) {
         return Replicas.of(
                 formed.partitionMap().replicaSets().getFirst(),
-                formed.partitionMap().replicasOf(0));
+                formed.leaderOrder(List.of()).apply(formed.partitionMap().replicasOf(0)));
     }
 
     /// Starts the replica that is on the disk, or a blank replica, or none, as a shard does.

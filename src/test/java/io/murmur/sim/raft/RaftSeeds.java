@@ -48,6 +48,15 @@ public record RaftSeeds(
                     Map.entry(RaftWorkload.LAST_READS, 140L),
                     Map.entry(RaftResult.MOVES, 45L)));
 
+    public static final RaftSeeds WITH_PLACEMENTS = new RaftSeeds(
+            20,
+            seed -> RaftSimulation.runWithPlacements(seed, Safeguards.ALL),
+            50,
+            Map.ofEntries(
+                    Map.entry(RaftWorkload.LINEARIZABLE, 15_000L),
+                    Map.entry(RaftResult.MOVES, 15L),
+                    Map.entry(RaftResult.PLACEMENTS, 50L)));
+
     static final RaftSeeds ON_SHARDS = new RaftSeeds(
             30,
             seed -> ShardSimulation.run(seed, Safeguards.ALL),

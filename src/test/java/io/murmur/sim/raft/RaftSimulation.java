@@ -10,6 +10,7 @@ import io.murmur.sim.World;
 import io.murmur.sim.epochs.SimEpochs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -81,6 +82,13 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
         return new RaftSimulation(seed, safeguards, true).run();
     }
 
+    /// Runs `seed` in a cluster whose replicas move, and whose stewards change the preferred leaders meanwhile.
+    static RaftResult runWithPlacements(long seed, Safeguards safeguards) {
+        RaftSimulation simulation = new RaftSimulation(seed, safeguards, true);
+        Objects.requireNonNull(simulation.epochs).placeLeaders(FAULTS_NANOS);
+        return simulation.run();
+    }
+
     private RaftResult run() {
         try {
             nodes.forEach(this::start);
@@ -101,6 +109,9 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
             violations.add(broken.toString());
         }
         verdicts.add(RaftResult.MOVES, epochs == null ? 0 : epochs.moves());
+        verdicts.add(
+                RaftResult.PLACEMENTS,
+                epochs == null ? 0 : (int) epochs.latest().placement().changes());
         String test = epochs == null ? "RaftSimulationTest" : "MovesSimulationTest";
         return new RaftResult(seed, test, options.toString(), world.traceHash(), violations, verdicts);
     }

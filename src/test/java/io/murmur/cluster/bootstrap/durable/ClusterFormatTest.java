@@ -73,6 +73,20 @@ final class ClusterFormatTest {
                 formed);
     }
 
+    @Test
+    void appendsThePlacementOfLeaders() {
+        FormedCluster placed = FormedCluster.firstEpoch(
+                        CLUSTER, TERMS, List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("b", B)))
+                .nextWithSites(PlannedCluster.sitesInALine(List.of(A, B)));
+        String members = "02" + "016100000000000000a1" + "016200000000000000b1";
+        String stewards = "02" + "00000000000000a1" + "00000000000000b1" + "0000000000000000" + "00";
+        String sites = "02" + "904e" + "02" + "00000000000000a1" + "00" + "00000000000000b1" + "01";
+        assertGolden(
+                FORMED_AS + members + hexOf(placed.partitionMap()) + "02" + "0000006401".repeat(2) + "0203773d32"
+                        + stewards + "00" + "00" + "02" + "00" + sites + "01",
+                placed);
+    }
+
     private static String hexOf(PartitionMap map) {
         return HexFormat.of().formatHex(Foreign.bytesOf(out -> out.bytes(map.encode())));
     }
