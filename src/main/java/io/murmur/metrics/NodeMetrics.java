@@ -12,6 +12,7 @@ import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.consensus.commit.CommitMeter;
+import io.murmur.consensus.group.local.ReadOutcome;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
@@ -32,6 +33,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The registry of all metrics of a node. Thread-safe.
@@ -188,6 +190,17 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.transactions.blocked",
                 "Two-phase transactions in the cluster that wait for their coordinator",
                 () -> counts.get().blocked().size());
+    }
+
+    /// Registers the counters of the reads that the local replica was allowed to answer.
+    public void bindLocalReads(ToLongFunction<ReadOutcome> counts) {
+        for (ReadOutcome outcome : ReadOutcome.values()) {
+            bindings.counter(
+                    "murmur.local.reads",
+                    "Reads of local sessions and stale reads: answered locally, or why they went to the leader",
+                    new Bindings.Tag("outcome", outcome.name().toLowerCase(Locale.ROOT)),
+                    () -> counts.applyAsLong(outcome));
+        }
     }
 
     /// Registers the metrics of gossip.

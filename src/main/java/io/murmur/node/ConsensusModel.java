@@ -276,6 +276,7 @@ final class ConsensusModel implements ReplicationModel {
     public void bindMetrics(NodeMetrics metrics) {
         metrics.bindRaft(groups.raftStatistics());
         metrics.bindPaxos(groups.paxosStatistics());
+        metrics.bindLocalReads(outcome -> groups.queryShard(shard -> shard.countOf(outcome), 0L));
         CommitCounts emptyCounts = new CommitCounts();
         metrics.bindTransactions(() -> groups.queryShard(Shard::commitCounts, emptyCounts));
         metrics.bindRowScrub(groups::scrub);

@@ -41,6 +41,7 @@ final class BoundMetrics {
         metrics.bindRaft(led());
         metrics.bindPaxos(decided());
         metrics.bindTransactions(CommitCounts::new);
+        metrics.bindLocalReads(_ -> 0);
         metrics.bindGossip(() -> 81);
         metrics.bindBackup(() -> 86);
         metrics.bindClockWatch(() -> 82, () -> 83);

@@ -37,6 +37,7 @@ public final class TargetCluster {
     private final List<byte[]> prefixes;
     private final int databases;
     private final int valueBytesMax;
+    private final boolean hasStaleReads;
 
     private TargetCluster(
             Address firstAddress,
@@ -52,6 +53,8 @@ public final class TargetCluster {
         this.namespaces = Resp.elements(Resp.field(topology, "namespaces")).stream()
                 .map(TargetCluster::parseNamespace)
                 .toList();
+        this.hasStaleReads = Resp.elements(Resp.field(topology, "namespaces")).stream()
+                .anyMatch(namespace -> Resp.number(Resp.field(namespace, "stale-reads"), 0) == 1);
         this.prefixes = namespaces.stream()
                 .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
                 .toList();
@@ -86,7 +89,7 @@ public final class TargetCluster {
     /// @param databases the number of databases that clients can select
     public static TargetCluster discoverAt(Address plainPort, RedisLogin login, Duration retryTimeout, int databases)
             throws CommandFailed, InterruptedException {
-        try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout)) {
+        try (TargetSession session = new TargetSession(List.of(plainPort), login, retryTimeout, false)) {
             Reply topology = session.sendOrThrow(0, "KV.TOPOLOGY");
             // The user may lack the permission for CONFIG. The constructor then assumes a default limit.
             Reply configReply = session.sendWithoutRetry(
@@ -120,7 +123,7 @@ public final class TargetCluster {
 
     /// Returns a new session, which connects on first use.
     public TargetSession session() {
-        return new TargetSession(addresses, login, retryTimeout);
+        return new TargetSession(addresses, login, retryTimeout, hasStaleReads);
     }
 
     /// Returns the time on the reachable node whose clock is furthest behind, in microseconds since 1970.
@@ -150,7 +153,7 @@ public final class TargetCluster {
     /// Returns one session for each node. These sessions do not fail over to other nodes.
     public List<TargetSession> sessionPerNode() {
         return addresses.stream()
-                .map(port -> new TargetSession(List.of(port), login, retryTimeout))
+                .map(port -> new TargetSession(List.of(port), login, retryTimeout, hasStaleReads))
                 .toList();
     }
 

@@ -52,6 +52,10 @@ public final class TargetSession implements AutoCloseable {
     private final List<Address> addresses;
     private final RedisLogin login;
     private final Duration retryTimeout;
+
+    /// Whether a namespace is known to have stale reads by default.
+    private final boolean hasStaleReads;
+
     private final String operationId = UUID.randomUUID().toString();
     /// The databases for which `SELECT` has succeeded on the current connection.
     private final BitSet verifiedDatabases = new BitSet();
@@ -63,7 +67,8 @@ public final class TargetSession implements AutoCloseable {
     private long pauseMillis;
     private long failingSinceNanos;
 
-    TargetSession(List<Address> addresses, RedisLogin login, Duration retryTimeout) {
+    TargetSession(List<Address> addresses, RedisLogin login, Duration retryTimeout, boolean hasStaleReads) {
+        this.hasStaleReads = hasStaleReads;
         this.addresses = addresses;
         this.login = login;
         this.retryTimeout = retryTimeout;
@@ -71,7 +76,7 @@ public final class TargetSession implements AutoCloseable {
 
     /// Tries each node once, starting with `firstNode`. Returns the index of the node that accepted the connection,
     /// or -1 if no node did.
-    int connect(int firstNode) {
+    int connect(int firstNode) throws CommandFailed {
         nodeIndex = firstNode;
         for (int tried = 0; tried < addresses.size(); tried++) {
             try {
@@ -224,7 +229,7 @@ public final class TargetSession implements AutoCloseable {
         return replies;
     }
 
-    private RedisConnection ensureConnected() throws IOException {
+    private RedisConnection ensureConnected() throws IOException, CommandFailed {
         RedisConnection open = connection;
         if (open == null) {
             open = new RedisConnection(
@@ -233,8 +238,20 @@ public final class TargetSession implements AutoCloseable {
             database = 0;
             verifiedDatabases.clear();
             verifiedDatabases.set(0);
+            chooseLinearizableReads(open);
         }
         return open;
+    }
+
+    /// Protects the connection from namespaces with stale reads, including those that get this setting later. Earlier
+    /// releases lack the command, and the user may lack the permission. Both matter only if such a namespace exists.
+    private void chooseLinearizableReads(RedisConnection open) throws IOException, CommandFailed {
+        Reply reply = open.call("KV.READS", "LINEARIZABLE");
+        if (reply instanceof Reply.Failure failure && isConnectionLimit(reply)) {
+            throw new IOException(failure.text());
+        } else if (hasStaleReads) {
+            throwIfError("KV.READS, which is needed because a namespace has stale reads", reply);
+        }
     }
 
     private RedisConnection connectionFor(List<TargetCommand> commands) throws IOException, CommandFailed {

@@ -98,6 +98,7 @@ final class ShardSimulation {
     private final @Nullable CommitWorkload transactions;
     private final boolean hasPaxos;
     private @Nullable RetryWorkload retries;
+    private @Nullable SessionWorkload sessions;
     private boolean mayLoseDisk;
 
     /// The number of places by which the order of each group's voters is rotated.
@@ -159,6 +160,14 @@ final class ShardSimulation {
         return simulation.run("RetrySimulationTest");
     }
 
+    /// Adds a [SessionWorkload] to the clients of two-phase or three-phase commit.
+    static RaftResult runWithSessions(long seed, Safeguards safeguards) {
+        CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, commit, false);
+        simulation.sessions = new SessionWorkload(simulation, commit);
+        return simulation.run("SessionSimulationTest");
+    }
+
     boolean isPaxos(GroupId group) {
         return hasPaxos && group.range(PARTITIONS) == 0;
     }
@@ -211,6 +220,9 @@ final class ShardSimulation {
                     .filter(group -> !isPaxos(group))
                     .forEach(group -> workloadOf(group).finish());
             registers.values().forEach(PaxosWorkload::finish);
+            if (sessions != null) {
+                sessions.finish();
+            }
             if (transactions != null) {
                 transactions.finish();
                 // Leaders take some seconds to drop decisions for which they received no request to forget them.
@@ -252,6 +264,9 @@ final class ShardSimulation {
         }
         if (retries != null) {
             retries.begin();
+        }
+        if (sessions != null) {
+            sessions.begin();
         }
         for (int i = 0; i < options.cuts(); i++) {
             duringFaults(_ -> network.partitionRandomly());
@@ -425,6 +440,9 @@ final class ShardSimulation {
         }
         if (transactions != null) {
             transactions.judge(rows);
+        }
+        if (sessions != null) {
+            sessions.judge();
         }
     }
 
