@@ -34,6 +34,7 @@ import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
 import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.leaderless.operation.quorum.Distances;
 import io.murmur.link.FrameLinks;
 import io.murmur.link.LinkThread;
 import io.murmur.machine.Message;
@@ -111,6 +112,7 @@ final class NodeActors {
     private final EpochMessenger epochs;
     private DataDirectoryStarts starts = DataDirectoryStarts.NONE;
     private volatile @Nullable FormedCluster currentEpoch;
+    private volatile Distances distances = Distances.NEAR;
     private @Nullable ActorRef<BootstrapActor.Command> bootstrapActor;
     private @Nullable ActorRef<MembershipActor.Command> membershipActor;
     private @Nullable HeartbeatDispatcher heartbeats;
@@ -232,6 +234,7 @@ final class NodeActors {
         }
         var messages = new LargeMessages(
                 settings.frames(), settings.transfer(), localIdentity.self().boot());
+        messages.setLinkAllowance(node -> distances.allowanceMillis(List.of(node), 1));
         NodeGuardian.start(
                 system,
                 TransferActor.create(
@@ -400,6 +403,7 @@ final class NodeActors {
             LinkTimes times = probes.times();
             if (!times.equals(tracker.linkTimes())) {
                 tracker.setLinkTimes(times);
+                distances = Distances.of(self.node(), times);
                 membership.tell(new MembershipActor.Command.LinksMeasured(times));
             }
         });

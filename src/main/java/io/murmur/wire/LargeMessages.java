@@ -16,6 +16,7 @@ import io.murmur.machine.transfer.TransferResult;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.StopReason;
 import io.murmur.wire.message.MessageKind;
+import java.util.function.ToLongFunction;
 
 /// Sends and receives, in pieces, the messages that do not fit into a frame ([EncodedBatch#oversized]). Its memory is
 /// limited. Each node has one instance, which is not thread-safe.
@@ -47,6 +48,11 @@ public final class LargeMessages {
         }
         this.sender = new ChunkSender(limits, boot);
         this.receiver = new ChunkReceiver(limits, boot);
+    }
+
+    /// See [ChunkSender#setLinkAllowance].
+    public void setLinkAllowance(ToLongFunction<NodeId> millis) {
+        sender.setLinkAllowance(millis);
     }
 
     /// Starts to send `message` to the process `to`.

@@ -39,6 +39,18 @@ public sealed interface Fact {
             @Nullable Outcome outcome,
             boolean isNodeDown) implements Fact {}
 
+    /// The other nodes that a read of the [NearnessProbe] asked.
+    ///
+    /// @param needed the number of other nodes that the read must ask
+    /// @param askedMicros the round trip time of each request
+    /// @param replicaMicros the round trip time to each other replica of the key
+    record Asked(NodeId through, int needed, List<Long> askedMicros, List<Long> replicaMicros) implements Fact {
+        public Asked {
+            askedMicros = List.copyOf(askedMicros);
+            replicaMicros = List.copyOf(replicaMicros);
+        }
+    }
+
     /// The version of a key that an operation showed to its session. For a read, this is the context that was read.
     /// For a write, it is everything that is known about the written value.
     ///

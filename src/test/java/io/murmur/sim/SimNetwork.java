@@ -1,12 +1,15 @@
 package io.murmur.sim;
 
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import io.murmur.sim.SimWire.Arriving;
 import io.murmur.sim.check.Conditions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /// Simulates the network between nodes. Its faults are a delay per link, loss, duplication, reordering, very late
@@ -46,6 +49,11 @@ final class SimNetwork {
                 row[to] = 20_000 + random.nextLong(random.nextInt(4) == 0 ? 20 * World.MILLI : World.MILLI);
             }
         }
+    }
+
+    /// Replaces the delays of the links by half of these round trip times.
+    void useTimes(List<NodeId> nodes, LinkTimes times) {
+        forEachLink((from, to) -> delayNanos[from][to] = times.roundTripNanos(nodes.get(from), nodes.get(to)) / 2);
     }
 
     void send(int from, int to, Envelope envelope, int waitsMillis) {

@@ -6,6 +6,7 @@ import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.Rebuild;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
@@ -51,6 +52,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +91,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private long syncDoneNanos;
     private long clockOffsetMillis;
     private @Nullable Refusal currentRefusal;
+    private BiConsumer<NodeId, Message> requestWatcher = (_, _) -> {};
 
     private record Client(Consumer<Outcome> whenDone, OperationTrace trace) {}
 
@@ -208,6 +211,16 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     @Override
     public ClusterState known() {
         return others.state(self, answers());
+    }
+
+    /// Sets the link times that this node believes to have measured.
+    void setLinkTimes(LinkTimes times) {
+        others.setLinkTimes(times);
+    }
+
+    /// Shows `watcher` each message that this node's coordinator sends from now on.
+    void watchRequests(BiConsumer<NodeId, Message> watcher) {
+        requestWatcher = watcher;
     }
 
     int partitionOf(Key key) {
@@ -369,7 +382,10 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
         for (Output<Outcome> output : out.drain()) {
             switch (output) {
-                case Output.Send<Outcome>(var to, var message, var waitsMillis) -> send(to, message, waitsMillis);
+                case Output.Send<Outcome>(var to, var message, var waitsMillis) -> {
+                    requestWatcher.accept(to, message);
+                    send(to, message, waitsMillis);
+                }
                 case Output.Answer<Outcome>(var ticket, var outcome) -> answer(ticket, outcome);
                 case Output.Publish<Outcome> _ -> {}
             }

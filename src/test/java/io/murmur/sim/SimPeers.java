@@ -5,6 +5,7 @@ import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -65,6 +66,10 @@ final class SimPeers {
                 .withMembers(members);
         answered =
                 (int) nodes.values().stream().filter(known -> known.hasAnswered).count();
+    }
+
+    void setLinkTimes(LinkTimes times) {
+        state = state.withLinkTimes(times);
     }
 
     /// Starts a new process, which has not received any heartbeat yet.

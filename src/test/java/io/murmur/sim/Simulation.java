@@ -25,6 +25,7 @@ import io.murmur.sim.check.OperationsTakeEffectOnce;
 import io.murmur.sim.check.PlainWritesSupersede;
 import io.murmur.sim.check.QuorumsAreServed;
 import io.murmur.sim.check.QuorumsAreServedAfterFaults;
+import io.murmur.sim.check.ReadsAskNearestReplicas;
 import io.murmur.sim.check.ReadsNeverGoBack;
 import io.murmur.sim.check.RefusedMeansNotExecuted;
 import io.murmur.sim.check.SessionsAreMonotonic;
@@ -53,6 +54,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// One run of the leaderless simulation. It draws options, runs clients, injects faults, ends the faults, reads all
 /// keys with R=N, and checks the guarantees.
@@ -83,9 +85,14 @@ public final class Simulation {
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
-                    + "\n  replay: mvn -q test -Dtest="
-                    + (options.contains(MOVING) ? "MovesSimulationTest" : "ActiveReplicationSimulationTest")
-                    + " -Dmurmur.seed=" + seed;
+                    + "\n  replay: mvn -q test -Dtest=" + testName() + " -Dmurmur.seed=" + seed;
+        }
+
+        private String testName() {
+            if (options.contains(ACROSS_REGIONS)) {
+                return "RegionsSimulationTest";
+            }
+            return options.contains(MOVING) ? "MovesSimulationTest" : "ActiveReplicationSimulationTest";
         }
     }
 
@@ -93,6 +100,10 @@ public final class Simulation {
     private static final long SETTLING_NANOS = 4_000 * World.MILLI;
     private static final long HIDING_NANOS = 700 * World.MILLI;
     private static final String MOVING = ", with moves";
+    private static final String ACROSS_REGIONS = ", across regions";
+    /// One in this many runs across regions also moves replicas.
+    private static final int SEEDS_PER_MOVING_RUN = 10;
+    private static final int BELIEFS_PER_NODE = 3;
     private static final int NO_NODE = -1;
     private static final int KNOWLEDGE_NOTES = 20;
     private static final int SCANS = 12;
@@ -114,8 +125,9 @@ public final class Simulation {
     private final List<SimNode> nodes = new ArrayList<>();
     private final List<SimScan> scans = new ArrayList<>();
     private final SplittableRandom random;
+    private final @Nullable SimRegions regions;
 
-    private Simulation(long seed, Safeguards safeguards, boolean moves) {
+    private Simulation(long seed, Safeguards safeguards, boolean moves, boolean hasRegions) {
         this.seed = seed;
         this.world = new World(seed);
         this.random = world.stream();
@@ -134,19 +146,28 @@ public final class Simulation {
         for (int node = 0; node < options.nodes(); node++) {
             nodes.add(new SimNode(cluster, network, node));
         }
+        this.regions = hasRegions ? new SimRegions(cluster.ids(), world.stream()) : null;
     }
 
     /// Runs `seed`.
     public static Result run(long seed, Safeguards safeguards) {
-        return new Simulation(seed, safeguards, false).run();
+        return new Simulation(seed, safeguards, false, false).run();
     }
 
     /// Runs `seed` in a cluster whose replicas move.
     public static Result runWithMoves(long seed, Safeguards safeguards) {
-        return new Simulation(seed, safeguards, true).run();
+        return new Simulation(seed, safeguards, true, false).run();
+    }
+
+    /// Runs `seed` over unequal links, whose times the nodes know.
+    static Result runAcrossRegions(long seed) {
+        return new Simulation(seed, Safeguards.ALL, seed % SEEDS_PER_MOVING_RUN == 0, true).run();
     }
 
     private Result run() {
+        if (regions != null) {
+            scheduleLinkTimes(regions);
+        }
         nodes.forEach(SimNode::start);
         world.runUntil(500 * World.MILLI);
         for (int client = 0; client < options.clients(); client++) {
@@ -172,6 +193,10 @@ public final class Simulation {
         listAndCountAll();
         world.runUntil(FAULTS_NANOS + QUIET_NANOS + 8_000 * World.MILLI);
         judge();
+        if (regions != null) {
+            members().forEach(new NearnessProbe(cluster, regions.times())::read);
+            new ReadsAskNearestReplicas().check(cluster.history());
+        }
         if (epochs != null) {
             // This comes last, so that it changes neither the random draws nor the history that was just checked.
             new AvailabilityProbe(cluster, members()).run();
@@ -182,7 +207,7 @@ public final class Simulation {
                 .count();
         return new Result(
                 seed,
-                options + (epochs == null ? "" : MOVING),
+                options + (epochs == null ? "" : MOVING) + (regions == null ? "" : ACROSS_REGIONS),
                 world.traceHash(),
                 world.resultHash(),
                 world.steps(),
@@ -190,6 +215,18 @@ public final class Simulation {
                 epochs == null ? 0 : epochs.moves(),
                 cluster.history().verdicts(),
                 cluster.history().violations());
+    }
+
+    /// Delays the links. What a node believes about them changes during the faults, and is true afterwards.
+    private void scheduleLinkTimes(SimRegions placed) {
+        network.useTimes(cluster.ids(), placed.times());
+        for (SimNode node : nodes) {
+            node.setLinkTimes(placed.anyBelief());
+            for (int i = 0; i < BELIEFS_PER_NODE; i++) {
+                world.after(delayWithinFaults(), () -> node.setLinkTimes(placed.anyBelief()));
+            }
+            world.after(FAULTS_NANOS, () -> node.setLinkTimes(placed.times()));
+        }
     }
 
     private void scheduleFaults() {

@@ -24,10 +24,16 @@ public final class LinkTimes {
     private final long[] nodes;
     /// A square matrix with a row and a column for each node.
     private final long[] micros;
+    /// The greatest time in each row.
+    private final long[] longestMicros;
 
     private LinkTimes(long[] nodes, long[] micros) {
         this.nodes = nodes;
         this.micros = micros;
+        this.longestMicros = new long[nodes.length];
+        for (int i = 0; i < micros.length; i++) {
+            longestMicros[i / nodes.length] = Math.max(longestMicros[i / nodes.length], micros[i]);
+        }
     }
 
     public static Builder builder() {
@@ -43,6 +49,12 @@ public final class LinkTimes {
     /// Returns [#roundTripMicros] in nanoseconds.
     public long roundTripNanos(NodeId a, NodeId b) {
         return roundTripMicros(a, b) * NANOS_PER_MICRO;
+    }
+
+    /// Returns the longest known round trip time from a node to any other, or 0 if none is known.
+    public long longestMicros(NodeId node) {
+        int row = Arrays.binarySearch(nodes, node.bits());
+        return row < 0 ? 0 : longestMicros[row];
     }
 
     /// Returns whether the link has been measured. The time from a node to itself is always known.

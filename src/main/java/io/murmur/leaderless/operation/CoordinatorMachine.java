@@ -275,6 +275,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         var level = new Level(readQuorum, writeQuorum, namespace.conflict(), true);
         boolean allReachable = targets.cluster().countReachable(preferred) == preferred.size();
         List<NodeId> order = allReachable ? staleReplicas.withStaleLast(preferred, now) : preferred;
+        // Repairing a near replica is no reason to make every read wait for a far one.
+        if (submission.target().distances().isFarther(order, readQuorum, preferred, readQuorum)) {
+            order = preferred;
+        }
         var request = new ReadRequest(key, level, namespace.repair(), order, allReachable, submission.seen());
         return new ReadMachine(submission.target(), submission.ticket(), request, settings);
     }
@@ -347,7 +351,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// @param fallbackFailure the failure to report if the operation cannot be forwarded
     private void forward(
             Target target, Ticket ticket, ClientOperation.OfKey operation, Failure fallbackFailure, Now now) {
-        List<NodeId> otherReplicas = targets.reachableOthers(target);
+        List<NodeId> otherReplicas = targets.forwardingOrder(operation, target);
         if (ticket.isForwarded() || otherReplicas.isEmpty()) {
             ticket.fail(fallbackFailure, out);
         } else {

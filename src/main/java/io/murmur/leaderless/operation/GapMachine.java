@@ -37,7 +37,8 @@ final class GapMachine implements RequestMachine {
         this.poll = new Poll(
                 replicas,
                 replicas.size(),
-                RetryPolicy.fixedInterval(limits.resendMillis(), limits.gapNoticeAttemptsMax()));
+                RetryPolicy.fixedInterval(
+                        limits.resendMillis() + target.allowanceMillis(), limits.gapNoticeAttemptsMax()));
         // The local replica has reported the gap, so it needs no notice.
         poll.agree(target.self());
     }

@@ -19,6 +19,7 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// If the objects differ, enough replicas ([Level#requiredHolders]) must hold the merged object before the client gets
 /// it. This is *blocking read repair*. With 2R > N, it ensures that a later read never returns an older state.
 ///
-/// 1. Ask R replicas. If they agree, reply to the client.
-/// 2. If they differ, ask the other replicas. If enough replicas already hold the merged object, reply. The outdated
-///    replicas are sent the merged object, but the read does not wait for them.
+/// 1. Ask the R nearest replicas. If they agree, reply to the client.
+/// 2. If they differ, ask the other replicas, unless one of those is farther away. If enough replicas already hold the
+///    merged object, reply. The outdated replicas are sent the merged object, but the read does not wait for them.
 /// 3. Otherwise send the merged object to the replicas, and reply when enough of them hold it.
 /// 4. Start again if a replica that did not know one of the values does not accept it. The read waits only for such
 ///    replicas if read repair is not blocking, or if fallback nodes replace some replicas.
@@ -97,13 +98,23 @@ final class ReadMachine implements RequestMachine {
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        retryNanos = now.nanosAfterMillis(limits.hedgeMillis());
         replies.askQuorum(ticket.remainingMillis(now), out);
+        retryNanos = now.nanosAfterMillis(limits.hedgeMillis() + allowanceMillis(replies.askedCount()));
     }
 
     private void askUpTo(int count, Now now, Outputs<Outcome> out) {
-        retryNanos = now.nanosAfterMillis(limits.hedgeMillis());
         replies.askUpTo(count, ticket.remainingMillis(now), out);
+        retryNanos = now.nanosAfterMillis(limits.hedgeMillis() + allowanceMillis(replies.askedCount()));
+    }
+
+    /// Returns the time that the links to the first `count` replicas add to a timeout.
+    private long allowanceMillis(int count) {
+        return target.distances().allowanceMillis(request.preferred(), count);
+    }
+
+    /// Postpones the next retry, because the read needs another round trip to the first `count` replicas.
+    private void allowRoundTrip(int count) {
+        retryNanos += TimeUnit.MILLISECONDS.toNanos(allowanceMillis(count));
     }
 
     private int phase() {
@@ -168,6 +179,7 @@ final class ReadMachine implements RequestMachine {
             restart(now, out);
         } else if (!repairRound.isSentToAll()) {
             repairRound.sendToAll(out);
+            allowRoundTrip(request.preferred().size());
         }
     }
 
@@ -205,6 +217,7 @@ final class ReadMachine implements RequestMachine {
         // These replicas sent only a digest, which does not match. Request their whole objects.
         differing.forEach(replica -> replies.ask(replica, true, ticket.remainingMillis(now), out));
         if (!differing.isEmpty()) {
+            allowRoundTrip(replies.askedCount());
             return;
         }
         // A value of this round was superseded in the previous round. It may be a deleted value that has come back.
@@ -212,12 +225,19 @@ final class ReadMachine implements RequestMachine {
             restart(now, out);
         } else if (replies.holderCount() == replies.count() || !safeguards.has(Safeguard.READ_REPAIR)) {
             finish(out);
-        } else if (mayAskExtraReplicas && replies.count() < request.preferred().size() && !mayReplyWithoutRepair()) {
+        } else if (mayAskExtraReplicas && hasNearExtraReplicas() && !mayReplyWithoutRepair()) {
             awaitsExtraReplicas = true;
             askUpTo(request.preferred().size(), now, out);
         } else {
             repair(now, out);
         }
+    }
+
+    /// Returns whether there are replicas that have not replied, and that reply as soon as a repair would finish.
+    private boolean hasNearExtraReplicas() {
+        List<NodeId> all = request.preferred();
+        int neededCount = Math.max(level.readQuorum(), requiredHolders);
+        return replies.count() < all.size() && !target.distances().isFarther(all, all.size(), all, neededCount);
     }
 
     /// Returns whether the client may get the merged object without waiting for a repair.
@@ -259,6 +279,7 @@ final class ReadMachine implements RequestMachine {
         repairRound = round;
         if (request.repair() != ReadRepair.OFF) {
             round.send(out);
+            allowRoundTrip(Math.max(replies.askedCount(), requiredHolders));
         } else if (round.awaitsRequiredReplica()) {
             restart(now, out);
             return;
@@ -299,7 +320,7 @@ final class ReadMachine implements RequestMachine {
 
     /// Handles late replies: asks all replicas that have not replied, or resends the merged object.
     private void retry(Now now, Outputs<Outcome> out) {
-        retryNanos = now.nanosAfterMillis(limits.resendMillis());
+        retryNanos = now.nanosAfterMillis(limits.resendMillis() + target.allowanceMillis());
         if (repairRound != null && repairRound.awaitsRequiredReplica()) {
             restart(now, out);
             return;

@@ -5,8 +5,10 @@ package io.murmur.leaderless.operation;
 /// @param inFlightMax the maximum number of requests in flight, from 1 to [#IN_FLIGHT_MAX]. Further requests fail as
 ///     overloaded
 /// @param tickMillis the interval at which deadlines are checked
-/// @param resendMillis how long a write waits for a replica's acknowledgement before it is resent
-/// @param hedgeMillis how long a read waits for its R replicas before it also asks the other replicas
+/// @param resendMillis how long a write waits for a replica's acknowledgement before it is resent, in addition
+///     to the time that the links need
+/// @param hedgeMillis how long a read waits for its R replicas before it also asks the other replicas, in addition
+///     to the time that the links need
 /// @param inlineObjectBytesMax the size up to which every replica in a read sends the whole object. For a larger
 ///     object, one replica sends the object and the others send a digest
 /// @param gapNoticeAttemptsMax how many times a notice of skipped event counters is sent to a replica that does not

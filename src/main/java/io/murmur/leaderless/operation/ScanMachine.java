@@ -80,7 +80,7 @@ final class ScanMachine implements RequestMachine {
     }
 
     private void askNext(Now now, Outputs<Outcome> out) {
-        retryNanos = now.nanosAfterMillis(limits.resendMillis());
+        retryNanos = now.nanosAfterMillis(limits.resendMillis() + target.allowanceMillis());
         List<NodeId> preferred = parameters.preferred();
         // Go round the list, and skip the replicas that have already sent their page.
         while (pages.containsKey(preferred.get(nextReplicaIndex % preferred.size()))) {

@@ -166,7 +166,9 @@ final class WriteMachine implements RequestMachine {
     }
 
     private void send(Now now, Outputs<Outcome> out) {
-        resendNanos = now.nanosAfterMillis(resendTimeoutMillis);
+        // The learnt timeout already includes the links of recent writes, but those may have been shorter.
+        long millisMin = limits.resendMillis() + target.allowanceMillis();
+        resendNanos = now.nanosAfterMillis(Math.max(resendTimeoutMillis, millisMin));
         phase.send(ticket.remainingMillis(now), now, out);
     }
 

@@ -16,6 +16,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Sends large messages in pieces, with flow control by the receiver.
@@ -31,6 +32,7 @@ public final class ChunkSender {
     private final LinkedHashMap<TransferId, Outgoing> transfers = new LinkedHashMap<>();
 
     private long lastNumber;
+    private ToLongFunction<NodeId> linkMillis = _ -> 0;
 
     /// Creates a sender.
     ///
@@ -38,6 +40,12 @@ public final class ChunkSender {
     public ChunkSender(TransferLimits limits, long boot) {
         this.limits = limits;
         this.boot = boot;
+    }
+
+    /// Sets the source of the time that the link to a node adds to [TransferLimits.Timeouts#resendMillis]. Without it,
+    /// every piece would be sent twice over a link whose round trip is longer than that timeout.
+    public void setLinkAllowance(ToLongFunction<NodeId> millis) {
+        linkMillis = millis;
     }
 
     /// Offers a message to its receiver, or rejects it at once. A message that is already being sent is not sent
@@ -55,7 +63,9 @@ public final class ChunkSender {
             out.answer(subject.correlation(), new TransferResult.GivenUp(subject, refusal, true));
             return;
         }
-        var transfer = new Outgoing(new TransferId(++lastNumber, boot), subject, message, remainingMillis, limits);
+        var id = new TransferId(++lastNumber, boot);
+        long allowanceMillis = linkMillis.applyAsLong(subject.to());
+        var transfer = new Outgoing(id, subject, message, remainingMillis, limits, allowanceMillis);
         transfers.put(transfer.id(), transfer);
         transfer.start(now, out);
     }

@@ -20,6 +20,7 @@ final class Outgoing {
     private final ByteChain message;
     private final Offered offered;
     private final TransferLimits.Timeouts timeouts;
+    private final long linkMillis;
 
     private long deadlineNanos;
     /// Times the repetitions of the offer. Each grant replaces it, which resets the count of attempts.
@@ -30,17 +31,24 @@ final class Outgoing {
     private int grantedEnd;
     private boolean wasEveryPieceSent;
 
-    Outgoing(TransferId id, Subject subject, ByteChain message, int remainingMillis, TransferLimits limits) {
+    Outgoing(
+            TransferId id,
+            Subject subject,
+            ByteChain message,
+            int remainingMillis,
+            TransferLimits limits,
+            long linkMillis) {
         this.subject = subject;
         this.message = message;
         this.timeouts = limits.timeouts();
+        this.linkMillis = linkMillis;
         this.offered = new Offered(
                 id, subject.targetBoot(), message.length(), limits.pieceBytes(), message.crc32c(0), remainingMillis);
         this.offer = newOfferPoll();
     }
 
     private Poll newOfferPoll() {
-        return new Poll(List.of(to()), 1, timeouts.offerRetryPolicy());
+        return new Poll(List.of(to()), 1, timeouts.offerRetryPolicy(linkMillis));
     }
 
     TransferId id() {

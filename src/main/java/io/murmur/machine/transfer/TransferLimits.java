@@ -82,9 +82,13 @@ public record TransferLimits(
             requireInRange(silenceMillis, 2 * BACKOFF_MAX * resendMillis, 3_600_000, "patience.silence-timeout");
         }
 
-        RetryPolicy offerRetryPolicy() {
+        /// Returns when an offer is resent.
+        ///
+        /// @param linkMillis the time that the link to the receiver adds to the first interval
+        RetryPolicy offerRetryPolicy(long linkMillis) {
+            long firstMillis = resendMillis + linkMillis;
             // The first offer is an attempt too.
-            return new RetryPolicy(resendMillis, BACKOFF_MAX * resendMillis, attemptsMax + 1);
+            return new RetryPolicy(firstMillis, Math.max(firstMillis, BACKOFF_MAX * resendMillis), attemptsMax + 1);
         }
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.bootstrap.heartbeat.Contact;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.cluster.ring.LinkTimes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -177,6 +178,20 @@ class ReachabilityTest {
         a.pass(500);
         a.hear(Member.heartbeat("b", 20));
         assertTrue(a.sees("b"));
+    }
+
+    @Test
+    void waitsARoundTripLongerForAFarMemberToHearItAgain() {
+        Member a = knowing("b");
+        a.tell(new MembershipInput.LinksMeasured(LinkTimes.builder()
+                .put(Member.idOf("a"), Member.idOf("b"), 300_000)
+                .build()));
+        a.hear(Member.heartbeat(
+                Member.peer("b", 20), new Contact(false, false, Contact.NO_BOOT, PeerProgress.NOTHING)));
+        a.pass(1_000);
+        assertTrue(a.sees("b"));
+        a.pass(100);
+        assertFalse(a.sees("b"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.quorum.Distances;
 import io.murmur.leaderless.operation.quorum.Level;
 import io.murmur.leaderless.operation.quorum.ReadRequest;
 import io.murmur.leaderless.operation.quorum.Target;
@@ -57,7 +58,7 @@ final class OperationHarness {
 
     /// @param fallbacks those of the three nodes that are fallback nodes
     OperationHarness(List<NodeId> fallbacks) {
-        target = new Target(A, 5, 7, Voters.of(List.of(A, B, C)), fallbacks, false, CORRELATION);
+        target = new Target(A, 5, 7, Voters.of(List.of(A, B, C)), fallbacks, false, CORRELATION, Distances.NEAR);
     }
 
     /// Returns a read at these replicas, with no preferred replica, while one of them is unreachable.

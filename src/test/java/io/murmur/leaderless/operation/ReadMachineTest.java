@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.quorum.Distances;
 import io.murmur.leaderless.operation.quorum.Level;
 import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -392,7 +393,7 @@ class ReadMachineTest {
     }
 
     private List<Output<Outcome>> outcomeWhileAllAreBehind(Safeguards safeguards) {
-        Target leaving = new Target(A, 5, 7, stand.target().voters(), List.of(), true, CORRELATION);
+        Target leaving = new Target(A, 5, 7, stand.target().voters(), List.of(), true, CORRELATION, Distances.NEAR);
         var request = OperationHarness.read(new Level(1, 2), ReadRepair.BLOCKING, NEW.context());
         var settings = new CoordinatorSettings(OperationHarness.LIMITS, safeguards);
         stand.begin(new ReadMachine(leaving, OperationHarness.ticket(), request, settings));

@@ -123,6 +123,16 @@ class ChunkSenderTest {
     }
 
     @Test
+    void waitsLongerForAFarReceiver() {
+        sender.setLinkAllowance(_ -> 450);
+        submit(3_000);
+        assertEquals(List.of(), after(300));
+        assertEquals("1:0 1:1", pieces(granted(1, 0, 2)));
+        assertEquals(List.of(), after(549));
+        assertEquals("1:0 1:1", pieces(after(1)));
+    }
+
+    @Test
     void sendsOnlyGrantedPieces() {
         submit(3_000);
         assertEquals("1:0 1:1", pieces(granted(1, 0, 2)));

@@ -15,6 +15,7 @@ import java.util.List;
 ///     writes
 /// @param correlation the id that matches replies with the request. Its lowest [#PHASE_BITS] bits are zero. Each
 ///     message puts the number of its phase there
+/// @param distances the round trip times from this node
 public record Target(
         NodeId self,
         int partition,
@@ -22,7 +23,8 @@ public record Target(
         Voters voters,
         List<NodeId> fallbacks,
         boolean awaitsHandoff,
-        long correlation) {
+        long correlation,
+        Distances distances) {
 
     /// The number of bits for the phase in a correlation id. A request therefore has at most 16 phases.
     public static final int PHASE_BITS = 4;
@@ -30,6 +32,11 @@ public record Target(
     /// Returns all nodes to which the request may be sent.
     public List<NodeId> replicas() {
         return voters.nodes();
+    }
+
+    /// Returns the time to add to a configured timeout for replies from all nodes ([Distances#allowanceMillis]).
+    public long allowanceMillis() {
+        return distances.allowanceMillis(replicas(), replicas().size());
     }
 
     /// Returns whether a node may still hold data that the replicas have purged. This applies to a fallback node, and

@@ -58,7 +58,14 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     private Target targetOf(int partition, Voters voters, List<NodeId> fallbacks, long correlation) {
         boolean awaitsHandoff = cluster.replicasOf(partition).isInStage(Move.Stage.LEAVING);
         return new Target(
-                cluster.self(), partition, cluster.epochOf(partition), voters, fallbacks, awaitsHandoff, correlation);
+                cluster.self(),
+                partition,
+                cluster.epochOf(partition),
+                voters,
+                fallbacks,
+                awaitsHandoff,
+                correlation,
+                Distances.of(cluster.self(), cluster.linkTimes()));
     }
 
     /// Returns whether the epoch of the target's partition has changed since the target was created.
@@ -105,9 +112,30 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
         return target.replicas().contains(self) && !self.equals(target.voters().joining()) && cluster.isReachable(self);
     }
 
-    /// Returns the target's nodes in order of preference: this node, then the reachable nodes, then the rest.
+    /// Returns the target's nodes in order of preference: this node, then the reachable nodes with the nearest
+    /// first, then the rest.
     public List<NodeId> inPreferenceOrder(Target target) {
-        return cluster.reachableFirst(target.replicas());
+        return nearestFirst(cluster.reachableFirst(target.replicas()), target);
+    }
+
+    /// Sorts the other reachable replicas by distance. Fallback nodes, and nodes that join or leave, keep their places.
+    private List<NodeId> nearestFirst(List<NodeId> nodes, Target target) {
+        return target.distances().nearestFirst(nodes, node -> isSortedByDistance(node, target));
+    }
+
+    private boolean isSortedByDistance(NodeId node, Target target) {
+        return !node.equals(cluster.self())
+                && cluster.isReachable(node)
+                && !target.mayHoldPurged(node)
+                && !node.equals(target.voters().leaving());
+    }
+
+    /// Returns the nodes to which this node may forward an operation that it cannot execute, in order of preference.
+    /// The nearest node comes first, unless the reply depends on the order of writes. All nodes must send such writes
+    /// to the same replica.
+    public List<NodeId> forwardingOrder(ClientOperation.OfKey operation, Target target) {
+        List<NodeId> others = reachableOthers(target);
+        return operation.replyDependsOnOrder() ? others : nearestFirst(others, target);
     }
 
     /// Returns the reachable nodes of the target except this node, in the order of [#inContactOrder].

@@ -39,7 +39,7 @@ class StaleReplicasTest {
 
     /// Simulates `times` reads to which `A` and `B` reply. `B` holds the value, which `A` may lack.
     private void read(int times, StoredObject heldByA) {
-        Target target = new Target(A, 0, 1, Voters.of(REPLICAS), List.of(), false, 0);
+        Target target = new Target(A, 0, 1, Voters.of(REPLICAS), List.of(), false, 0, Distances.NEAR);
         var request =
                 new ReadRequest(Key.of("k"), new Level(2, 2), ReadRepair.BLOCKING, REPLICAS, true, VersionVector.EMPTY);
         for (int i = 0; i < times; i++) {
