@@ -65,6 +65,15 @@ final class DashboardPathTest {
                         .toList()
                         .equals(NAMESPACES.stream().map(name -> name + ":hot").toList());
             });
+            Clients.await("each namespace has a bound and measured reads and writes, and leaders are known", () -> {
+                useEachNamespace(nodes);
+                JsonNode regions = get(nodes, "/regions");
+                return regions.findValues("measuredRead").size() == NAMESPACES.size()
+                        && regions.findValues("measuredWrite").size() == NAMESPACES.size()
+                        && regions.path("links").size() == 3
+                        && regions.at("/namespaces/0/waits/2").has("lowerBoundSeconds")
+                        && regions.at("/namespaces/0/leaders/0/groups").asInt() == 1;
+            });
             Clients.await(
                     "all replicas are available",
                     () -> get(nodes, "/overview")

@@ -124,6 +124,35 @@ final class DashboardTest {
     }
 
     @Test
+    void showsTheDistanceToTheLowerBoundAndWhatWouldHelp() throws Exception {
+        view.spreadOverRegions(MARKUP, 1_000);
+        view.have(new Activity(
+                2, List.of(), List.of(), List.of(), List.of(new Activity.Median("orders", true, 0.013, 120))));
+        open("#regions");
+
+        browser()
+                .awaitText(
+                        "some clients wait longer than the lower bound in orders.",
+                        "a " + MARKUP,
+                        "Leader: a. Preferred: b",
+                        "a\t11.0 ms\t11.0 ms\t11.0 ms\tno commands\t13.0 ms",
+                        "c\t49.0 ms\t73.0 ms\t73.0 ms\tsee there",
+                        "at c 73 ms → 49 ms",
+                        "KV.SESSION BEGIN LOCAL");
+        assertEquals(
+                0,
+                browser()
+                        .evaluate("document.querySelectorAll('main script, main img').length")
+                        .asInt());
+
+        view.see(1, false, 4_000, "up", "");
+        browser().awaitText("Unavailable, as seen by a: b.", "last known", "a\t73.0 ms");
+
+        view.spreadOverRegions("", 10);
+        browser().awaitText("There is nothing to gain");
+    }
+
+    @Test
     void showsTheRingAndARunningPlan() throws Exception {
         FakePlans plans = new FakePlans();
         plans.shows(FakePlans.plan(

@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
@@ -406,8 +407,22 @@ public final class FakeNodeView implements NodeView {
         return geography;
     }
 
-    public void have(Geography changed) {
-        geography = changed;
+    /// Creates the namespaces `orders` and `locks`, and links with round trips of 11, 49 and 73 units. The node `b` is
+    /// in the middle and is preferred, but `a` leads `orders`.
+    ///
+    /// @param firstZone the zone of `a`
+    public void spreadOverRegions(String firstZone, long microsPerUnit) {
+        agreeOn(Objects.requireNonNull(agreement).partitionMap(), WITH_LEADER);
+        List<NodeId> voters = List.of(id(1), id(0), id(2));
+        geography = new Geography(
+                Map.of(id(0), firstZone),
+                LinkTimes.builder()
+                        .put(id(0), id(1), 11 * microsPerUnit)
+                        .put(id(1), id(2), 49 * microsPerUnit)
+                        .put(id(0), id(2), 73 * microsPerUnit)
+                        .build(),
+                true,
+                List.of(new Group("orders", voters, id(0)), new Group("locks", voters, null)));
     }
 
     @Override

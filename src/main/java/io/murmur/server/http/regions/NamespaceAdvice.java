@@ -85,37 +85,44 @@ final class NamespaceAdvice {
         List<String> clients = nodesWithClients();
         Scenario automatic = agreed.ledBy(replicas -> distances.bestLeader(nodes, replicas));
         // If all nodes have clients, no single node is better than the automatic choice.
-        if (clients.size() < nodes.size()) {
-            String best = nodes.stream()
-                    .min(Comparator.comparingDouble(node -> totalWait(ledFrom(node), clients)))
-                    .orElseThrow();
-            if (isFaster(ledFrom(best), automatic, clients) && isFaster(ledFrom(best), agreed, clients)) {
-                adviseLeadersAt(best, "Only " + Texts.joinWithAnd(clients) + " had clients in the sample. If that is"
-                        + " usual, prefer leaders near them.");
-                return;
-            }
+        if (clients.size() < nodes.size() && adviseLeadersNear(clients, automatic)) {
+            return;
         }
         if (!isFaster(automatic, agreed, clients)) {
             return;
         }
         Gains gains = Gains.between(agreed, automatic, nodes);
-        advice.add(
-                namespace.leaders().isEmpty()
-                        ? gains.advise(
-                                "placement",
-                                "Other leaders would be faster. The cluster moves them by itself once the link times"
-                                        + " have been steady for a while, if a majority of the stewards is up.",
-                                List.of())
-                        : gains.advise(
-                                "leaders",
-                                "The setting leaders = " + namespace.leaders() + " keeps the leaders away from the"
-                                        + " fastest place. Let the cluster choose.",
-                                PlanCommands.of("namespace", namespace.name(), "leaders=[]")));
+        if (!namespace.leaders().isEmpty()) {
+            advice.add(gains.advise(
+                    "leaders",
+                    "The setting leaders = " + namespace.leaders() + " keeps the leaders away from the fastest place."
+                            + " Let the cluster choose.",
+                    PlanCommands.of("namespace", namespace.name(), "leaders=[]")));
+        } else if (nodes.size() == facts.nodes().size()) {
+            advice.add(gains.advise(
+                    "placement",
+                    "Other leaders would be faster. The cluster moves them once that has been so for"
+                            + " murmur.placement.minimum-stay. If it does not, set murmur.placement.automatic = on.",
+                    List.of()));
+        }
     }
 
-    private void adviseLeadersAt(String node, String text) {
-        advice.add(Gains.between(agreed, ledFrom(node), nodes)
-                .advise("leaders", text, PlanCommands.of("namespace", namespace.name(), "leaders=[" + node + "]")));
+    /// Recommends a leader for these clients, and returns true, if it beats both the current and the automatic choice.
+    private boolean adviseLeadersNear(List<String> clients, Scenario automatic) {
+        String best = nodes.stream()
+                .min(Comparator.comparingDouble(node -> totalWait(ledFrom(node), clients)))
+                .orElseThrow();
+        Scenario proposed = ledFrom(best);
+        if (!isFaster(proposed, automatic, clients) || !isFaster(proposed, agreed, clients)) {
+            return false;
+        }
+        advice.add(Gains.between(agreed, proposed, nodes)
+                .advise(
+                        "leaders",
+                        "Only " + Texts.joinWithAnd(clients) + " had clients in the sample. If that is usual, prefer"
+                                + " leaders that suit them.",
+                        PlanCommands.of("namespace", namespace.name(), "leaders=" + best)));
+        return true;
     }
 
     /// Returns the nodes whose clients use this namespace, or all nodes if that is not known.
@@ -141,29 +148,45 @@ final class NamespaceAdvice {
     }
 
     private void adviseNodesWithoutReplicas() {
-        List<String> lacking = nodes.stream()
-                .filter(node -> current.shares().stream()
-                        .anyMatch(share -> !share.replicas().contains(node)))
-                .toList();
+        List<String> lacking = nodes.stream().filter(this::lacksReplicas).toList();
         if (lacking.isEmpty()) {
             return;
         }
+        List<String> complete =
+                nodes.stream().filter(node -> !lacksReplicas(node)).toList();
         String problem = "Some or all keys have no replica on " + Texts.joinWithAnd(lacking)
                 + ", so commands there take a detour. ";
         Gains byRouting = Gains.of(current, Gains.WRITES, lacking, current::write, this::writeThroughBestReplica);
         if (byRouting.helps()) {
-            String remedy = "Connect those clients to a nearby node with a replica, or use the Java client, which"
-                    + " chooses a node for each key.";
+            String remedy = complete.isEmpty()
+                    ? "Use the Java client, which chooses a node for each key."
+                    : "Connect those clients to " + nearestOf(complete, byRouting) + ", or use the Java client.";
             advice.add(byRouting.advise("no-replica", problem + remedy, List.of()));
-            return;
+        } else if (!complete.isEmpty()) {
+            Gains byMoving = Gains.of(
+                    current,
+                    Gains.WRITES,
+                    lacking,
+                    current::write,
+                    node -> current.write(distances.nearest(node, complete)));
+            if (byMoving.helps()) {
+                String remedy = "Run those clients next to " + nearestOf(complete, byMoving) + ".";
+                advice.add(byMoving.advise("no-replica", problem + remedy, List.of()));
+            }
         }
-        ToDoubleFunction<String> atReplica =
-                node -> current.mean(share -> current.write(distances.nearest(node, share.replicas()), share));
-        addIfHelpful(
-                Gains.of(current, Gains.WRITES, lacking, current::write, atReplica),
-                "no-replica",
-                problem + "Run those clients at the nearest site that has a replica.",
-                List.of());
+    }
+
+    private boolean lacksReplicas(String node) {
+        return current.shares().stream().anyMatch(share -> !share.replicas().contains(node));
+    }
+
+    /// Names the candidates that are nearest to the nodes that gain.
+    private String nearestOf(List<String> candidates, Gains gains) {
+        List<String> nearest = gains.all().stream()
+                .map(gain -> distances.nearest(gain.node(), candidates))
+                .distinct()
+                .toList();
+        return nearest.size() == 1 ? nearest.getFirst() : "the nearest of " + Texts.joinWithAnd(nearest);
     }
 
     /// Returns the time of a write if the client, which stays next to `node`, connects to the best replica itself.

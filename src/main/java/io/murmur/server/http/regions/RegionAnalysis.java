@@ -95,11 +95,11 @@ public final class RegionAnalysis {
 
     private String summary(List<RegionsDocument.Namespace> namespaces) {
         if (isOneSite) {
-            String reason = facts.nodes().size() == 1
-                    ? "the cluster has one node."
-                    : "the longest round trip between nodes takes " + Texts.latency(longestLinkSeconds) + ".";
-            return "There is nothing to gain: " + reason + " All replicas are in one data centre or region, so the"
-                    + " data does not survive its loss.";
+            return facts.nodes().size() == 1
+                    ? "There is nothing to gain: the cluster has one node."
+                    : "There is nothing to gain: the longest round trip between nodes takes "
+                            + Texts.latency(longestLinkSeconds)
+                            + ". All replicas are in one data centre or region, so they would not survive its loss.";
         }
         if (!isMeasured) {
             return "Some links are not measured yet. That takes a few seconds after a start, and needs this version on"

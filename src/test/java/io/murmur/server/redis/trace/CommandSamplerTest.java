@@ -73,6 +73,24 @@ final class CommandSamplerTest {
     }
 
     @Test
+    void keepsTheMedianOfTheNewestCommandsForHalfAMinute() {
+        sampler.readActivity(0);
+        finish(SECOND, 1, "GET", "carts:1");
+        finish(SECOND, 90, "GET", "carts:2");
+        finish(SECOND, 4, "GET", "carts:3");
+        finish(SECOND, 7, "EXEC");
+        for (int command = 0; command < 500; command++) {
+            finish(SECOND, command < 300 ? 9 : 2, "SET", "other", "value");
+        }
+        List<Activity.Median> expected =
+                List.of(new Activity.Median("carts", false, 5, 3), new Activity.Median("default", true, 3, 200));
+
+        assertEquals(expected, sampler.readActivity(2 * SECOND).medians());
+        assertEquals(expected, sampler.readActivity(30 * SECOND).medians());
+        assertEquals(List.of(), sampler.readActivity(31 * SECOND).medians());
+    }
+
+    @Test
     void countsFewCommandsExactly() {
         sampler.readActivity(0);
         finish(SECOND, 1, "SET", "carts:1", "tea");
