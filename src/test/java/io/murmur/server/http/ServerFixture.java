@@ -45,7 +45,7 @@ public final class ServerFixture implements AutoCloseable {
         return open(view, HttpServerSettings.loopback()).port();
     }
 
-    HttpServer open(NodeView view, HttpServerSettings settings) throws IOException {
+    public HttpServer open(NodeView view, HttpServerSettings settings) throws IOException {
         return open(view, settings, null);
     }
 
@@ -66,7 +66,7 @@ public final class ServerFixture implements AutoCloseable {
         return Objects.requireNonNull(users.audit().counts().get("tls")).getAsLong();
     }
 
-    void stop(HttpServer server) {
+    public void stop(HttpServer server) {
         servers.remove(server);
         server.stop(1_000);
     }

@@ -335,11 +335,11 @@ final class RegionAnalysisTest {
 
     @Test
     void advisesToMoveClientsThatAreFarFromAllReplicas() {
-        addNode("x", 80, 130, 75);
+        addNode("x", 70, 130, 75);
         Advice advice = advice(analyse(raft(led(OHIO_FIRST, "oh"))), "no-replica");
 
-        assertTrue(advice.text().contains("Run those clients next to va."), advice.text());
-        assertEquals("Expected in orders: writes at x 91 ms -> 11 ms.", advice.gain());
+        assertTrue(advice.text().contains("Run those clients next to oh."), advice.text());
+        assertEquals("Expected in orders: writes at x 81 ms -> 11 ms.", advice.gain());
     }
 
     @Test
