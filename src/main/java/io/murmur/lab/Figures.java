@@ -32,7 +32,7 @@ public final class Figures {
     }
 
     /// Formats a value with up to three decimals and no trailing zeros.
-    static String formatExact(double value) {
+    public static String formatExact(double value) {
         return BigDecimal.valueOf(round(value)).stripTrailingZeros().toPlainString();
     }
 }
