@@ -6,7 +6,9 @@ import io.murmur.client.internal.routing.Call;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Identity;
 import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.ReadMode;
 import io.murmur.client.internal.routing.Request;
+import io.murmur.client.internal.routing.Topology;
 import io.murmur.client.reply.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -74,13 +76,48 @@ final class Caller {
 
     CompletableFuture<Reply> callAsync(Command command, long timeoutNanos) {
         Reply cached = cached(command);
-        if (cached != null) {
-            return CompletableFuture.completedFuture(cached);
-        }
-        Request request = Request.of(command);
+        return cached != null
+                ? CompletableFuture.completedFuture(cached)
+                : callAsync(Request.of(command), timeoutNanos);
+    }
+
+    /// Executes a request without the near cache.
+    Reply call(Request request) {
+        return replyOrThrow(request, await(request, deadline()));
+    }
+
+    CompletableFuture<Reply> callAsync(Request request, long timeoutNanos) {
         CompletableFuture<Reply> result = new CompletableFuture<>();
         start(request, System.nanoTime() + timeoutNanos, null, outcome -> deliver(request, outcome, result));
         return result;
+    }
+
+    /// Returns a request with a read mode. A cluster without local reads does not know `KV.READS`, but all its reads
+    /// are linearizable anyway.
+    Request requestOf(Command command, ReadMode mode) {
+        boolean isImplied =
+                mode.kind() == ReadMode.Kind.LINEARIZABLE && !loop.topology().hasLocalReads();
+        return isImplied ? Request.of(command) : Request.of(command, mode);
+    }
+
+    /// Returns a request that overrides `reads = stale`. It costs nothing in other namespaces, but it notices a change
+    /// of that setting only with the next topology.
+    Request requestAvoidingStaleness(Command command) {
+        return loop.topology().mayReadStale(command) ? Request.of(command, ReadMode.LINEARIZABLE) : Request.of(command);
+    }
+
+    /// Throws unless the cluster supports local reads.
+    ///
+    /// @param purpose the plural name of what the application has asked for
+    void requireLocalReads(String purpose) {
+        // The known topology may be from before the end of an upgrade, so ask again before refusing.
+        if (!loop.topology().hasLocalReads()
+                && !Topology.parse(call(Request.of(Command.of("KV.TOPOLOGY")))).hasLocalReads()) {
+            throw new NotExecutedException(
+                    "this cluster does not support " + purpose + ". Upgrade all its nodes to a release with the"
+                            + " feature local-reads",
+                    "NOTSUPPORTED");
+        }
     }
 
     private @Nullable Reply cached(Command command) {
@@ -98,7 +135,18 @@ final class Caller {
 
     private Outcome await(Request request, long deadlineNanos, @Nullable Identity retriedIdentity) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        Call call = start(request, deadlineNanos, retriedIdentity, outcome::complete);
+        return awaitEnd(start(request, deadlineNanos, retriedIdentity, outcome::complete), outcome);
+    }
+
+    /// Executes a request for which the caller already holds a permit of the [Limits].
+    Outcome awaitAdmitted(Request request, long deadlineNanos) {
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        Call call = createCall(request, deadlineNanos, outcome::complete);
+        loop.submit(call);
+        return awaitEnd(call, outcome);
+    }
+
+    private Outcome awaitEnd(Call call, CompletableFuture<Outcome> outcome) {
         try {
             return outcome.get();
         } catch (InterruptedException interrupted) {

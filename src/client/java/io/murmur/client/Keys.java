@@ -73,7 +73,8 @@ public final class Keys<T> {
         hasSiblings(key);
         long deadlineNanos = caller.deadline();
         for (int round = 0; ; round++) {
-            Reply readReply = call("KV.GET", key);
+            // A stale read would only lead to a conflict.
+            Reply readReply = caller.call(caller.requestAvoidingStaleness(Command.of("KV.GET", key)));
             // The context identifies the version that was read. The write replaces only that version.
             byte[] context = Objects.requireNonNull(readReply.get("context").asBytes());
             T newValue = change.apply(mergeValues(readReply));

@@ -5,6 +5,7 @@ import io.murmur.client.internal.net.EventLoopClient;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Link;
 import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.ReadMode;
 import io.murmur.client.internal.routing.Request;
 import io.murmur.client.reply.Reply;
 import java.time.Duration;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 ///
-/// The client sends each command to the node that executes it, and retries on other nodes until the timeout. A write
-/// takes effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException].
+/// The client sends each command to the node that answers it fastest, and retries on other nodes until the timeout. A
+/// write takes effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException].
 public final class MurmurClient implements Commands, AutoCloseable {
     private static final long CONNECT_POLL_MILLIS = 50;
 
@@ -157,12 +158,49 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
     /// Starts a new [Session].
     public Session session() {
-        return new Session(caller, "");
+        return session("");
     }
 
     /// Continues the session that has returned this [token][Session#token].
     public Session session(String token) {
-        return new Session(caller, token);
+        return new Session(caller, token, ReadMode.DEFAULT);
+    }
+
+    /// Starts a [Session] that reads `raft` keys from the nearest replica. Its reads see its own writes and never go
+    /// back, also after a failover. They can miss recent writes of others.
+    ///
+    /// @throws NotExecutedException with the code `NOTSUPPORTED` if a node of the cluster is too old
+    public Session localSession() {
+        return localSession("");
+    }
+
+    /// Continues any session that has returned this [token][Session#token] as a [local session][#localSession()].
+    public Session localSession(String token) {
+        caller.requireLocalReads("local sessions");
+        return new Session(caller, token, ReadMode.LOCAL_SESSION);
+    }
+
+    /// Returns commands that read `raft` keys from the nearest replica, however old its data is. The reads keep working
+    /// in a region that is cut off. They can miss this client's own writes, and can go back in time.
+    ///
+    /// @throws NotExecutedException with the code `NOTSUPPORTED` if a node of the cluster is too old
+    public ReadView staleReads() {
+        caller.requireLocalReads("stale reads");
+        return new ReadView(caller, ReadMode.stale(0));
+    }
+
+    /// Returns commands like [#staleReads()], whose reads see all writes that are older than `maxAge`. A replica that
+    /// cannot guarantee this asks its leader.
+    public ReadView staleReads(Duration maxAge) {
+        long maxAgeMillis = ClientSettings.validateDuration("maxAge", maxAge).toMillis();
+        caller.requireLocalReads("stale reads");
+        return new ReadView(caller, ReadMode.stale(maxAgeMillis));
+    }
+
+    /// Returns commands whose reads of `raft` keys are linearizable, even in a namespace with `reads = stale` and with
+    /// a near cache.
+    public ReadView linearizableReads() {
+        return new ReadView(caller, ReadMode.LINEARIZABLE);
     }
 
     /// Subscribes to a channel. The subscriber receives all messages that are published after this method returns,

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.ReadMode;
 import io.murmur.client.internal.routing.Request;
 import io.murmur.client.reply.Reply;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +114,11 @@ final class NearCache {
     /// cached. Traced reads are not cached, because nodes do not track their keys.
     @Nullable
     Object beforeRequest(Request request) {
-        if (request.isRead() && request.session() == null && !request.isTraced() && isCacheable(request.command())) {
+        if (request.isRead()
+                && request.session() == null
+                && !request.isTraced()
+                && request.readMode().kind() == ReadMode.Kind.DEFAULT
+                && isCacheable(request.command())) {
             return entries.get(textOf(request.keys().get(0)), key -> new Entry(new Object(), Map.of()))
                     .ticket();
         }

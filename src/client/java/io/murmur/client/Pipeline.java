@@ -32,7 +32,8 @@ final class Pipeline implements AsyncCommands {
             throw new IllegalArgumentException(
                     command.name() + " may block, so it cannot be part of a pipeline. Use async()");
         }
-        Request request = Request.of(command);
+        // A stale read could miss an earlier write of this pipeline.
+        Request request = caller.requestAvoidingStaleness(command);
         CompletableFuture<Reply> result = new CompletableFuture<>();
         if (!caller.limits().acquirePermit(caller.deadline())) {
             caller.deliver(request, Outcome.refused(Limits.rejectionReason()), result);

@@ -3,6 +3,7 @@ package io.murmur.client;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Link;
 import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.ReadMode;
 import io.murmur.client.internal.routing.Request;
 import io.murmur.client.reply.Reply;
 import java.util.ArrayList;
@@ -77,7 +78,8 @@ public final class Transaction {
         hasLostWatches |= caller.replyOrThrow(watchRequest, outcome).isNull();
         watchLink = outcome.link();
         watchedKey = command.keys().get(0);
-        Request readRequest = Request.of(command);
+        // A stale read could miss a write from before the WATCH, which the commit would then overwrite.
+        Request readRequest = caller.requestOf(command, ReadMode.LINEARIZABLE);
         return caller.replyOrThrow(readRequest, caller.await(readRequest, deadlineNanos));
     }
 

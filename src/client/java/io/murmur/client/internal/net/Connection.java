@@ -88,8 +88,8 @@ public final class Connection {
         this.link = link;
         this.listener = listener;
         this.connectTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(settings.connectTimeoutMillis());
-        // Only shared connections track keys. Negative ids are those for health checks and subscriptions.
-        this.requestsTracking = settings.tracksKeys() && link.connectionId() >= 0 && !link.isExclusive();
+        // Only ordinary connections track keys. Negative ids are those for health checks and subscriptions.
+        this.requestsTracking = settings.tracksKeys() && link.connectionId() >= 0 && !link.isOnDemand();
         this.handshake = new ArrayList<>(settings.handshake());
         if (requestsTracking) {
             handshake.add(TRACKING);

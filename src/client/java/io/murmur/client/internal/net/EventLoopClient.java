@@ -243,7 +243,7 @@ public final class EventLoopClient {
         void tick(long nowNanos) {
             for (Connection connection : List.copyOf(connections.values())) {
                 Link link = connection.link();
-                boolean isClosableWhenUnused = link.isExclusive() || !dispatcher.usesAddress(link.address());
+                boolean isClosableWhenUnused = link.isOnDemand() || !dispatcher.usesAddress(link.address());
                 if (isClosableWhenUnused && connection.unusedNanos(nowNanos) > UNUSED_NANOS_MAX) {
                     connection.close("it is no longer needed");
                 } else {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The state of one request while the [Dispatcher] executes it. Only the dispatcher changes this state.
+/// The state of one request while the [Dispatcher] executes it. Only the dispatcher and its router change it.
 ///
 /// The state transitions are:
 ///
@@ -34,6 +34,13 @@ public final class Call {
 
     /// Whether this call retries an earlier call, and reuses its identity.
     boolean isRetryOfEarlierCall;
+
+    /// Whether a replica can answer the latest attempt without asking its leader.
+    boolean isLocalRead;
+
+    /// Whether the reply is fresh enough even if the node refuses `KV.READS`. Users need the permission for that
+    /// command only where it makes a difference.
+    boolean isReadModeOptional;
 
     int attempts;
     /// The number of backoff pauses so far, which decides the length of the next one.

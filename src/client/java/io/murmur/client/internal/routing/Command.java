@@ -50,6 +50,7 @@ public final class Command {
             "KV.SESSION BEGIN",
             "KV.SESSION END",
             "KV.SESSION TOKEN",
+            "KV.READS",
             "KV.ONCE",
             "KV.DELAYS");
 
@@ -115,7 +116,8 @@ public final class Command {
         if (STATEFUL_COMMANDS.contains(name())) {
             throw new IllegalArgumentException(
                     name() + " cannot be sent as a command. Use the settings of the client, or its methods for"
-                            + " transactions, sessions, subscriptions and tracing. It adds operation ids by itself");
+                            + " transactions, sessions, stale reads, subscriptions and tracing. It adds operation ids"
+                            + " by itself");
         }
         return this;
     }

@@ -36,6 +36,9 @@ public final class Dispatcher {
     private final Router router;
     private final Identities identities;
     private final Hedging hedging;
+    /// Local reads are much faster than others, so they have their own average.
+    private final Hedging localHedging;
+
     private final long silenceNanos;
     private final OpenAttempts openAttempts = new OpenAttempts();
     private final Set<Call> calls = new LinkedHashSet<>();
@@ -58,6 +61,7 @@ public final class Dispatcher {
         this.identities = new Identities(random);
         this.silenceNanos = settings.silenceTimeoutNanos();
         this.hedging = new Hedging(settings.hedgeDelayNanos());
+        this.localHedging = new Hedging(settings.hedgeDelayNanos());
     }
 
     /// Returns the latest topology, or null if no node has returned one yet.
@@ -127,9 +131,13 @@ public final class Dispatcher {
                 call.nextAttemptNanos = nowNanos + backoffNanos + random.nextLong(backoffNanos);
                 call.triedAddresses.clear();
             }
-        } else if (hedging.isDue(call, nowNanos) && attempt(call, nowNanos)) {
-            hedging.recordHedge();
+        } else if (hedgingOf(call).isDue(call, nowNanos) && attempt(call, nowNanos)) {
+            hedgingOf(call).recordHedge();
         }
+    }
+
+    private Hedging hedgingOf(Call call) {
+        return call.isLocalRead ? localHedging : hedging;
     }
 
     /// Sends the next attempt of a call. Returns false if no attempt can be sent right now.
@@ -141,6 +149,8 @@ public final class Dispatcher {
         if (call.identity == null) {
             call.identity = identities.assign(call.request(), topology, wallMillis.getAsLong());
         }
+        call.isReadModeOptional = call.request().readMode().kind() == ReadMode.Kind.LINEARIZABLE
+                && !topology.mayReadStale(call.request().command());
         Link link = call.isPinned() ? call.request().watchLink() : router.choose(call, topology, nowNanos);
         if (link == null) {
             return false;
@@ -175,11 +185,11 @@ public final class Dispatcher {
         call.lastLink = attempt.link();
         Wire.Answer answer = Wire.answerOf(call, replies);
         if (answer.reply().type() == Reply.Type.ERROR) {
-            handleError(call, attempt, answer.reply(), Wire.isAborted(call, replies), nowNanos);
+            handleError(call, attempt, answer, Wire.isAborted(call, replies), nowNanos);
             return;
         }
         if (call.request().isRead() && call.request().connectionId() == Request.ANY_CONNECTION) {
-            hedging.recordReadLatency(nowNanos - attempt.sentNanos);
+            hedgingOf(call).recordReadLatency(nowNanos - attempt.sentNanos);
             // If a hedged attempt has overtaken the original one, avoid the slower node.
             call.openAttempts.stream()
                     .filter(other -> other.sentNanos - attempt.sentNanos < 0)
@@ -192,7 +202,8 @@ public final class Dispatcher {
     ///
     /// @param isAborted whether the node rejected a command of the transaction before it checked for earlier
     ///     attempts
-    private void handleError(Call call, Attempt attempt, Reply error, boolean isAborted, long nowNanos) {
+    private void handleError(Call call, Attempt attempt, Wire.Answer answer, boolean isAborted, long nowNanos) {
+        Reply error = answer.reply();
         String code = error.errorCode();
         call.lastError = error;
         call.lastFailure = attempt.link().address() + " replied " + error;
@@ -222,10 +233,11 @@ public final class Dispatcher {
             String reason = mayBePartial
                     ? "the script has failed, and keeps the changes that it made before: " + error
                     : error.toString();
+            // An error such as WRONGTYPE also shows data, so the session keeps its token.
             end(
                     call,
                     mayBePartial ? Outcome.Kind.UNKNOWN : Outcome.Kind.NOT_EXECUTED,
-                    new Wire.Answer(error, null, null),
+                    new Wire.Answer(error, null, answer.session()),
                     reason);
         }
     }

@@ -2,6 +2,8 @@ package io.murmur.client.internal.routing;
 
 import io.murmur.client.reply.Reply;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks the cluster's topology, and which nodes are up. It probes each node four times a second, on a separate
-/// connection.
+/// Tracks the cluster's topology, which nodes are up, and how far away they are. It probes each node four times a
+/// second, on a separate connection.
 ///
 /// Unless a majority of the members is up, it also probes the seeds. The members may have new addresses, or addresses
 /// that this client cannot reach. An address that was down counts as up again only after it has returned its cluster
@@ -25,7 +27,8 @@ final class Monitor {
     /// older epoch, or a seed's topology of another cluster. The cluster may have been restored or replaced.
     private static final long OUTDATED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final int SMOOTHING = 16;
+    /// A node is clearly farther than another if its round trip is longer by this fraction, and by the margin.
+    private static final int FARTHER_DIVISOR = 4;
 
     private final RoutingSettings settings;
     private final Transport transport;
@@ -149,21 +152,45 @@ final class Monitor {
         }
         peer.lastReplyNanos = nowNanos;
         if (attempt.equals(peer.probe)) {
-            long sample = nowNanos - attempt.sentNanos;
-            // Adopt a lower sample at once, and approach a higher one slowly.
-            peer.roundTripNanos = peer.isUp && sample > peer.roundTripNanos
-                    ? peer.roundTripNanos + (sample - peer.roundTripNanos) / SMOOTHING
-                    : sample;
+            peer.roundTrip.record(nowNanos - attempt.sentNanos);
             peer.probe = null;
             if (peer.isAskedForTopology) {
-                peer.isUp = processTopology(reply, peer.address, nowNanos);
+                peer.isUp = processTopology(reply, peer, nowNanos);
             }
+            rankDistances();
         }
+    }
+
+    /// Sets the distance of each node that is up.
+    private void rankDistances() {
+        List<Peer> nearestFirst = peers.values().stream()
+                .filter(peer -> peer.isUp)
+                .sorted(Comparator.comparingLong(peer -> peer.roundTrip.nanos()))
+                .toList();
+        int distance = -1;
+        long fartherNanos = Long.MIN_VALUE;
+        for (Peer peer : nearestFirst) {
+            long nanos = peer.roundTrip.nanos();
+            if (nanos >= fartherNanos) {
+                distance++;
+                fartherNanos = nanos + Math.max(RoundTrip.MARGIN_NANOS, nanos / FARTHER_DIVISOR);
+            }
+            peer.distance = distance;
+        }
+    }
+
+    private static void recordLinks(Peer peer, Topology received) {
+        Map<String, Long> links = new HashMap<>();
+        received.linkNanos()
+                .forEach((name, nanos) ->
+                        links.put(name, RoundTrip.steady(peer.linkNanos.getOrDefault(name, nanos), nanos)));
+        peer.linkNanos = links;
     }
 
     /// Adopts the topology in a reply if it is acceptable. Returns whether the reply is from a node of this
     /// client's cluster.
-    private boolean processTopology(Reply reply, Address from, long nowNanos) {
+    private boolean processTopology(Reply reply, Peer source, long nowNanos) {
+        Address from = source.address;
         Topology received;
         try {
             received = Topology.parse(reply);
@@ -173,6 +200,7 @@ final class Monitor {
                     + " allowed that command: " + (reply.type() == Reply.Type.ERROR ? reply : unusable.getMessage());
             return false;
         }
+        recordLinks(source, received);
         Topology current = topology;
         boolean isOutdated = nowNanos - topologyAcceptedNanos >= OUTDATED_NANOS;
         if (current != null && !received.cluster().equals(current.cluster())) {

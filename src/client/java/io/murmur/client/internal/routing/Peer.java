@@ -1,5 +1,6 @@
 package io.murmur.client.internal.routing;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The health and latency of one node address, as observed by the [Monitor]. Mutable.
@@ -19,9 +20,14 @@ final class Peer {
     long nextProbeNanos;
     long lastReplyNanos;
 
-    /// The estimated round-trip time. It stays close to the shortest recent sample, so that a busy node does not
-    /// appear to be far away.
-    long roundTripNanos;
+    /// The round-trip time between the client and this node.
+    final RoundTrip roundTrip = new RoundTrip();
+
+    /// The rank of the round-trip time among all nodes, starting at 0. Nodes that are about equally near share a rank.
+    int distance;
+
+    /// The round-trip times that this node has reported for its links to other nodes, by their names.
+    Map<String, Long> linkNanos = Map.of();
 
     /// The time until which other nodes are preferred, because this node was slow or rejected a command.
     long avoidedUntilNanos;
@@ -31,5 +37,9 @@ final class Peer {
         this.nextProbeNanos = nowNanos;
         this.lastReplyNanos = nowNanos;
         this.avoidedUntilNanos = nowNanos;
+    }
+
+    boolean isAvoidedAt(long nowNanos) {
+        return nowNanos - avoidedUntilNanos < 0;
     }
 }

@@ -2,19 +2,19 @@ package io.murmur.client.internal.routing;
 
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the node and the connection for each attempt of the [Dispatcher].
 ///
 /// Every node serves every key, so any choice is correct. The best choice is the node that would do the work anyway:
-/// the Raft leader, the Paxos proposer, or the nearest replica. A node that has recently been slow, or that the other
-/// nodes cannot reach, is chosen last.
+/// the Raft leader, the Paxos proposer, or the nearest replica. Across regions, a near follower can be
+/// [faster than the leader][Shortcuts]. A node that has recently been slow, or that the other nodes cannot reach, is
+/// chosen last.
 final class Router {
 
     // The penalties that make up a node's cost, from the largest to the smallest. The cheapest node is chosen.
     private static final long UNHEALTHY_PENALTY = 1L << 43;
-    private static final long NOT_ORDERING_NODE_PENALTY = 1L << 42;
+    private static final long NOT_PREFERRED_PENALTY = 1L << 42;
     private static final long NOT_REPLICA_PENALTY = 1L << 41;
     private static final long OTHER_ZONE_PENALTY = 1L << 40;
     private static final long DISTANCE_PENALTY = 1L << 32;
@@ -25,8 +25,8 @@ final class Router {
     /// calls go to the next replica.
     static final int BATCHED_MAX = 512;
 
-    /// Round-trip times below this value count as equal. Above it, each doubling adds one distance penalty.
-    private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    /// The maximum number of connections to a node for local sessions.
+    static final int LOCAL_SESSION_CONNECTIONS = 64;
 
     /// The leaderless writes that any replica can execute. The partition's first replica executes all other
     /// leaderless writes.
@@ -35,6 +35,7 @@ final class Router {
     private final RoutingSettings settings;
     private final Monitor monitor;
     private final OpenAttempts openAttempts;
+    private final Shortcuts shortcuts;
     private final int favorite;
     private int roundRobinIndex;
 
@@ -45,6 +46,7 @@ final class Router {
         this.settings = settings;
         this.monitor = monitor;
         this.openAttempts = openAttempts;
+        this.shortcuts = new Shortcuts(monitor);
         this.favorite = favorite;
     }
 
@@ -56,9 +58,17 @@ final class Router {
         List<byte[]> keys = request.keys();
         Topology.Namespace namespace = keys.isEmpty() ? null : topology.namespaceOf(keys.get(0));
         int partition = keys.isEmpty() ? 0 : topology.partitionOf(keys.get(0));
-        List<Integer> replicas =
-                keys.isEmpty() ? List.of() : topology.replicas().get(partition);
+        List<Integer> replicas = namespace == null
+                ? List.of()
+                : namespace.voters().isEmpty() ? topology.replicas().get(partition) : namespace.voters();
         int orderingNode = namespace == null ? -1 : orderingNode(request, namespace, partition, topology);
+        call.isLocalRead = namespace != null && request.isLocalRead(namespace);
+        int preferredNode = orderingNode;
+        if (call.isLocalRead) {
+            preferredNode = -1;
+        } else if (namespace != null && !namespace.isLeaderless()) {
+            preferredNode = shortcuts.fastestNode(call, topology, orderingNode, replicas, nowNanos);
+        }
         Address best = null;
         long lowestCost = Long.MAX_VALUE;
         for (int index = 0; index < topology.nodes().size(); index++) {
@@ -68,15 +78,17 @@ final class Router {
                 int rank = replicas.indexOf(index);
                 if (rank >= 0 && namespace != null && namespace.isActive()) {
                     rank = rankInActive(index, peer, topology);
+                } else if (rank >= 0 && call.isLocalRead) {
+                    // Among equally near replicas, the leader has the newest data.
+                    rank = index == orderingNode ? 0 : rank + 1;
                 }
-                long cost =
-                        (index == orderingNode ? 0 : NOT_ORDERING_NODE_PENALTY) + costOf(node, peer, rank, nowNanos);
+                long cost = (index == preferredNode ? 0 : NOT_PREFERRED_PENALTY) + costOf(node, peer, rank, nowNanos);
                 best = cost < lowestCost ? peer.address : best;
                 lowestCost = Math.min(cost, lowestCost);
             }
         }
         best = best != null ? best : anyUntriedAddress(call);
-        return best == null ? null : new Link(best, connectionIdOf(call, namespace, partition));
+        return best == null ? null : new Link(best, connectionIdOf(call, best, namespace, partition));
     }
 
     /// Returns the index of the node that orders the command, or -1 if no particular node is preferred.
@@ -114,12 +126,11 @@ final class Router {
     ///
     /// @param rank the node's rank among the key's replicas, which breaks ties, or -1 if the node is not a replica
     private long costOf(Topology.Node node, Peer peer, int rank, long nowNanos) {
-        boolean isUnhealthy = !node.isReachable() || nowNanos - peer.avoidedUntilNanos < 0;
-        int doublings = Long.SIZE - Long.numberOfLeadingZeros(peer.roundTripNanos / NEAR_NANOS);
+        boolean isUnhealthy = !node.isReachable() || peer.isAvoidedAt(nowNanos);
         return (isUnhealthy ? UNHEALTHY_PENALTY : 0)
                 + (rank < 0 ? NOT_REPLICA_PENALTY : rank)
                 + (settings.zone().isEmpty() || settings.zone().equals(node.zone()) ? 0 : OTHER_ZONE_PENALTY)
-                + doublings * DISTANCE_PENALTY;
+                + peer.distance * DISTANCE_PENALTY;
     }
 
     /// Returns any untried address that is up, or null. This falls back to a seed when no member is left to try.
@@ -138,11 +149,16 @@ final class Router {
     /// commands over several connections lets them run concurrently.
     ///
     /// Id 0 is for leaderless commands, and the ids from 1 to `sharedConnections` are for spreading. The next id is
-    /// for calls that cannot fail over, and the one after it for Paxos reads.
-    private int connectionIdOf(Call call, Topology.@Nullable Namespace namespace, int partition) {
+    /// for calls that cannot fail over, and the one after it for Paxos reads. Stale reads and local sessions have
+    /// their own connections, so that they do not wait behind commands that travel to another region.
+    private int connectionIdOf(Call call, Address address, Topology.@Nullable Namespace namespace, int partition) {
         Request request = call.request();
         if (request.connectionId() != Request.ANY_CONNECTION) {
             return request.connectionId();
+        } else if (request.isInLocalSession()) {
+            return leastBusy(address, Link.LOCAL_SESSION_FIRST, LOCAL_SESSION_CONNECTIONS);
+        } else if (call.isLocalRead) {
+            return leastBusy(address, Link.STALE_FIRST, settings.sharedConnections());
         } else if (namespace == null || (!namespace.isLeaderless() && !call.canFailOver())) {
             // This call keeps even a broken connection open until its timeout, so other calls must not queue behind
             // it.
@@ -158,5 +174,18 @@ final class Router {
         // Commands for the same Raft group share a connection.
         int group = namespace.name().hashCode() + (namespace.leaders().size() > 1 ? partition : 0);
         return 1 + Math.floorMod(group, settings.sharedConnections());
+    }
+
+    /// Returns the lowest id with the fewest attempts in flight. So a further connection is opened only while all
+    /// earlier ones are busy.
+    private int leastBusy(Address address, int firstId, int count) {
+        int best = firstId;
+        int fewest = Integer.MAX_VALUE;
+        for (int id = firstId; id < firstId + count && fewest > 0; id++) {
+            int attempts = openAttempts.countOn(new Link(address, id));
+            best = attempts < fewest ? id : best;
+            fewest = Math.min(attempts, fewest);
+        }
+        return best;
     }
 }

@@ -2,9 +2,11 @@ package io.murmur.client.internal.routing;
 
 import io.murmur.client.reply.Reply;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -12,13 +14,17 @@ import java.util.stream.Collectors;
 ///
 /// @param replicas for each partition, the indexes of its nodes in the order in which they are contacted
 /// @param namespaces all namespaces, beginning with the default namespace
+/// @param linkNanos the known round-trip times from the reporting node to the members, by their names
 public record Topology(
         String cluster,
         long epoch,
         Set<String> features,
         List<Node> nodes,
         List<List<Integer>> replicas,
-        List<Namespace> namespaces) {
+        List<Namespace> namespaces,
+        Map<String, Long> linkNanos) {
+
+    private static final String LOCAL_READS_FEATURE = "local-reads";
 
     /// A member of the cluster.
     ///
@@ -30,7 +36,17 @@ public record Topology(
     ///
     /// @param leaders the node index of each Raft group's leader, or -1 for a group without a known leader. The
     ///     list has one element for all keys, has one element per partition, or is empty
-    public record Namespace(String name, String protocol, boolean keepsSiblings, List<Integer> leaders) {
+    /// @param voters the node indexes of the replicas if one Raft group has all keys. It is empty for other
+    ///     namespaces, and if the server does not report them
+    /// @param readsStale whether reads are stale unless the client asks for something else
+    public record Namespace(
+            String name,
+            String protocol,
+            boolean keepsSiblings,
+            boolean isTwoPhase,
+            boolean readsStale,
+            List<Integer> leaders,
+            List<Integer> voters) {
 
         public boolean isLeaderless() {
             return isActive() || protocol.equals("passive");
@@ -38,6 +54,10 @@ public record Topology(
 
         boolean isActive() {
             return protocol.equals("active");
+        }
+
+        boolean isRaft() {
+            return protocol.equals("raft");
         }
 
         boolean isPaxos() {
@@ -51,21 +71,35 @@ public record Topology(
     public static Topology parse(Reply reply) {
         Map<String, Reply> fields = reply.asMap();
         Function<String, Reply> field = name -> fields.getOrDefault(name, Reply.NULL);
+        List<Node> nodes =
+                field.apply("nodes").asList().stream().map(Topology::parseNode).toList();
         Topology topology = new Topology(
                 field.apply("cluster").toString(),
                 field.apply("epoch").asLong(),
                 field.apply("features").asList().stream().map(Reply::toString).collect(Collectors.toUnmodifiableSet()),
-                field.apply("nodes").asList().stream().map(Topology::parseNode).toList(),
+                nodes,
                 field.apply("replicas").asList().stream()
                         .map(Topology::parseIndexes)
                         .toList(),
                 field.apply("namespaces").asList().stream()
                         .map(Topology::namespaceOf)
-                        .toList());
+                        .toList(),
+                parseLinks(field.apply("round-trip-micros").asList(), nodes));
         if (topology.namespaces().isEmpty() || topology.replicas().isEmpty()) {
             throw new IllegalStateException("the topology has no namespaces or no partitions");
         }
         return topology;
+    }
+
+    private static Map<String, Long> parseLinks(List<Reply> micros, List<Node> nodes) {
+        Map<String, Long> links = new HashMap<>();
+        for (int index = 0; index < Math.min(micros.size(), nodes.size()); index++) {
+            long linkMicros = micros.get(index).asLong();
+            if (linkMicros >= 0) {
+                links.put(nodes.get(index).name(), TimeUnit.MICROSECONDS.toNanos(linkMicros));
+            }
+        }
+        return Map.copyOf(links);
     }
 
     private static Node parseNode(Reply node) {
@@ -81,7 +115,10 @@ public record Topology(
                 namespace.get("name").toString(),
                 namespace.get("protocol").toString(),
                 namespace.get("conflict").toString().equals("siblings"),
-                parseIndexes(namespace.get("leaders")));
+                namespace.get("commit").toString().equals("two-phase"),
+                namespace.get("stale-reads").equals(Reply.integer(1)),
+                parseIndexes(namespace.get("leaders")),
+                parseIndexes(namespace.get("voters")));
     }
 
     private static List<Integer> parseIndexes(Reply list) {
@@ -103,6 +140,23 @@ public record Topology(
             }
         }
         return namespaces.get(0);
+    }
+
+    /// Returns whether all members support local sessions and `KV.READS`.
+    public boolean hasLocalReads() {
+        return features.contains(LOCAL_READS_FEATURE);
+    }
+
+    /// Returns whether a read may be stale because of the settings of a namespace. A read without keys, such as
+    /// `SCAN`, can concern every namespace.
+    public boolean mayReadStale(Command read) {
+        for (Namespace namespace : namespaces) {
+            if (namespace.readsStale()) {
+                return read.keys().isEmpty()
+                        || read.keys().stream().anyMatch(key -> namespaceOf(key).readsStale());
+            }
+        }
+        return false;
     }
 
     int partitionOf(byte[] key) {

@@ -12,6 +12,9 @@ final class Wire {
 
     private static final byte[] ONCE = Command.bytes("KV.ONCE");
     private static final byte[] SEQ = Command.bytes("SEQ");
+    private static final List<byte[]> SESSION_TOKEN = words("KV.SESSION", "TOKEN");
+    private static final List<byte[]> SESSION_END = words("KV.SESSION", "END");
+    private static final List<byte[]> READS_DEFAULT = words("KV.READS", "DEFAULT");
     private static final Reply OK = Reply.string("OK");
 
     /// The result that is extracted from the replies to an attempt.
@@ -32,15 +35,35 @@ final class Wire {
         String session = request.session();
         if (request.isTransaction()) {
             return transactionCommands(call);
-        } else if (session == null) {
-            return List.of(withIdentity(call, request.command().words()));
         }
-        // The connection is shared, so the session lasts for this command only.
-        return List.of(
-                session.isEmpty() ? words("KV.SESSION", "BEGIN") : words("KV.SESSION", "BEGIN", session),
-                withIdentity(call, request.command().words()),
-                words("KV.SESSION", "TOKEN"),
-                words("KV.SESSION", "END"));
+        List<byte[]> command = withIdentity(call, request.command().words());
+        // The connection is shared, so a session or a read mode lasts for this command only.
+        if (session != null) {
+            return List.of(sessionBegin(request, session), command, SESSION_TOKEN, SESSION_END);
+        }
+        return request.readMode().kind() == ReadMode.Kind.DEFAULT
+                ? List.of(command)
+                : List.of(modeCommand(request.readMode()), command, READS_DEFAULT);
+    }
+
+    private static List<byte[]> sessionBegin(Request request, String token) {
+        List<byte[]> begin = new ArrayList<>(words("KV.SESSION", "BEGIN"));
+        if (request.isInLocalSession()) {
+            begin.add(Command.bytes("LOCAL"));
+        }
+        if (!token.isEmpty()) {
+            begin.add(Command.bytes(token));
+        }
+        return begin;
+    }
+
+    private static List<byte[]> modeCommand(ReadMode mode) {
+        if (mode.kind() == ReadMode.Kind.LINEARIZABLE) {
+            return words("KV.READS", "LINEARIZABLE");
+        }
+        return mode.maxAgeMillis() == 0
+                ? words("KV.READS", "STALE")
+                : words("KV.READS", "STALE", "MAXAGE", Long.toString(mode.maxAgeMillis()));
     }
 
     /// Returns the commands of a transaction. Watches are lost with their connection, so the retry of a transaction
@@ -96,22 +119,43 @@ final class Wire {
         if (request.isTransaction()) {
             return new Answer(isAborted(call, replies) ? firstError(replies) : lastOf(replies), null, null);
         }
-        boolean hasSession = request.session() != null;
-        boolean isInSession = hasSession && replies.get(0).type() != Reply.Type.ERROR;
-        if (hasSession && !isInSession && request.isRead()) {
-            // The read has run outside the session, so it may be older than what the session has seen.
-            return new Answer(replies.get(0), null, null);
+        if (request.session() != null) {
+            return answerInSession(call, replies);
+        } else if (request.readMode().kind() == ReadMode.Kind.DEFAULT) {
+            return answerOf(call, replies.get(0), null);
         }
-        // In a session, the replies are those to BEGIN, the command, TOKEN and END.
-        Reply rawReply = replies.get(hasSession ? 1 : 0);
-        boolean hasTrace = request.isTraced() && rawReply.type() == Reply.Type.MAP;
+        // If the node has refused the mode, the read may be older than the caller allows.
+        boolean isRefused = replies.get(0).type() == Reply.Type.ERROR && !call.isReadModeOptional;
+        return answerOf(call, replies.get(isRefused ? 0 : 1), null);
+    }
+
+    /// Extracts the result from the replies to `BEGIN`, the command, `TOKEN` and `END`.
+    private static Answer answerInSession(Call call, List<Reply> replies) {
+        Request request = call.request();
+        Reply reply = replies.get(1);
+        boolean hasBegun = replies.get(0).type() != Reply.Type.ERROR;
+        if (hasBegun && replies.get(2).type() == Reply.Type.STRING) {
+            return answerOf(call, reply, replies.get(2).toString());
+        }
+        Reply refusal = replies.get(hasBegun ? 2 : 0);
+        if (request.isRead() && (!hasBegun || request.isInLocalSession())) {
+            // The read may be older than what the session has seen, or a later read may be older than this one.
+            return new Answer(refusal, null, null);
+        } else if (request.isInLocalSession() && reply.type() != Reply.Type.ERROR) {
+            // Later reads could miss this write. A retry with its operation id gets the stored reply and a token.
+            String message = Errors.UNKNOWN + " the session could not record the write: " + refusal;
+            return new Answer(Reply.error(message), null, null);
+        }
+        return answerOf(call, reply, null);
+    }
+
+    private static Answer answerOf(Call call, Reply rawReply, @Nullable String token) {
+        boolean hasTrace = call.request().isTraced() && rawReply.type() == Reply.Type.MAP;
         Reply reply = hasTrace ? rawReply.get("reply") : rawReply;
         return new Answer(
                 isSentAsKvSet(call) && reply.type() == Reply.Type.STRING ? OK : reply,
                 hasTrace ? rawReply.get("operations") : null,
-                isInSession && replies.get(2).type() == Reply.Type.STRING
-                        ? replies.get(2).toString()
-                        : null);
+                token);
     }
 
     /// Returns whether the node rejected a transaction as a whole.
