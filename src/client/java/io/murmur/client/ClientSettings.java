@@ -91,7 +91,7 @@ public final class ClientSettings {
         return time;
     }
 
-    static Duration validateDuration(String name, Duration time) {
+    private static Duration validateDuration(String name, Duration time) {
         if (time.compareTo(TIME_MIN) < 0 || time.compareTo(TIME_MAX) > 0) {
             throw new IllegalArgumentException(name + " must be between 1 ms and 365 days, not " + time);
         }

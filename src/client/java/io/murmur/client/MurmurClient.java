@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// write takes effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException].
 public final class MurmurClient implements Commands, AutoCloseable {
     private static final long CONNECT_POLL_MILLIS = 50;
+    private static final Duration MAX_AGE_MIN = Duration.ofMillis(1);
+    private static final Duration MAX_AGE_MAX = Duration.ofDays(1);
 
     private final NearCache cache;
     private final Caller caller;
@@ -161,7 +163,8 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return session("");
     }
 
-    /// Continues the session that has returned this [token][Session#token].
+    /// Continues the session that has returned this [token][Session#token]. A local session stays local, but only
+    /// [#localSession(String)] sends its reads to the nearest replica.
     public Session session(String token) {
         return new Session(caller, token, ReadMode.DEFAULT);
     }
@@ -192,9 +195,11 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// Returns commands like [#staleReads()], whose reads see all writes that are older than `maxAge`. A replica that
     /// cannot guarantee this asks its leader.
     public ReadView staleReads(Duration maxAge) {
-        long maxAgeMillis = ClientSettings.validateDuration("maxAge", maxAge).toMillis();
+        if (maxAge.compareTo(MAX_AGE_MIN) < 0 || maxAge.compareTo(MAX_AGE_MAX) > 0) {
+            throw new IllegalArgumentException("maxAge must be between 1 ms and 1 day, not " + maxAge);
+        }
         caller.requireLocalReads("stale reads");
-        return new ReadView(caller, ReadMode.stale(maxAgeMillis));
+        return new ReadView(caller, ReadMode.stale(maxAge.toMillis()));
     }
 
     /// Returns commands whose reads of `raft` keys are linearizable, even in a namespace with `reads = stale` and with

@@ -26,12 +26,18 @@ final class ScriptedNode implements AutoCloseable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<List<String>> received = new CopyOnWriteArrayList<>();
     private final Function<List<String>, @Nullable String> script;
+    private volatile boolean readsStale;
 
     /// @param script receives a command without its `KV.ONCE` prefix, and returns the bytes of the reply, or null
     ///     for the default reply
     ScriptedNode(Function<List<String>, @Nullable String> script) throws IOException {
         this.script = script;
         Thread.startVirtualThread(this::accept);
+    }
+
+    /// Makes the node support local reads, with `reads = stale` in its default namespace.
+    void readsStale() {
+        readsStale = true;
     }
 
     /// Connects a client. Its timeouts are long, because the machine may be busy.
@@ -91,9 +97,11 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     private String topology() {
-        return ("%6 +cluster +one +epoch :1 +features *1 +sequenced-once +replicas *1 *1 :0 +nodes *1"
+        String features = readsStale ? "*2 +sequenced-once +local-reads" : "*1 +sequenced-once";
+        return ("%6 +cluster +one +epoch :1 +features " + features + " +replicas *1 *1 :0 +nodes *1"
                         + " %5 +name +n1 +host +127.0.0.1 +port :" + server.getLocalPort() + " +zone +a +reachable :1"
-                        + " +namespaces *2 %4 +name +default +protocol +raft +conflict +siblings +leaders *1 :0"
+                        + " +namespaces *2 %5 +name +default +protocol +raft +conflict +siblings +leaders *1 :0"
+                        + " +stale-reads :" + (readsStale ? 1 : 0)
                         + " %4 +name +active +protocol +active +conflict +siblings +leaders *0 ")
                 .replace(" ", "\r\n");
     }

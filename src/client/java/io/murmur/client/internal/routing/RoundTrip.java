@@ -13,7 +13,7 @@ final class RoundTrip {
     static final long MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     /// The number of recent samples. They cover four seconds.
-    static final int SAMPLES = 16;
+    private static final int SAMPLES = 16;
 
     private static final long CHANGE_NANOS_MIN = TimeUnit.MICROSECONDS.toNanos(500);
     private static final int CHANGE_DIVISOR = 10;

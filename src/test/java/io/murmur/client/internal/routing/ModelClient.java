@@ -102,7 +102,6 @@ final class ModelClient {
             ledger.ended(tag, outcome);
             ledger.reached((earlier == null ? "" : "continued ") + outcome.kind());
             Identity retry = outcome.retry();
-            unknowns += retry != null && retry.kind() == Identity.Kind.SEQUENCED && earlier == null ? 1 : 0;
             if (retry != null && !isStopped && time.chance(70)) {
                 time.within(time.oneOf(List.of(1, 500)), () -> write(request, tag, retry, lane));
             } else {
@@ -111,7 +110,7 @@ final class ModelClient {
         });
     }
 
-    private void call(Request request, @Nullable Identity earlier, Consumer<Outcome> then) {
+    void call(Request request, @Nullable Identity earlier, Consumer<Outcome> then) {
         int timeoutMillis = expectsSuccess ? 10_000 : time.oneOf(List.of(10, 300, 2_000, 6_000));
         boolean mustSucceed = expectsSuccess
                 && !Command.toUpperCase(request.keys().getFirst()).startsWith("ACTIVE:")
@@ -124,6 +123,8 @@ final class ModelClient {
             ledger.require(
                     !mustSucceed || isServed(outcome),
                     () -> what + " failed although a majority was reachable: " + outcome);
+            Identity retry = outcome.retry();
+            unknowns += retry != null && retry.kind() == Identity.Kind.SEQUENCED && earlier == null ? 1 : 0;
             then.accept(outcome);
         });
         time.after(
@@ -144,7 +145,7 @@ final class ModelClient {
     void checkIds() {
         int ids = transport.ids.size();
         ledger.require(
-                ids <= USERS + unknowns,
-                () -> name + " has used " + ids + " ids for " + USERS + " users and " + unknowns + " unknown writes");
+                ids <= USERS + RoutingSimulation.SESSIONS + unknowns,
+                () -> name + " has used " + ids + " ids for its users and " + unknowns + " unknown writes");
     }
 }

@@ -46,6 +46,10 @@ final class ModelTransport implements Transport {
     /// The operation ids that were sent with `SEQ`.
     final Set<String> ids = new HashSet<>();
 
+    /// Whether each route must be the fastest.
+    boolean checksRoutes;
+
+    private final int site;
     private final Timeline time;
     private final Ledger ledger;
     private final ModelCluster cluster;
@@ -54,12 +58,15 @@ final class ModelTransport implements Transport {
     private final Map<Attempt, String> leaderlessInFlight = new HashMap<>();
 
     ModelTransport(Timeline time, Ledger ledger, ModelCluster cluster, Sabotage sabotage) {
+        this.site = time.random.nextInt(ModelNetwork.SITES);
         this.time = time;
         this.ledger = ledger;
         this.cluster = cluster;
         this.sabotage = sabotage;
         long second = TimeUnit.SECONDS.toNanos(1);
-        var settings = new RoutingSettings(ModelCluster.SEEDS, "", 2, second, second, second / 50);
+        // A hedged read that overtakes the first attempt changes the route, so some runs do without hedging.
+        long hedgeNanos = cluster.isHedged ? second / 50 : 0;
+        var settings = new RoutingSettings(ModelCluster.SEEDS, "", 2, second, second, hedgeNanos);
         this.dispatcher = new Dispatcher(
                 settings, this, new SplittableRandom(time.random.nextLong()), time::millis, time.nanos());
     }
@@ -81,13 +88,21 @@ final class ModelTransport implements Transport {
         }
         List<List<String>> commands =
                 textOf(attempt).stream().map(sabotage::change).toList();
-        observe(attempt, commands.getLast());
+        commands.forEach(words -> observe(attempt, words));
         if (sabotage == Sabotage.SEND_TWICE) {
             observe(attempt, commands.getLast());
         }
         Connection connection = known == null ? open(attempt.link()) : known;
         connection.pending.add(new Sent(attempt, commands, time.nextOrder()));
+        checkRoute(attempt, connection);
         time.after(1, () -> deliver(connection));
+    }
+
+    private void checkRoute(Attempt attempt, Connection connection) {
+        Call call = attempt.call;
+        if (checksRoutes && call != null && call.attempts == 1 && !call.isPinned() && connection.node != null) {
+            new RouteCheck(cluster, ledger).check(site, call.request(), connection.node);
+        }
     }
 
     private void observe(Attempt attempt, List<String> words) {
@@ -134,12 +149,14 @@ final class ModelTransport implements Transport {
         boolean wasWatching = connection.isWatching;
         connection.isWatching = name.equals("WATCH") || (wasWatching && !name.equals("MULTI"));
         connection.isBusy = true;
+        // The whole round trip is spent on the way back.
+        int distanceMillis = sabotage == Sabotage.HIDE_DISTANCE ? 0 : cluster.network.roundTripMillis(site, node.site);
         cluster.handle(
                 node,
                 first.commands(),
                 wasWatching,
                 first.order(),
-                replies -> time.after(1, () -> reply(connection, node, replies)));
+                replies -> time.after(1 + distanceMillis, () -> reply(connection, node, replies)));
     }
 
     private void reply(Connection connection, ModelCluster.Node node, List<Reply> replies) {

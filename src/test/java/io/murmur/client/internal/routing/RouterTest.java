@@ -66,6 +66,24 @@ final class RouterTest {
     }
 
     @Test
+    void nearestReplicaChangesOnlyIfAnotherIsClearlyNearer() {
+        System.arraycopy(new int[] {90, 60, 60, 60}, 0, nodes.roundTripMillis, 0, 4);
+        nodes.pass(10_000);
+        int favorite = nodeFor("GET", keyIn("active"));
+        int other = favorite % 3 + 1;
+
+        nodes.roundTripMillis[favorite] = 70;
+        nodes.pass(10_000);
+        assertEquals(favorite, nodeFor("GET", keyIn("active")));
+
+        nodes.roundTripMillis[favorite] = 60;
+        nodes.roundTripMillis[other] = 35;
+        nodes.pass(10_000);
+        assertEquals(other, nodeFor("GET", keyIn("active")));
+        assertEquals(other, nodeFor("SET", keyIn("active"), "value"));
+    }
+
+    @Test
     void activeKeysShareANodeUntilItHasEnoughToBatch() {
         int favorite = nodeFor("GET", keyIn("active"));
         List<Integer> chosen = IntStream.range(0, 3 * Router.BATCHED_MAX)

@@ -3,11 +3,15 @@ package io.murmur.client.internal.routing;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs three [ModelClient]s against a [ModelCluster]. A seed determines the whole run.
+/// Runs three [ModelClient]s and some [ModelSession]s against a [ModelCluster] with unequal links. A seed determines
+/// the whole run.
 ///
 /// The first phase injects many faults at once, and calls may fail. The second phase injects one fault at a time. A
-/// majority then remains available, so all calls on `raft` and `paxos` keys must succeed.
+/// majority then remains available, so all calls on `raft` and `paxos` keys must succeed. In the third phase the
+/// cluster is healthy, and every call must take the fastest way, also after the leaders have moved.
 final class RoutingSimulation {
+
+    static final int SESSIONS = 2;
 
     private static final int STORM_FAULTS = 40;
     private static final int SINGLE_FAULTS = 3;
@@ -38,6 +42,9 @@ final class RoutingSimulation {
         clients = Stream.of("a", "b", "c")
                 .map(name -> new ModelClient(name, time, ledger, cluster, sabotage))
                 .toList();
+        for (int i = 0; i < SESSIONS; i++) {
+            var _ = new ModelSession("s" + i + "-", time, ledger, cluster.log, clients);
+        }
     }
 
     static Ledger run(long seed, Sabotage sabotage) {
@@ -58,10 +65,24 @@ final class RoutingSimulation {
             cause(time.oneOf(List.of(Fault.values())), FAULT_MILLIS_MAX);
             time.runFor(PAUSE_MILLIS);
         }
+        if (!cluster.isHedged) {
+            checkRoutes();
+            cluster.leader++;
+            checkRoutes();
+        }
         clients.forEach(client -> client.isStopped = true);
         time.runFor(PAUSE_MILLIS);
         clients.forEach(ModelClient::checkIds);
         return ledger;
+    }
+
+    private void checkRoutes() {
+        cluster.isCalm = true;
+        // Each node is asked for its link times in turn.
+        time.runFor(PAUSE_MILLIS + 2_000L * cluster.members.size());
+        clients.forEach(client -> client.transport.checksRoutes = true);
+        time.runFor(3_000);
+        clients.forEach(client -> client.transport.checksRoutes = false);
     }
 
     private void cause(Fault fault, int millisMax) {

@@ -31,13 +31,16 @@ final class RoutingSimulationTest {
     }
 
     @Test
-    void coversEveryKindOfRetry() {
+    void coversEveryKindOfRetryAndRoute() {
         Set<String> missing = new TreeSet<>(List.of(
                 "continued ANSWERED",
                 "continued UNKNOWN",
                 "NOT_EXECUTED",
                 "delayed",
                 "discarded",
+                "shortcut",
+                "local read behind the leader",
+                "replica behind the session",
                 "superseded",
                 "repeated with SEQ",
                 "repeated without SEQ",

@@ -17,6 +17,8 @@ enum Sabotage {
     INVENT_REPLY("has a reply that is not that of its execution"),
     SEND_TWICE("two attempts in flight"),
     NEVER_CLOSE("failed although a majority was reachable"),
+    DROP_TOKEN("older than its session"),
+    HIDE_DISTANCE("takes a slow way"),
     SKIP_TICKS("has not ended by its deadline");
 
     /// A part of the violation message that this sabotage must cause.
@@ -39,6 +41,8 @@ enum Sabotage {
             words.set(1, words.get(1) + "/" + words.get(3));
         } else if (this == ALWAYS_FIRST && words.contains("ID")) {
             words.add("FIRST");
+        } else if (this == DROP_TOKEN && words.contains("LOCAL")) {
+            words.subList(3, words.size()).clear();
         } else if (this == EXEC_FOR_DISCARD) {
             Collections.replaceAll(words, "DISCARD", "EXEC");
         }

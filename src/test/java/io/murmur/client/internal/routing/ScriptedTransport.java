@@ -17,6 +17,15 @@ final class ScriptedTransport implements Transport {
     final List<Outcome> outcomes = new ArrayList<>();
     final int[] roundTripMillis = new int[4];
     int leader;
+    int replicas = 3;
+    boolean readsStale;
+    List<String> features = List.of("sequenced-once");
+
+    /// The round trips between the nodes.
+    int[][] linkMillis = new int[4][4];
+
+    /// The position of each `paxos` proposer among its replicas. At 0, the nodes do not report proposers.
+    int proposerRank;
 
     /// The node that the other nodes cannot reach, or -1 for none.
     int cutOff = -1;
@@ -90,8 +99,16 @@ final class ScriptedTransport implements Transport {
                         "abca".substring(node, node + 1),
                         node != cutOff))
                 .toList();
-        Reply reply = TopologyReplies.of(nodeOf(attempt) == foreign ? "other" : "ours", 1, true, nodes, leader);
-        time.after(roundTripMillis[nodeOf(attempt)], () -> answer(attempt, reply));
+        int self = nodeOf(attempt);
+        var groups = new TopologyReplies.Groups(
+                replicas,
+                leader,
+                TopologyReplies.shifted(leader, 4),
+                proposerRank == 0 ? List.of() : TopologyReplies.shifted(proposerRank, 4),
+                readsStale);
+        Reply reply = TopologyReplies.of(
+                self == foreign ? "other" : "ours", 1, features, nodes, groups, other -> linkMillis[self][other]);
+        time.after(roundTripMillis[self], () -> answer(attempt, reply));
     }
 
     @Override

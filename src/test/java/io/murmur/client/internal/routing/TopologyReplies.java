@@ -3,36 +3,66 @@ package io.murmur.client.internal.routing;
 import io.murmur.client.reply.Reply;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Builds replies to `KV.TOPOLOGY`. The default namespace uses `raft` with one group for all keys. The other
-/// namespaces are `spread`, `paxos` and `active`. Partition p has up to three replicas, on consecutive nodes starting
-/// at node p.
+/// namespaces are `spread`, `paxos` and `active`. The replicas of partition p are on consecutive nodes, starting at
+/// node p.
 final class TopologyReplies {
 
     static final int PARTITIONS = 8;
 
     private TopologyReplies() {}
 
+    /// The consensus groups of a cluster.
+    ///
+    /// @param leader the leader of the default namespace, whose other replicas are on the following nodes
+    /// @param spreadLeaders the leader of each partition of `spread`
+    /// @param proposers the proposer of each partition of `paxos`, or an empty list if they are not reported
+    /// @param readsStale whether the default namespace has `reads = stale`
+    record Groups(int replicas, int leader, List<Integer> spreadLeaders, List<Integer> proposers, boolean readsStale) {}
+
     /// Returns the topology reply for the given nodes.
     ///
-    /// @param leader the leader of the default namespace. The leader of partition p of `spread` is node `leader +
-    ///     p`, modulo the number of nodes.
-    static Reply of(String cluster, long epoch, boolean hasSequences, List<Topology.Node> nodes, int leader) {
+    /// @param linkMillis the round trip from the replying node to each node
+    static Reply of(
+            String cluster,
+            long epoch,
+            List<String> features,
+            List<Topology.Node> nodes,
+            Groups groups,
+            IntUnaryOperator linkMillis) {
         int size = nodes.size();
+        IntFunction<Object> replicasFrom =
+                first -> list(Math.min(groups.replicas(), size), place -> (first + place) % size);
+        Reply together = map(
+                "name", "default",
+                "protocol", "raft",
+                "leaders", list(1, _ -> groups.leader()),
+                "voters", replicasFrom.apply(groups.leader()),
+                "stale-reads", groups.readsStale() ? 1 : 0);
         return map(
                 "cluster", cluster,
                 "epoch", epoch,
-                "features", list(hasSequences ? 1 : 0, _ -> "sequenced-once"),
+                "features", list(features.size(), features::get),
                 "nodes", list(size, index -> node(nodes.get(index))),
-                "replicas", list(PARTITIONS, first -> list(Math.min(3, size), place -> (first + place) % size)),
+                "replicas", list(PARTITIONS, replicasFrom),
+                "round-trip-micros", list(size, index -> 1_000 * linkMillis.applyAsInt(index)),
                 "namespaces",
                         Reply.list(List.of(
-                                namespace("default", "raft", list(1, _ -> leader)),
-                                namespace("spread", "raft", list(PARTITIONS, group -> (leader + group) % size)),
-                                namespace("paxos", "paxos", Reply.list(List.of())),
-                                namespace("active", "active", Reply.list(List.of())))));
+                                together,
+                                namespace("spread", "raft", groups.spreadLeaders()),
+                                namespace("paxos", "paxos", groups.proposers()),
+                                namespace("active", "active", List.of()))));
+    }
+
+    /// Returns a node for each partition. For partition p it is node `p + offset`, modulo the number of nodes.
+    static List<Integer> shifted(int offset, int nodes) {
+        return IntStream.range(0, PARTITIONS)
+                .mapToObj(partition -> (partition + offset) % nodes)
+                .toList();
     }
 
     static int partitionOf(String key) {
@@ -48,8 +78,9 @@ final class TopologyReplies {
                 "reachable", node.isReachable() ? 1 : 0);
     }
 
-    private static Reply namespace(String name, String protocol, Reply leaders) {
-        return map("name", name, "protocol", protocol, "conflict", "siblings", "leaders", leaders);
+    private static Reply namespace(String name, String protocol, List<Integer> leaders) {
+        Reply indexes = list(leaders.size(), leaders::get);
+        return map("name", name, "protocol", protocol, "conflict", "siblings", "leaders", indexes);
     }
 
     private static Reply list(int size, IntFunction<Object> element) {
