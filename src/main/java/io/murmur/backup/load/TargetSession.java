@@ -76,15 +76,15 @@ public final class TargetSession implements AutoCloseable {
 
     /// Tries each node once, starting with `firstNode`. Returns the index of the node that accepted the connection,
     /// or -1 if no node did.
-    int connect(int firstNode) throws CommandFailed {
+    int connect(int firstNode) {
         nodeIndex = firstNode;
         for (int tried = 0; tried < addresses.size(); tried++) {
             try {
                 if (!isConnectionLimit(ensureConnected().call("PING"))) {
                     return nodeIndex;
                 }
-            } catch (IOException _) {
-                // The node is down, or has rejected the login. Try the next node.
+            } catch (IOException | CommandFailed _) {
+                // The node is down, or has rejected the user. Try the next node.
             }
             switchNode();
         }
