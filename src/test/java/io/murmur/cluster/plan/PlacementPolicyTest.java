@@ -237,7 +237,8 @@ final class PlacementPolicyTest {
     @Test
     void sharesLeadersBetweenSitesThatAreAboutEquallyGood() {
         run(5, triangle(10, 70, 71));
-        assertEquals(Map.of("n1", 32, "n2", 32), counts(0));
+        // When spread, the nodes lead 22, 21 and 21 partitions. Those of n3 go to their second replicas.
+        assertEquals(Map.of("n1", 33, "n2", 31), counts(0));
     }
 
     @Test

@@ -14,7 +14,9 @@ public record RaftResult(
     /// The name of the counter for moves that reached their joint stage.
     static final String MOVES = "moves";
 
+    /// The name of the counter for epochs that changed the placement of leaders.
     static final String PLACEMENTS = "placements of leaders";
+
     static final String EARLY_REPLIES = "early replies that a follower delivered";
 
     public RaftResult {
