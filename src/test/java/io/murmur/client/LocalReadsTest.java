@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -75,11 +76,12 @@ final class LocalReadsTest {
                 session.get("k50");
                 reads.forEach(CompletableFuture::join);
 
+                // The first BEGIN only validates the token.
                 assertEquals("imported", seen.removeFirst());
                 assertEquals(
                         IntStream.rangeClosed(0, 50)
                                 .boxed()
-                                .flatMap(i -> List.of("t" + i, "k" + i).stream())
+                                .flatMap(i -> Stream.of(i == 0 ? "imported" : "t" + i, "k" + i))
                                 .toList(),
                         seen);
                 assertEquals("t51", session.token());

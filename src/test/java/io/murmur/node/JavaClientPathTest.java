@@ -83,7 +83,7 @@ final class JavaClientPathTest {
         for (int node = 1; node <= 3; node++) {
             int asked = node;
             Clients.await(
-                    "all features are on", () -> nodes.ask(asked, "KV.TOPOLOGY").contains("sequenced-once"));
+                    "all features are on", () -> nodes.ask(asked, "KV.TOPOLOGY").contains("local-reads"));
         }
         db = connect("");
     }
@@ -134,6 +134,50 @@ final class JavaClientPathTest {
                         .errorCode());
         assertEquals(
                 Reply.string("OK"), db.async().call("SET", prefix + "plain", 1).join());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "spread:", "paxos:", "active:", "passive:"})
+    void localSessionReadsItsWritesAlsoInAnotherClient(String prefix) {
+        String key = prefix + "local";
+        try (MurmurClient other = connect("")) {
+            String token = db.session().token();
+            for (int i = 0; i < 10; i++) {
+                Session writer = db.localSession(token);
+                CompletableFuture<Void> written = writer.async().set(key, i);
+                assertEquals("" + i, writer.async().get(key).join());
+                written.join();
+                token = writer.token();
+                assertEquals("" + i, other.localSession(token).get(key));
+                assertEquals("" + i, other.session(token).get(key));
+            }
+        }
+        assertThrows(NotExecutedException.class, () -> db.localSession("no token"));
+    }
+
+    @Test
+    void localSessionContinuesAnOrdinarySession() {
+        Session ordinary = db.session();
+        ordinary.set("passive:handed-over", "first");
+        ordinary.set("handed-over", "first");
+
+        Session local = db.localSession(ordinary.token());
+
+        assertEquals("first", local.get("passive:handed-over"));
+        assertEquals("first", local.get("handed-over"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "spread:", "paxos:", "active:"})
+    void staleReadsCatchUp(String prefix) throws Exception {
+        String key = prefix + "stale";
+        db.staleReads().set(key, "new");
+
+        assertEquals("new", db.linearizableReads().get(key));
+        Clients.await("it is read", () -> "new".equals(db.staleReads().get(key)));
+        Clients.await(
+                "it is read with a bound",
+                () -> "new".equals(db.staleReads(LEASE).async().get(key).join()));
     }
 
     @Test
@@ -309,6 +353,8 @@ final class JavaClientPathTest {
             assertEquals("news.first hello", heard.take());
             List<CompletableFuture<Long>> counts =
                     keys.stream().map(key -> count(key, isOver)).toList();
+            CompletableFuture<Void> session = CompletableFuture.runAsync(
+                    () -> readOwnWrites(db.localSession(), isOver), Thread::startVirtualThread);
             for (int node = 1; node <= 3; node++) {
                 nodes.stop(node);
                 keys.forEach(key -> db.set(key + "-meanwhile", 1));
@@ -317,6 +363,7 @@ final class JavaClientPathTest {
                 awaitClientKnows(node);
             }
             isOver.set(true);
+            session.get();
             for (int i = 0; i < keys.size(); i++) {
                 assertEquals(counts.get(i).get(), db.increment(keys.get(i), 0));
             }
@@ -327,6 +374,13 @@ final class JavaClientPathTest {
             isOver.set(true);
         }
         Clients.await("it is unsubscribed", () -> db.publish("news.none", "x") == 0);
+    }
+
+    private static void readOwnWrites(Session session, AtomicBoolean isOver) {
+        while (!isOver.get()) {
+            long count = session.increment("spread:own-count", 1);
+            assertEquals("" + count, session.get("spread:own-count"));
+        }
     }
 
     private void awaitClientKnows(int node) throws Exception {

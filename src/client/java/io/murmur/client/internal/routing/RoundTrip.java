@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /// Estimates the round-trip time of one link from probes. Mutable.
 ///
 /// The estimate is the shortest of the recent samples, so that a busy node does not appear to be far away. It ignores
-/// small changes, so that jitter does not change routes.
+/// a small rise, so that jitter does not change routes.
 final class RoundTrip {
 
     /// The difference below which two ways count as equally fast.
@@ -16,7 +16,7 @@ final class RoundTrip {
     private static final int SAMPLES = 16;
 
     private static final long CHANGE_NANOS_MIN = TimeUnit.MICROSECONDS.toNanos(500);
-    private static final int CHANGE_DIVISOR = 10;
+    private static final int RISE_DIVISOR = 10;
 
     private final long[] samples = new long[SAMPLES];
     private int nextIndex;
@@ -37,9 +37,12 @@ final class RoundTrip {
         nanos = steady(nanos, Arrays.stream(samples).min().orElseThrow());
     }
 
-    /// Returns the measured time if it clearly differs from the current one, and otherwise the current time.
+    /// Returns the measured time if it clearly differs from the current one, and otherwise the current time. Noise
+    /// only ever adds to a measurement, so a fall needs less evidence than a rise.
     static long steady(long currentNanos, long measuredNanos) {
-        long toleranceNanos = Math.max(CHANGE_NANOS_MIN, currentNanos / CHANGE_DIVISOR);
+        long toleranceNanos = measuredNanos < currentNanos
+                ? CHANGE_NANOS_MIN
+                : Math.max(CHANGE_NANOS_MIN, currentNanos / RISE_DIVISOR);
         return Math.abs(measuredNanos - currentNanos) > toleranceNanos ? measuredNanos : currentNanos;
     }
 }

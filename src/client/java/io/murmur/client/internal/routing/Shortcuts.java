@@ -32,9 +32,9 @@ final class Shortcuts {
     /// @param leader the index of the leader, or -1 if it is unknown
     int fastestNode(Call call, Topology topology, int leader, List<Integer> replicas, long nowNanos) {
         Peer leaderPeer = peerAt(leader, topology);
-        // Within one data centre all nodes have the distance 0, so this is the only check on the hot path.
+        // No node can be clearly nearer than a near leader. Within one data centre, this is the only check.
         if (leaderPeer == null
-                || leaderPeer.distance == 0
+                || leaderPeer.roundTrip.nanos() < RoundTrip.MARGIN_NANOS
                 || replicas.size() > REPLICAS_MAX
                 || !topology.features().contains(FEATURE)) {
             return leader;

@@ -140,7 +140,7 @@ final class ShortcutsTest {
 
         Set<Integer> chosen = IntStream.range(0, 100)
                 .mapToObj(step -> {
-                    nodes.roundTripMillis[0] = 46 + step / 20;
+                    nodes.roundTripMillis[0] = 49 + step % 10;
                     nodes.roundTripMillis[2] = step % 5 == 0 ? 9 : 100;
                     nodes.pass(250);
                     return nodeFor("INCR", "key");
