@@ -50,6 +50,7 @@ record OperatorPlan(
         if (hasTransactions) {
             Bank.PROTOCOLS.forEach(protocol -> applications.add(new Bank(protocol)));
             Kind.where(Kind::hasLog).forEach(kind -> applications.add(new Locks(kind)));
+            Kind.where(Kind::hasLog).forEach(kind -> applications.add(new Sessions(kind)));
         }
         return applications;
     }

@@ -477,6 +477,9 @@ public enum Safeguard {
     LOCAL_READ_NEEDS_WHOLE_ROWS,
     /// A replica answers a read with a bound only if a recent barrier proves its age. Protects: bounded staleness.
     STALE_READ_PROVES_AGE,
+    /// A barrier's index includes the leader's whole log, not only the commits that the leader knows of. Protects:
+    /// sessions, bounded staleness.
+    BARRIER_COVERS_LOG,
     /// A node invalidates all keys that its clients cache when it has missed a change. Protects: bounded staleness.
     RESET_AFTER_GAP,
     /// A node invalidates all keys that its clients cache once a second while a member does not reply. Protects:

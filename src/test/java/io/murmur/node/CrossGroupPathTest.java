@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a spread namespace with cross-group transactions gives the same replies as a namespace with one Raft
-/// group.
+/// group. The cluster also serves [LocalReadChecks].
 final class CrossGroupPathTest {
 
     /// The commands to compare. `@` stands for the prefix of the keys, and `_` stands for a space within an
@@ -88,12 +88,14 @@ final class CrossGroupPathTest {
                         "the setting is in force", () -> nodes.ask(2, apart).equals("OK"));
                 compareReplies(nodes, protocol);
                 wakesBlockedClient(nodes);
+                LocalReadChecks.sessionSeesItsWrites(nodes);
             }
 
             String delays =
                     nodes.ask(2, "KV.DELAYS", "MSET", "spread:a", "", "spread:b", "", "spread:c", "", "spread:d", "");
             assertTrue(delays.matches("(?s).*path.*prepare.*decide.*commit.*"), delays);
             refusesTooLargeReply(nodes);
+            LocalReadChecks.staleReadsSurviveLossOfMajority(nodes);
             assertEquals(List.of(), nodes.stops);
         }
     }

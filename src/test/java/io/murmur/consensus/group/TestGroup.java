@@ -2,6 +2,7 @@ package io.murmur.consensus.group;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupMessage.Answered;
@@ -258,6 +259,10 @@ public final class TestGroup implements GroupStep {
                 .map(Answered::reply)
                 .findFirst()
                 .orElse(null);
+    }
+
+    LocalReplica local() {
+        return replica.local();
     }
 
     long entries() {

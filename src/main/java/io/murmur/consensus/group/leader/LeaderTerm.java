@@ -545,7 +545,7 @@ public final class LeaderTerm {
             }
             case GroupOperation.Barrier _ -> {
                 // The commit index is not enough: clients can know of commits that this leader has yet to learn of.
-                dependOn(raft.lastIndex());
+                dependOn(safeguards.has(Safeguard.BARRIER_COVERS_LOG) ? raft.lastIndex() : 0);
                 yield Replies.OK;
             }
             case GroupOperation.Cut(var command) -> {
