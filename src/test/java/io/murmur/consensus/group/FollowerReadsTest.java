@@ -30,7 +30,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests [LocalReads] on a follower, in the cases that the simulation reaches rarely or never.
-final class LocalReadsTest {
+final class FollowerReadsTest {
     private static final GroupId GROUP = new GroupId(0);
     private static final long MILLI = 1_000_000;
     private static final ReadMode STALE = new ReadMode(null, true, 0);
