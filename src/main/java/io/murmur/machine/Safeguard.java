@@ -221,6 +221,9 @@ public enum Safeguard {
     EARLY_REPLY_AFTER_FOLLOWER_SYNC,
     /// An early reply waits for an entry of the leader's own term, even if it depends only on inherited entries.
     EARLY_REPLY_IN_OWN_TERM,
+    /// A write with published messages or keyspace events gets no early reply. Otherwise the messages could be lost
+    /// with the leader, or be overtaken by those of the client's next command.
+    NO_EARLY_REPLY_WITH_NOTICES,
     /// An operation that reads only committed rows waits for the entries whose early replies were sent before it.
     LIST_AFTER_EARLY_REPLIES,
     /// A leader replies to a command only after all changes that the command has seen are committed.

@@ -70,7 +70,11 @@ final class WitnessTest {
 
     /// Lets the second replica answer a write before the leader has received any acknowledgement.
     private static void writeEarly(Group group) {
-        forward(group.second, group.first, SET);
+        writeEarly(group, SET);
+    }
+
+    private static void writeEarly(Group group, GroupOperation write) {
+        forward(group.second, group.first, write);
         group.first.sync();
         group.first.deliver(group.second);
         group.second.sync();
@@ -221,6 +225,14 @@ final class WitnessTest {
             group.first.endBatch();
             return !(replyAt(group.first, group.third) instanceof Reply.Array(var page)
                     && page.contains(Reply.bulk("key")));
+        });
+    }
+
+    @Test
+    void clientGetsNoReplyBeforeItsMessageIsAnnounced() {
+        assertPreventedOnlyBy(Safeguard.NO_EARLY_REPLY_WITH_NOTICES, group -> {
+            writeEarly(group, GroupOperation.of(true, List.of(), List.of(Request.of("PUBLISH", "news", "hello"))));
+            return replyAt(group.second, group.second) != null && group.first.announced.isEmpty();
         });
     }
 }

@@ -417,7 +417,7 @@ public final class LeaderTerm {
         } else if (isNew) {
             decline(id, step);
         } else if (logged != null) {
-            replies.addLogged(new Pending(command, logged.reply(), startNanos, step), logged.index(), step);
+            replies.addLogged(new Pending(command, logged.reply(), startNanos, step), logged.index(), true, step);
         } else {
             dropObsolete(id, step);
         }
@@ -639,7 +639,8 @@ public final class LeaderTerm {
             ArrivedCommand command, Workspace workspace, Reply reply, long startNanos, GroupStep step) {
         Submit submit = command.submit();
         long index = raft.lastIndex() + 1;
-        replies.addLogged(new Pending(command, reply, startNanos, step), index, step);
+        boolean hasNotices = !workspace.notices().isEmpty();
+        replies.addLogged(new Pending(command, reply, startNanos, step), index, hasNotices, step);
         // The client does not know about keys that its command found expired, so it needs invalidations despite NOLOOP.
         long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writerId();
         addChanges(workspace, index, writer);

@@ -103,12 +103,17 @@ final class PendingReplies {
     }
 
     /// Adds a reply that is stored in the entry at `requiredIndex`.
-    void addLogged(Pending pending, long requiredIndex, GroupStep step) {
+    ///
+    /// @param mayHaveNotices whether the command may have published messages or caused keyspace events. The leader
+    ///     sends those when it commits, and the client must not have its reply before that
+    void addLogged(Pending pending, long requiredIndex, boolean mayHaveNotices, GroupStep step) {
         pending.requiredIndex = requiredIndex;
         pending.logIndex = requiredIndex;
         writes.add(pending);
         batchWrites.add(pending);
-        planEarlyReply(pending, step);
+        if (!mayHaveNotices || !safeguards.has(Safeguard.NO_EARLY_REPLY_WITH_NOTICES)) {
+            planEarlyReply(pending, step);
+        }
     }
 
     /// Adds the reply of a command that changed nothing, and that read changes of entries up to `requiredIndex`.
