@@ -268,6 +268,18 @@ final class FollowerReadsTest {
     }
 
     @Test
+    void retriesFailedProofSoonDespiteLargeBound() {
+        ReadMode bounded = new ReadMode(null, true, 3_600_000);
+        node.get(bounded);
+        node.reads.onNoReply(node.forwarded.removeFirst().id(), false);
+        node.answerNext(2);
+        node.pass(1_000);
+        node.answerNext(2);
+        node.get(bounded);
+        assertEquals(List.of(ReadOutcome.TOO_OLD, ReadOutcome.LOCAL), node.outcomes);
+    }
+
+    @Test
     void sendsNoBarrierToEarlierReleases() {
         node.hasBarriers = false;
         node.get(new ReadMode(null, true, 100));

@@ -9,6 +9,7 @@ import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.machine.Key;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.shard.SessionIndexes;
@@ -110,11 +111,10 @@ final class SessionWorkload {
     }
 
     private static long valueOf(Reply reply) {
-        return switch (reply) {
-            case Reply.Int(var number) -> number;
-            case Reply.Bulk bulk -> Long.parseLong(new String(bulk.bytes(), StandardCharsets.US_ASCII));
-            default -> 0;
-        };
+        if (reply instanceof Reply.Bulk bulk) {
+            return Long.parseLong(new String(bulk.bytes(), StandardCharsets.US_ASCII));
+        }
+        return reply.equals(Replies.NULL) ? 0 : ((Reply.Int) reply).value();
     }
 
     /// A client with one connection. It sends its next requests when all earlier ones have ended.

@@ -11,6 +11,9 @@ final class Freshness {
     /// After a read, proofs are renewed for this multiple of its bound. The limit caps the messages per read.
     private static final int RENEWED_BOUNDS = 10;
 
+    /// The longest time from a failed barrier to the next one, however large the bound is.
+    private static final long RETRY_NANOS_MAX = 1_000_000_000;
+
     private record Proof(long sentNanos, long index) {}
 
     private @Nullable Proof newest;
@@ -26,6 +29,7 @@ final class Freshness {
 
     private long lastRenewalNanos;
     private boolean isRenewing;
+    private boolean hasFailed;
 
     Freshness(long boundNanos, long nowNanos) {
         this.boundNanos = boundNanos;
@@ -58,7 +62,8 @@ final class Freshness {
 
     /// Returns whether a barrier has to be sent now. If so, the caller must send it, and later call [#endRenewal].
     boolean beginRenewal(long nowNanos) {
-        boolean isDue = !isRenewing && isWanted(nowNanos) && nowNanos - lastRenewalNanos >= boundNanos / 2;
+        long intervalNanos = hasFailed ? Math.min(boundNanos / 2, RETRY_NANOS_MAX) : boundNanos / 2;
+        boolean isDue = !isRenewing && isWanted(nowNanos) && nowNanos - lastRenewalNanos >= intervalNanos;
         if (isDue) {
             isRenewing = true;
             lastRenewalNanos = nowNanos;
@@ -71,7 +76,8 @@ final class Freshness {
     /// @param index the index in its reply, or [ReadSession#UNKNOWN] if it has failed
     void endRenewal(long index) {
         isRenewing = false;
-        if (index != ReadSession.UNKNOWN) {
+        hasFailed = index == ReadSession.UNKNOWN;
+        if (!hasFailed) {
             previous = newest;
             newest = new Proof(lastRenewalNanos, index);
         }
