@@ -18,7 +18,7 @@ function adviceList(advice) {
       {},
       html("p", {}, text),
       commands.length > 0 && html("pre", {}, commands.join("\n")),
-      gain !== "" && html("p", { class: "gain" }, gain.replaceAll(" -> ", " → ")),
+      gain !== "" && html("p", { class: "gain" }, gain),
     );
   return advice.length > 0 && html("ul", { class: "advice" }, advice.map(item));
 }
@@ -34,10 +34,10 @@ function linkMatrix({ nodes, links }) {
       ? html("span", { class: "cell plain" }, duration(seconds))
       : html("span", { class: "cell" }, duration(seconds), html("small", {}, "last known"));
   };
-  const label = (node) => [node.name, node.zone !== "" && muted(` ${node.zone}`)];
+  const label = (node) => [node.name, node.zone !== "" && html("small", { class: "zone" }, node.zone)];
   // The space keeps a name that ends with "#" from marking a column of numbers.
   const matrix = table(
-    ["node and zone", ...nodes.map((to) => `${to.name} `)],
+    ["node", ...nodes.map((to) => `${to.name} `)],
     nodes.map((from) => [label(from), ...nodes.map((to) => cell(from, to))]),
   );
   matrix.classList.add("matrix");
@@ -67,16 +67,21 @@ function waitRow(wait, sampledNodes, members) {
   ];
 }
 
+function waitTable(waits, sampledNodes, members) {
+  const element = table(
+    ["clients at", "lower bound#", "expected read#", "expected write#", "measured read#", "measured write#"],
+    waits.map((wait) => waitRow(wait, sampledNodes, members)),
+  );
+  element.classList.add("waits");
+  return element;
+}
+
 function content(regions, members) {
-  const titles = ["clients at", "lower bound#", "expected read#", "expected write#", "measured read#", "measured write#"];
   const namespaceCard = ({ name, protocol, placement, waits, advice }) =>
     card(
       [name, " ", badge("plain", protocol)],
       placement,
-      table(
-        titles,
-        waits.map((wait) => waitRow(wait, regions.sampledNodes, members)),
-      ),
+      waitTable(waits, regions.sampledNodes, members),
       adviceList(advice),
     );
   const note =

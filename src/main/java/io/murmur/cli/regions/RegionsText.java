@@ -8,6 +8,7 @@ import io.murmur.server.http.status.RegionsDocument.Wait;
 import io.murmur.server.http.status.Texts;
 import io.murmur.tool.TextTable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,6 +22,8 @@ final class RegionsText {
 
     private final RegionsDocument regions;
     private final StringBuilder text = new StringBuilder();
+    /// The namespace that first had each advice. The key is the text of the advice with its commands.
+    private final Map<String, String> firstNamespaces = new HashMap<>();
 
     private RegionsText(RegionsDocument regions) {
         this.regions = regions;
@@ -84,7 +87,14 @@ final class RegionsText {
                     measured(wait.node(), wait.measuredWrite())));
         }
         text.append(table.text());
-        namespace.advice().forEach(this::appendAdvice);
+        for (Advice advice : namespace.advice()) {
+            String first = firstNamespaces.putIfAbsent(advice.text() + advice.commands(), namespace.name());
+            if (first == null) {
+                appendAdvice(advice);
+            } else {
+                appendWrapped("* ", "See \"" + advice.kind() + "\" at " + first + ". " + advice.gain());
+            }
+        }
     }
 
     private static String latency(@Nullable Double seconds) {
@@ -99,7 +109,7 @@ final class RegionsText {
     }
 
     private void appendAdvice(Advice advice) {
-        appendWrapped("* ", advice.text());
+        appendWrapped("* ", advice.kind() + ": " + advice.text());
         advice.commands().forEach(command -> text.append("    ").append(command).append('\n'));
         if (!advice.gain().isEmpty()) {
             appendWrapped("  ", advice.gain());
@@ -109,7 +119,8 @@ final class RegionsText {
     /// Appends a paragraph. Its first line begins with `prefix`, and the other lines are indented as far.
     private void appendWrapped(String prefix, String paragraph) {
         StringBuilder line = new StringBuilder(prefix);
-        for (String word : paragraph.split(" ", -1)) {
+        // A number stays with its unit.
+        for (String word : paragraph.split(" (?!ms\\b)", -1)) {
             if (line.length() > prefix.length() && line.length() + word.length() > LINE_LENGTH_MAX) {
                 text.append(line.toString().stripTrailing()).append('\n');
                 line = new StringBuilder(" ".repeat(prefix.length()));

@@ -133,11 +133,11 @@ final class DashboardTest {
         browser()
                 .awaitText(
                         "some clients wait longer than the lower bound in orders.",
-                        "a " + MARKUP,
+                        "a\n" + MARKUP,
                         "Leader: a. Preferred: b",
                         "a\t11.0 ms\t11.0 ms\t11.0 ms\tno commands\t13.0 ms",
                         "c\t49.0 ms\t73.0 ms\t73.0 ms\tsee there",
-                        "at c 73 ms → 49 ms",
+                        "at c from 73 ms to 49 ms",
                         "KV.SESSION BEGIN LOCAL");
         assertEquals(
                 0,

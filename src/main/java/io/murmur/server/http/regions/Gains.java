@@ -84,7 +84,7 @@ record Gains(List<Gain> all) {
         List<String> parts = gains.stream()
                 .sorted(Comparator.comparingDouble(gain -> -Math.abs(savedBy(gain))))
                 .limit(NAMED_MAX)
-                .map(gain -> "at " + gain.node() + " " + Texts.latency(gain.beforeSeconds()) + " -> "
+                .map(gain -> "at " + gain.node() + " from " + Texts.latency(gain.beforeSeconds()) + " to "
                         + Texts.latency(gain.afterSeconds()))
                 .toList();
         return String.join(", ", parts)

@@ -215,8 +215,8 @@ final class NamespaceAdvice {
         addIfHelpful(
                 Gains.of(current, Gains.READS, nodes, current::read, current::localRead),
                 "local-reads",
-                "Clients that may miss the newest writes of others can read from their node's replica. A local session"
-                        + " still sees its own writes; stale reads may not. Send one of these on the connection.",
+                "If slightly older data will do, read from the node's own replica. A local session sees its own writes;"
+                        + " stale reads may not. Send one of these on the connection.",
                 List.of("KV.SESSION BEGIN LOCAL", "KV.READS STALE"));
     }
 
@@ -239,7 +239,7 @@ final class NamespaceAdvice {
             advice.add(Gains.NONE.advise(
                     "slow",
                     "Clients at " + Texts.joinWithAnd(slow) + " wait much longer than one round over the links."
-                            + " Their commands need several rounds, or wait for disks, locks or queues. Send this after"
+                            + " Their commands need several rounds, or wait for CPU, disks or locks. Send this after"
                             + " a slow command to see where its time went.",
                     List.of("KV.DELAYS")));
         }

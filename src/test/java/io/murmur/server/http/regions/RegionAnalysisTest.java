@@ -147,7 +147,7 @@ final class RegionAnalysisTest {
         assertTrue(regions.summary().contains("no client waits longer"), regions.summary());
         assertEquals(List.of("local-reads"), kinds(regions));
         assertEquals(
-                "Expected in orders: reads at or 49 ms -> 0 ms, at oh 11 ms -> 0 ms, at va 11 ms -> 0 ms.",
+                "Expected in orders: reads at or from 49 ms to 0 ms, at oh from 11 ms to 0 ms, at va from 11 ms to 0 ms.",
                 advice(regions, "local-reads").gain());
     }
 
@@ -164,7 +164,7 @@ final class RegionAnalysisTest {
                 orders(regions).leaders());
         assertEquals(List.of("handover", "local-reads"), kinds(regions));
         assertEquals(
-                "Expected in orders: reads and writes at or 73 ms -> 49 ms.",
+                "Expected in orders: reads and writes at or from 73 ms to 49 ms.",
                 advice(regions, "handover").gain());
         assertTrue(regions.summary().endsWith("longer than the lower bound in orders."), regions.summary());
     }
@@ -186,7 +186,9 @@ final class RegionAnalysisTest {
 
         assertEquals(
                 List.of("bin/murmur plan namespace orders 'leaders=[]'", "bin/murmur plan commit"), advice.commands());
-        assertEquals("Expected in orders: reads and writes at va 73 ms -> 11 ms, at oh 49 ms -> 11 ms.", advice.gain());
+        assertEquals(
+                "Expected in orders: reads and writes at va from 73 ms to 11 ms, at oh from 49 ms to 11 ms.",
+                advice.gain());
     }
 
     @Test
@@ -219,8 +221,8 @@ final class RegionAnalysisTest {
         assertEquals(
                 "bin/murmur plan namespace orders 'leaders=y'\\'''",
                 advice.commands().getFirst());
-        assertTrue(advice.gain().contains("at y' 150 ms -> 80 ms"), advice.gain());
-        assertTrue(advice.gain().contains("at va 70 ms -> 160 ms"), "losses are shown too: " + advice.gain());
+        assertTrue(advice.gain().contains("at y' from 150 ms to 80 ms"), advice.gain());
+        assertTrue(advice.gain().contains("at va from 70 ms to 160 ms"), "losses are shown too: " + advice.gain());
     }
 
     @Test
@@ -236,7 +238,7 @@ final class RegionAnalysisTest {
                 orders(regions).placement());
         assertEquals(List.of("unavailable", "local-reads"), kinds(regions));
         assertEquals(
-                "Expected in orders: reads and writes at va 73 ms -> 11 ms, at or 73 ms -> 49 ms.",
+                "Expected in orders: reads and writes at va from 73 ms to 11 ms, at or from 73 ms to 49 ms.",
                 advice(regions, "unavailable").gain());
     }
 
@@ -261,7 +263,7 @@ final class RegionAnalysisTest {
 
         assertEquals("98 49 122", writes(regions));
         assertEquals(List.of("upgrade"), kinds(regions));
-        assertTrue(advice(regions, "upgrade").gain().contains("at va 122 ms -> 11 ms"));
+        assertTrue(advice(regions, "upgrade").gain().contains("at va from 122 ms to 11 ms"));
     }
 
     @Test
@@ -309,17 +311,19 @@ final class RegionAnalysisTest {
         assertEquals("0 0 0", reads(regions));
         assertEquals(List.of(), orders(regions).leaders());
         String gain = advice(regions, "quorum").gain();
-        assertTrue(gain.contains("writes at va 73 ms -> 11 ms") && gain.contains("reads at or 0 ms -> 49 ms"), gain);
+        assertTrue(gain.contains("writes at va from 73 ms to 11 ms"), gain);
+        assertTrue(gain.contains("reads at or from 0 ms to 49 ms"), gain);
     }
 
     @Test
     void expectsLocalStaleReadsAndAdvisesTwoPhase() {
         List<Groups> groups = List.of(led(OHIO_FIRST, "oh"));
-        RegionsDocument regions = analyse(new Namespace("orders", "raft", "three-phase", 2, 2, List.of(), true, groups));
+        RegionsDocument regions =
+                analyse(new Namespace("orders", "raft", "three-phase", 2, 2, List.of(), true, groups));
 
         assertEquals("0 0 0", reads(regions));
         assertEquals(List.of("two-phase"), kinds(regions));
-        assertTrue(advice(regions, "two-phase").gain().contains("transactions at or 98 ms -> 49 ms"));
+        assertTrue(advice(regions, "two-phase").gain().contains("transactions at or from 98 ms to 49 ms"));
     }
 
     @Test
@@ -330,7 +334,7 @@ final class RegionAnalysisTest {
         assertEquals("11 49 11 60", writes(regions));
         Advice advice = advice(regions, "no-replica");
         assertTrue(advice.text().contains("Connect those clients to or,"), advice.text());
-        assertEquals("Expected in orders: writes at x 60 ms -> 50 ms.", advice.gain());
+        assertEquals("Expected in orders: writes at x from 60 ms to 50 ms.", advice.gain());
     }
 
     @Test
@@ -339,7 +343,7 @@ final class RegionAnalysisTest {
         Advice advice = advice(analyse(raft(led(OHIO_FIRST, "oh"))), "no-replica");
 
         assertTrue(advice.text().contains("Run those clients next to oh."), advice.text());
-        assertEquals("Expected in orders: writes at x 81 ms -> 11 ms.", advice.gain());
+        assertEquals("Expected in orders: writes at x from 81 ms to 11 ms.", advice.gain());
     }
 
     @Test
