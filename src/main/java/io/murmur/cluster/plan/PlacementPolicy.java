@@ -63,14 +63,15 @@ public final class PlacementPolicy {
         if (measured == null || advised == null) {
             return null;
         }
-        boolean isConfirmed = previous != null
-                && previous.base().equals(agreed)
-                && isStillAdvisable(previous.sites(), advised, formed, measured);
-        Now since = previous != null && isConfirmed ? previous.since() : now;
-        candidate = isConfirmed ? previous : new Candidate(agreed, advised, since);
+        Candidate current = previous != null
+                        && previous.base().equals(agreed)
+                        && isStillAdvisable(previous.sites(), advised, formed, measured)
+                ? previous
+                : new Candidate(agreed, advised, now);
+        candidate = current;
         boolean isUrgent = agreed.changes() == 0 || hasOtherNodes(agreed.sites(), measured);
         long waitMillis = Math.min(settings.minimumStayMillis(), isUrgent ? SHORT_WAIT_MILLIS : Long.MAX_VALUE);
-        return now.hasReached(since.nanosAfterMillis(waitMillis)) ? formed.nextWithSites(advised) : null;
+        return now.hasReached(current.since().nanosAfterMillis(waitMillis)) ? formed.nextWithSites(advised) : null;
     }
 
     /// Returns the members that have replicas or are about to get them, in the order of their names.

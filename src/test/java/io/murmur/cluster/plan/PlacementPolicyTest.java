@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,7 +134,7 @@ final class PlacementPolicyTest {
 
     @ParameterizedTest
     @CsvSource({"usa, n2, n1", "europe, n2, n1", "atlantic, n1, "})
-    void reachesTheLowerBoundFromEverySiteWithinFiveSeconds(String name, String first, String second) {
+    void reachesTheLowerBoundFromEverySiteWithinFiveSeconds(String name, String first, @Nullable String second) {
         assertEquals(1, run(5, profile(name)));
 
         assertEquals(Map.of(first, 64), counts(0));
