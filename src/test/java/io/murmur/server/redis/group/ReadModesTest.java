@@ -66,7 +66,6 @@ final class ReadModesTest {
     @ParameterizedTest
     @CsvSource({
         "PING, false, true",
-        "READONLY, false, true",
         "KV.READS STALE, true, true",
         "KV.READS LINEARIZABLE, false, false",
         "KV.SESSION BEGIN, false, false",
@@ -87,6 +86,14 @@ final class ReadModesTest {
         }
         assertEquals(isRaftLocal, isLocal("GET raft:k"));
         assertEquals(isStaleLocal, isLocal("GET stale:k"));
+    }
+
+    @Test
+    void readonlyChangesNothing() throws IOException {
+        client.close();
+        client = server.connectToCluster();
+        assertEquals("OK", ask("READONLY"));
+        assertFalse(isLocal("GET raft:k"));
     }
 
     @Test
