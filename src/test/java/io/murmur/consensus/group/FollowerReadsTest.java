@@ -159,7 +159,7 @@ final class FollowerReadsTest {
 
     @Test
     void leavesExpiryToLeaderInSession() {
-        assertEquals(List.of(ReadOutcome.EXPIRED), readKeyThatSeemsExpired(node, node.inSession()));
+        assertEquals(List.of(ReadOutcome.UNSETTLED), readKeyThatSeemsExpired(node, node.inSession()));
         Node unsafe = new Node(Safeguards.without(Safeguard.LOCAL_READ_AVOIDS_EXPIRED));
         readKeyThatSeemsExpired(unsafe, unsafe.inSession());
         assertEquals(List.of(Replies.NULL), unsafe.replies, "the session misses a key that the leader still has");

@@ -112,7 +112,7 @@ public final class LocalReads {
             Map<Long, ArrayDeque<Read>> queues = waiting.get(group);
             ArrayDeque<Read> earlier = queues == null ? null : queues.get(request.connection());
             if (earlier != null && safeguards.has(Safeguard.WRITE_FOLLOWS_LOCAL_READS)) {
-                forwardAll(group, earlier, ReadOutcome.ORDER);
+                forwardAll(group, earlier, ReadOutcome.COMMAND);
                 removeQueue(group, request.connection());
             }
             forward(group, request, mode.session(), false, timeoutMillis);
@@ -176,7 +176,7 @@ public final class LocalReads {
         if (session != null
                 && session.hasOpenRequest(group)
                 && safeguards.has(Safeguard.LOCAL_READ_FOLLOWS_EARLIER)) {
-            return hasTimedOut(read) ? ReadOutcome.ORDER : null;
+            return hasTimedOut(read) ? ReadOutcome.COMMAND : null;
         }
         long sessionIndex = session == null ? 0 : session.indexOf(group);
         if (replica.appliedIndex() < sessionIndex && safeguards.has(Safeguard.LOCAL_READ_AWAITS_INDEX)) {
@@ -268,7 +268,7 @@ public final class LocalReads {
             session.forget(group);
             forward(group, barrierOn(first.request.connection()), session, false, first.timeoutMillis);
         }
-        for (ReadOutcome outcome = reason; !queue.isEmpty(); outcome = ReadOutcome.ORDER) {
+        for (ReadOutcome outcome = reason; !queue.isEmpty(); outcome = ReadOutcome.COMMAND) {
             Read read = queue.removeFirst();
             host.count(outcome);
             forward(group, read.request, read.mode.session(), true, read.timeoutMillis);

@@ -165,12 +165,12 @@ public final class LocalReplica {
         boolean hasEffects = workspace.changedBytes() != 0 && !hasExpired && strictness != Strictness.CUT_OFF;
         if (keys.hasReadPrepared && safeguards.has(Safeguard.LOCAL_READ_AVOIDS_PREPARED)) {
             // The transaction's client may already know that it has committed.
-            return ReadOutcome.PREPARED;
+            return ReadOutcome.UNSETTLED;
         } else if (hasExpired
                 && strictness == Strictness.STRICT
                 && safeguards.has(Safeguard.LOCAL_READ_AVOIDS_EXPIRED)) {
             // The leader may have extended the key's life, or have an earlier time.
-            return ReadOutcome.EXPIRED;
+            return ReadOutcome.UNSETTLED;
         }
         return keys.hasListed || lacksScript || hasEffects || workspace.takeBlocked() != null
                 ? ReadOutcome.COMMAND

@@ -10,12 +10,9 @@ public enum ReadOutcome {
     BEHIND,
     /// The node cannot show that its replica is within the bound.
     TOO_OLD,
-    /// A transaction across groups has prepared a change of a key.
-    PREPARED,
-    /// A key seems to have expired.
-    EXPIRED,
-    /// The read had to keep its place among commands of its connection that went to the leader.
-    ORDER,
-    /// The command does something that needs a leader. For example, it stores a script, lists keys or blocks.
+    /// A key has a prepared change of a transaction across groups, or seems to have expired.
+    UNSETTLED,
+    /// The command needs a leader, for example to store a script, list keys or block. Or it has to keep its place among
+    /// commands of its connection that go to the leader.
     COMMAND
 }
