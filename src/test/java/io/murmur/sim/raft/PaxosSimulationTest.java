@@ -26,7 +26,16 @@ final class PaxosSimulationTest {
 
     /// Shows that the checkers work. `PaxosSafeguardsTest` covers all safeguards.
     @ParameterizedTest
-    @EnumSource(names = {"READ_FROM_MAJORITY", "KEEP_PROMISE", "REMEMBER_RESULTS", "FENCE_AFTER_TIMEOUT", "EXCHANGE"})
+    @EnumSource(
+            names = {
+                "READ_FROM_MAJORITY",
+                "KEEP_PROMISE",
+                "REMEMBER_RESULTS",
+                "FENCE_AFTER_TIMEOUT",
+                "EXCHANGE",
+                "PAIR_HOLDS_SAME_STEP",
+                "SAMPLE_PER_ATTEMPT"
+            })
     void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.runWithPaxos(seed, Safeguards.without(off))
