@@ -16,20 +16,20 @@ import java.util.function.Predicate;
 final class ClusterAdvice {
 
     private final RegionFacts facts;
-    private final Distances distances;
+    private final NetworkTimes network;
     private final List<String> nodes;
     private final Map<String, String> zones = new TreeMap<>();
     private final List<Advice> advice = new ArrayList<>();
 
-    private ClusterAdvice(RegionFacts facts, Distances distances) {
+    private ClusterAdvice(RegionFacts facts, NetworkTimes network) {
         this.facts = facts;
-        this.distances = distances;
+        this.network = network;
         this.nodes = facts.availableNodes();
         facts.nodes().forEach(node -> zones.put(node.name(), node.zone()));
     }
 
-    static List<Advice> of(RegionFacts facts, Distances distances, boolean isOneSite) {
-        ClusterAdvice result = new ClusterAdvice(facts, distances);
+    static List<Advice> of(RegionFacts facts, NetworkTimes network, boolean isOneSite) {
+        ClusterAdvice result = new ClusterAdvice(facts, network);
         result.adviseUnavailableNodes();
         if (!isOneSite) {
             result.adviseUpgrade();
@@ -41,7 +41,7 @@ final class ClusterAdvice {
     private Gains largestGains(Function<RegionFacts.Namespace, Scenario> afterChange) {
         return facts.namespaces().stream()
                 .map(namespace ->
-                        Gains.between(Scenario.current(distances, namespace), afterChange.apply(namespace), nodes))
+                        Gains.between(Scenario.current(network, namespace), afterChange.apply(namespace), nodes))
                 .filter(Gains::helps)
                 .max(Comparator.comparingDouble(Gains::savedSeconds))
                 .orElse(Gains.NONE);
@@ -49,12 +49,12 @@ final class ClusterAdvice {
 
     private void adviseUnavailableNodes() {
         List<String> missing = zones.keySet().stream()
-                .filter(node -> !distances.isAvailable(node))
+                .filter(node -> !network.isAvailable(node))
                 .toList();
         if (missing.isEmpty()) {
             return;
         }
-        Distances restored = Distances.withAllNodes(facts);
+        NetworkTimes restored = NetworkTimes.withAllNodes(facts);
         advice.add(largestGains(namespace -> Scenario.agreed(restored, namespace))
                 .advise(
                         "unavailable",
@@ -68,7 +68,7 @@ final class ClusterAdvice {
         if (facts.upgraded()) {
             return;
         }
-        Distances upgraded = Distances.afterUpgrade(facts);
+        NetworkTimes upgraded = NetworkTimes.afterUpgrade(facts);
         advice.add(largestGains(namespace ->
                         Scenario.agreed(upgraded, namespace).ledBy(replicas -> upgraded.bestLeader(nodes, replicas)))
                 .advise(
@@ -110,7 +110,7 @@ final class ClusterAdvice {
     }
 
     private Predicate<String> isNear(String node) {
-        return other -> distances.roundTrip(node, other) < Distances.NEGLIGIBLE_SECONDS;
+        return other -> network.roundTrip(node, other) < NetworkTimes.NEGLIGIBLE_SECONDS;
     }
 
     /// Returns the nodes that form a majority of some group with their neighbours. A single replica does not count.

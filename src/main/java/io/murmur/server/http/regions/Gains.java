@@ -34,7 +34,7 @@ record Gains(List<Gain> all) {
         return new Gains(clients.stream()
                 .map(node ->
                         new Gain(namespace, node, operation, before.applyAsDouble(node), after.applyAsDouble(node)))
-                .filter(gain -> Math.abs(savedBy(gain)) >= Distances.NEGLIGIBLE_SECONDS)
+                .filter(gain -> Math.abs(savedBy(gain)) >= NetworkTimes.NEGLIGIBLE_SECONDS)
                 .toList());
     }
 
@@ -62,7 +62,7 @@ record Gains(List<Gain> all) {
 
     /// Returns whether the gains outweigh the losses.
     boolean helps() {
-        return savedSeconds() >= Distances.NEGLIGIBLE_SECONDS;
+        return savedSeconds() >= NetworkTimes.NEGLIGIBLE_SECONDS;
     }
 
     /// Returns an advice with these gains.

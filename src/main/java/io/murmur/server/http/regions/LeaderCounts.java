@@ -21,17 +21,17 @@ final class LeaderCounts {
     /// The number of Raft groups of which no queried node has a replica.
     private int unseen;
 
-    LeaderCounts(RegionFacts.Namespace namespace, Distances distances) {
+    LeaderCounts(RegionFacts.Namespace namespace, NetworkTimes network) {
         this.namespace = namespace;
         if (!namespace.isLeaderless()) {
-            namespace.groups().forEach(groups -> add(groups, distances));
+            namespace.groups().forEach(groups -> add(groups, network));
         }
     }
 
-    private void add(RegionFacts.Groups groups, Distances distances) {
+    private void add(RegionFacts.Groups groups, NetworkTimes network) {
         total += groups.count();
         preferred.merge(groups.replicas().getFirst(), groups.count(), Integer::sum);
-        List<String> available = distances.availableOf(groups.replicas());
+        List<String> available = network.availableOf(groups.replicas());
         Map<String, Integer> leaders = groups.leaders();
         if (!namespace.isRaft()) {
             available.stream().limit(1).forEach(node -> actual.merge(node, groups.count(), Integer::sum));

@@ -23,7 +23,7 @@ final class NamespaceAdvice {
 
     private final RegionFacts facts;
     private final RegionFacts.Namespace namespace;
-    private final Distances distances;
+    private final NetworkTimes network;
     private final Scenario current;
     private final Scenario agreed;
     private final List<String> nodes;
@@ -33,9 +33,9 @@ final class NamespaceAdvice {
     private NamespaceAdvice(RegionFacts facts, Scenario current) {
         this.facts = facts;
         this.namespace = current.namespace();
-        this.distances = current.distances();
+        this.network = current.network();
         this.current = current;
-        this.agreed = Scenario.agreed(distances, namespace);
+        this.agreed = Scenario.agreed(network, namespace);
         this.nodes = facts.availableNodes();
         this.medians = facts.medians().stream()
                 .filter(median -> median.namespace().equals(namespace.name()) && nodes.contains(median.node()))
@@ -83,7 +83,7 @@ final class NamespaceAdvice {
 
     private void adviseLeaders() {
         List<String> clients = nodesWithClients();
-        Scenario automatic = agreed.ledBy(replicas -> distances.bestLeader(nodes, replicas));
+        Scenario automatic = agreed.ledBy(replicas -> network.bestLeader(nodes, replicas));
         // If all nodes have clients, no single node is better than the automatic choice.
         if (clients.size() < nodes.size() && adviseLeadersNear(clients, automatic)) {
             return;
@@ -134,7 +134,7 @@ final class NamespaceAdvice {
 
     /// Returns the namespace as it would be with `leaders = [node]`.
     private Scenario ledFrom(String node) {
-        return agreed.ledBy(replicas -> replicas.contains(node) ? node : distances.bestLeader(nodes, replicas));
+        return agreed.ledBy(replicas -> replicas.contains(node) ? node : network.bestLeader(nodes, replicas));
     }
 
     private static double totalWait(Scenario scenario, List<String> clients) {
@@ -143,7 +143,7 @@ final class NamespaceAdvice {
 
     private static boolean isFaster(Scenario scenario, Scenario other, List<String> clients) {
         double otherWait = totalWait(other, clients);
-        double margin = Math.max(PLACEMENT_MARGIN * otherWait, Distances.NEGLIGIBLE_SECONDS * clients.size());
+        double margin = Math.max(PLACEMENT_MARGIN * otherWait, NetworkTimes.NEGLIGIBLE_SECONDS * clients.size());
         return otherWait - totalWait(scenario, clients) >= margin;
     }
 
@@ -168,7 +168,7 @@ final class NamespaceAdvice {
                     Gains.WRITES,
                     lacking,
                     current::write,
-                    node -> current.write(distances.nearest(node, complete)));
+                    node -> current.write(network.nearest(node, complete)));
             if (byMoving.helps()) {
                 String remedy = "Run those clients next to " + nearestOf(complete, byMoving) + ".";
                 advice.add(byMoving.advise("no-replica", problem + remedy, List.of()));
@@ -183,7 +183,7 @@ final class NamespaceAdvice {
     /// Names the candidates that are nearest to the nodes that gain.
     private String nearestOf(List<String> candidates, Gains gains) {
         List<String> nearest = gains.all().stream()
-                .map(gain -> distances.nearest(gain.node(), candidates))
+                .map(gain -> network.nearest(gain.node(), candidates))
                 .distinct()
                 .toList();
         return nearest.size() == 1 ? nearest.getFirst() : "the nearest of " + Texts.joinWithAnd(nearest);
@@ -191,8 +191,8 @@ final class NamespaceAdvice {
 
     /// Returns the time of a write if the client, which stays next to `node`, connects to the best replica itself.
     private double writeThroughBestReplica(String node) {
-        return current.mean(share -> distances.availableOf(share.replicas()).stream()
-                .mapToDouble(replica -> distances.roundTrip(node, replica) + current.write(replica, share))
+        return current.mean(share -> network.availableOf(share.replicas()).stream()
+                .mapToDouble(replica -> network.roundTrip(node, replica) + current.write(replica, share))
                 .reduce(current.write(node, share), Math::min));
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class RegionAnalysis {
 
     private final RegionFacts facts;
-    private final Distances distances;
+    private final NetworkTimes network;
     private final double longestLinkSeconds;
     /// Whether the links between all available nodes are measured.
     private final boolean isMeasured;
@@ -21,17 +21,17 @@ public final class RegionAnalysis {
 
     private RegionAnalysis(RegionFacts facts) {
         this.facts = facts;
-        this.distances = Distances.of(facts);
+        this.network = NetworkTimes.of(facts);
         this.longestLinkSeconds = facts.links().stream()
                 .mapToDouble(RegionFacts.Link::roundTripSeconds)
                 .max()
                 .orElse(0);
         List<String> nodes = facts.availableNodes();
         this.isMeasured = nodes.stream()
-                .allMatch(from -> nodes.stream().noneMatch(to -> Double.isNaN(distances.roundTrip(from, to))));
+                .allMatch(from -> nodes.stream().noneMatch(to -> Double.isNaN(network.roundTrip(from, to))));
         int nodeCount = facts.nodes().size();
         this.isOneSite = facts.links().size() == nodeCount * (nodeCount - 1) / 2
-                && longestLinkSeconds < Distances.NEGLIGIBLE_SECONDS;
+                && longestLinkSeconds < NetworkTimes.NEGLIGIBLE_SECONDS;
     }
 
     /// @param views the facts of each node that has replied; not empty
@@ -50,13 +50,13 @@ public final class RegionAnalysis {
                 facts.nodes(),
                 facts.links(),
                 facts.sampledNodes(),
-                ClusterAdvice.of(facts, distances, isOneSite),
+                ClusterAdvice.of(facts, network, isOneSite),
                 namespaces);
     }
 
     private RegionsDocument.Namespace analyse(RegionFacts.Namespace namespace) {
-        Scenario current = Scenario.current(distances, namespace);
-        LeaderCounts counts = new LeaderCounts(namespace, distances);
+        Scenario current = Scenario.current(network, namespace);
+        LeaderCounts counts = new LeaderCounts(namespace, network);
         return new RegionsDocument.Namespace(
                 namespace.name(),
                 namespace.protocol(),
@@ -131,6 +131,6 @@ public final class RegionAnalysis {
         return bound != null
                 && read != null
                 && write != null
-                && Math.max(read, write) - bound >= Distances.NEGLIGIBLE_SECONDS;
+                && Math.max(read, write) - bound >= NetworkTimes.NEGLIGIBLE_SECONDS;
     }
 }

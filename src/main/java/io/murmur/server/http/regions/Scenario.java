@@ -10,8 +10,8 @@ import java.util.function.ToDoubleFunction;
 
 /// One namespace with a leader for each group, as it is or as it would be after a change. Immutable.
 ///
-/// All times are in seconds, and are means over the groups. They are NaN if [Distances] has no time for a group.
-record Scenario(Distances distances, RegionFacts.Namespace namespace, List<Share> shares) {
+/// All times are in seconds, and are means over the groups. They are NaN if [NetworkTimes] has no time for a group.
+record Scenario(NetworkTimes network, RegionFacts.Namespace namespace, List<Share> shares) {
 
     /// Groups with the same replicas and the same leader.
     ///
@@ -20,36 +20,36 @@ record Scenario(Distances distances, RegionFacts.Namespace namespace, List<Share
 
     /// Returns the namespace as it is. A group without a known, available leader counts as led by its first available
     /// replica, because its next command makes that replica the leader.
-    static Scenario current(Distances distances, RegionFacts.Namespace namespace) {
+    static Scenario current(NetworkTimes network, RegionFacts.Namespace namespace) {
         List<Share> shares = new ArrayList<>();
         for (RegionFacts.Groups groups : namespace.groups()) {
             Map<String, Integer> leaders = Objects.requireNonNullElse(groups.leaders(), Map.of());
             int remaining = groups.count();
-            for (String leader : distances.availableOf(List.copyOf(leaders.keySet()))) {
+            for (String leader : network.availableOf(List.copyOf(leaders.keySet()))) {
                 int count = leaders.getOrDefault(leader, 0);
                 shares.add(new Share(groups.replicas(), leader, count));
                 remaining -= count;
             }
             if (remaining > 0) {
-                shares.add(new Share(groups.replicas(), firstAvailable(distances, groups.replicas()), remaining));
+                shares.add(new Share(groups.replicas(), firstAvailable(network, groups.replicas()), remaining));
             }
         }
-        return new Scenario(distances, namespace, shares);
+        return new Scenario(network, namespace, shares);
     }
 
     /// Returns the namespace once the first available replica of each group leads it.
-    static Scenario agreed(Distances distances, RegionFacts.Namespace namespace) {
-        return current(distances, namespace).ledBy(replicas -> firstAvailable(distances, replicas));
+    static Scenario agreed(NetworkTimes network, RegionFacts.Namespace namespace) {
+        return current(network, namespace).ledBy(replicas -> firstAvailable(network, replicas));
     }
 
-    private static String firstAvailable(Distances distances, List<String> replicas) {
-        return replicas.stream().filter(distances::isAvailable).findFirst().orElseGet(replicas::getFirst);
+    private static String firstAvailable(NetworkTimes network, List<String> replicas) {
+        return replicas.stream().filter(network::isAvailable).findFirst().orElseGet(replicas::getFirst);
     }
 
     /// Returns a copy in which `choice` picks each group's leader from its replicas.
     Scenario ledBy(Function<List<String>, String> choice) {
         return new Scenario(
-                distances,
+                network,
                 namespace,
                 shares.stream()
                         .map(share -> new Share(share.replicas(), choice.apply(share.replicas()), share.count()))
@@ -67,7 +67,7 @@ record Scenario(Distances distances, RegionFacts.Namespace namespace, List<Share
     }
 
     double lowerBound(String client) {
-        return mean(share -> distances.lowerBound(client, share.replicas()));
+        return mean(share -> network.lowerBound(client, share.replicas()));
     }
 
     double write(String client) {
@@ -76,8 +76,8 @@ record Scenario(Distances distances, RegionFacts.Namespace namespace, List<Share
 
     double write(String client, Share share) {
         return namespace.isLeaderless()
-                ? distances.throughQuorum(client, share.replicas(), namespace.writeQuorum())
-                : distances.throughLeader(client, share.leader(), share.replicas());
+                ? network.throughQuorum(client, share.replicas(), namespace.writeQuorum())
+                : network.throughLeader(client, share.leader(), share.replicas());
     }
 
     double read(String client) {
@@ -89,7 +89,7 @@ record Scenario(Distances distances, RegionFacts.Namespace namespace, List<Share
 
     /// Returns the time of a leaderless command that waits for `quorum` replicas.
     double withQuorum(String client, int quorum) {
-        return mean(share -> distances.throughQuorum(client, share.replicas(), quorum));
+        return mean(share -> network.throughQuorum(client, share.replicas(), quorum));
     }
 
     /// Returns the time of a local or stale read. A node without a replica sends it to the leader.

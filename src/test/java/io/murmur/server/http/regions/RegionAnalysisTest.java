@@ -147,7 +147,8 @@ final class RegionAnalysisTest {
         assertTrue(regions.summary().contains("no client waits longer"), regions.summary());
         assertEquals(List.of("local-reads"), kinds(regions));
         assertEquals(
-                "Expected in orders: reads at or from 49 ms to 0 ms, at oh from 11 ms to 0 ms, at va from 11 ms to 0 ms.",
+                "Expected in orders: reads at or from 49 ms to 0 ms, at oh from 11 ms to 0 ms,"
+                        + " at va from 11 ms to 0 ms.",
                 advice(regions, "local-reads").gain());
     }
 

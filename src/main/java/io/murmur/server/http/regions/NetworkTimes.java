@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /// Computes the network time of one command in one group, in seconds. Immutable.
 ///
 /// A result is NaN if it depends on a link that is not measured, or if too few replicas are available.
-final class Distances {
+final class NetworkTimes {
 
     /// A shorter round trip is within one site, and a smaller difference is not worth a change.
     static final double NEGLIGIBLE_SECONDS = 0.002;
@@ -33,7 +33,7 @@ final class Distances {
     private final LinkTimes times;
     private final boolean hasShortcuts;
 
-    private Distances(List<RegionFacts.Link> links, Set<String> available, boolean hasShortcuts) {
+    private NetworkTimes(List<RegionFacts.Link> links, Set<String> available, boolean hasShortcuts) {
         this.hasShortcuts = hasShortcuts;
         LinkTimes.Builder builder = LinkTimes.builder();
         for (String node : available) {
@@ -50,20 +50,20 @@ final class Distances {
         this.times = builder.build();
     }
 
-    /// Returns the distances in the cluster as it is.
-    static Distances of(RegionFacts facts) {
-        return new Distances(facts.links(), new TreeSet<>(facts.availableNodes()), facts.upgraded());
+    /// Returns the times in the cluster as it is.
+    static NetworkTimes of(RegionFacts facts) {
+        return new NetworkTimes(facts.links(), new TreeSet<>(facts.availableNodes()), facts.upgraded());
     }
 
-    /// Returns the distances once all nodes are available.
-    static Distances withAllNodes(RegionFacts facts) {
+    /// Returns the times once all nodes are available.
+    static NetworkTimes withAllNodes(RegionFacts facts) {
         List<String> all = facts.nodes().stream().map(RegionFacts.Node::name).toList();
-        return new Distances(facts.links(), new TreeSet<>(all), facts.upgraded());
+        return new NetworkTimes(facts.links(), new TreeSet<>(all), facts.upgraded());
     }
 
-    /// Returns the distances once all nodes are upgraded.
-    static Distances afterUpgrade(RegionFacts facts) {
-        return new Distances(facts.links(), new TreeSet<>(facts.availableNodes()), true);
+    /// Returns the times once all nodes are upgraded.
+    static NetworkTimes afterUpgrade(RegionFacts facts) {
+        return new NetworkTimes(facts.links(), new TreeSet<>(facts.availableNodes()), true);
     }
 
     boolean isAvailable(String node) {
