@@ -30,8 +30,7 @@ public record Leaders(List<Integer> locations) {
         return new Leaders(testbed.inspector().leaders(0, protocol.displayName()));
     }
 
-    /// Waits until all leaders of these protocols stay at the best locations, for at most 90 s. The groups must have
-    /// been used before, because an unused group elects no leader.
+    /// Waits until all leaders of these protocols stay at the best locations, for at most 90 s.
     ///
     /// @return whether the leaders have arrived
     public static boolean awaitSettled(Testbed testbed, List<Protocol> protocols)
