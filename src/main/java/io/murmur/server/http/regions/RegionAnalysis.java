@@ -112,10 +112,12 @@ public final class RegionAnalysis {
                 .filter(namespace -> namespace.waits().stream().anyMatch(RegionAnalysis::isAboveBound))
                 .map(RegionsDocument.Namespace::name)
                 .toList();
+        String bound = facts.availableNodes().size() == facts.nodes().size()
+                ? "the lower bound"
+                : "the lower bound of the remaining nodes";
         return slow.isEmpty()
-                ? "By the link times, no client waits longer than the lower bound for a read or write."
-                : "By the link times, some clients wait longer than the lower bound in " + Texts.joinWithAnd(slow)
-                        + ".";
+                ? "By the link times, no client waits longer than " + bound + " for a read or write."
+                : "By the link times, some clients wait longer than " + bound + " in " + Texts.joinWithAnd(slow) + ".";
     }
 
     private static boolean lacksReplicas(RegionsDocument.Namespace namespace) {

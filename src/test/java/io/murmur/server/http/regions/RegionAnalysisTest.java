@@ -234,6 +234,7 @@ final class RegionAnalysisTest {
 
         assertEquals("73 73", bounds(regions));
         assertEquals("73 73", writes(regions));
+        assertTrue(regions.summary().contains("the lower bound of the remaining nodes"), regions.summary());
         assertEquals(
                 "Leader: none at present. Preferred: oh, as chosen by the cluster.",
                 orders(regions).placement());
