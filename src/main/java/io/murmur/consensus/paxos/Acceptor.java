@@ -71,10 +71,10 @@ final class Acceptor {
         return promise == null || promise.mayHaveRow() ? registers.find(key) : Proposal.NONE;
     }
 
-    /// Returns the ballot of [#held], or null if that would need a read from disk.
+    /// Returns the ballot of [#held], or null if it is not at hand. See [Registers#peekBallot].
     @Nullable
-    Ballot ballotInMemory(Key key) {
-        return registers.ballotInMemory(key);
+    Ballot peekBallot(Key key, boolean mayReadFastDisk) {
+        return registers.peekBallot(key, mayReadFastDisk);
     }
 
     /// Checks that the register of a key can be read without waiting for the disk. See [Registers#findInMemory].

@@ -6,6 +6,7 @@ import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,12 +46,19 @@ final class Registers {
         return Objects.equals(key, lastKey) ? lastProposal : cacheLast(key, Proposal.fromRow(rows.findInMemory(key)));
     }
 
-    /// Returns the ballot of the accepted proposal for a key, or null if its row would have to be read from disk.
+    /// Returns the ballot of the accepted proposal for a key, or null if it is not at hand.
+    ///
+    /// @param mayReadFastDisk whether a row that is not cached may be read, unless the disk is slow
     @Nullable
-    Ballot ballotInMemory(Key key) {
+    Ballot peekBallot(Key key, boolean mayReadFastDisk) {
+        if (!mayReadFastDisk) {
+            Row row = rows.findIfCached(key);
+            return row == null ? null : Proposal.ballotOf(row);
+        }
         try {
             return Proposal.ballotOf(rows.findInMemory(key));
-        } catch (RowOnDisk _) {
+        } catch (RowOnDisk | UncheckedIOException _) {
+            // A corrupt row must not interrupt the caller. The acceptor reports it when the round reads it.
             return null;
         }
     }

@@ -49,9 +49,13 @@ final class Shortcuts {
     // Samples.
 
     /// On the caller's node, tells the proposer which ballot this replica holds. It sends nothing if it would have to
-    /// wait for the disk, either to read the register or to sync it.
+    /// wait for the disk, either to read the register or to sync it. Over a near link, it does not even read a fast
+    /// disk, because that may take longer than the round that the sample saves.
     void sendSample(NodeId proposer, GroupMessage.AttemptId attemptId, Key key) {
-        Ballot ballot = isMajorityWith(proposer) && isSynced(key) ? acceptor.ballotInMemory(key) : null;
+        if (!isMajorityWith(proposer) || !isSynced(key)) {
+            return;
+        }
+        Ballot ballot = acceptor.peekBallot(key, context.step.isFar(proposer));
         if (ballot != null) {
             context.step.send(proposer, new PaxosMessage.Sample(context.epoch(), attemptId, ballot));
         }

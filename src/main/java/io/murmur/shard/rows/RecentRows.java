@@ -123,6 +123,12 @@ public final class RecentRows implements Rows {
         return row;
     }
 
+    @Override
+    public @Nullable Row findIfCached(Key key) {
+        Row row = cache.find(group, key);
+        return row != null ? row : recent(key);
+    }
+
     /// A read that runs on a thread that may wait for the disk. The read of a single key only fills RocksDB's cache.
     public final class BackgroundRead implements Runnable {
 

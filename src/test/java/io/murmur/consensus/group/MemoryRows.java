@@ -32,6 +32,11 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     }
 
     @Override
+    public @Nullable Row findIfCached(Key key) {
+        return isOnDisk.test(key) ? null : find(key);
+    }
+
+    @Override
     public @Nullable Row find(Key key) {
         return rows.get(key);
     }

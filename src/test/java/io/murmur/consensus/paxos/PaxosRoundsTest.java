@@ -17,6 +17,8 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -49,6 +51,37 @@ final class PaxosRoundsTest {
         assertEquals(List.of(Event.READ), roundsOf(B, "GET", "absent"));
         assertEquals(List.of(Event.ACCEPT), roundsOf(A, "INCR", "k"));
         assertEquals(List.of(Event.PREPARE, Event.ACCEPT), roundsOf(B, "INCR", "k"));
+    }
+
+    /// Returns whether B sends a sample of a key to A.
+    private boolean sendsSampleOf(String key) {
+        group.sent.clear();
+        group.node(B).replica().sendSample(A, group.command("GET", key).attemptId(), Key.of(key));
+        return !group.sent.isEmpty();
+    }
+
+    /// Only the disk knows that a key is absent.
+    @Test
+    void sampleReadsDiskOnlyOverFarLink() {
+        group.ask(A, "SET", "k", "1");
+        assertTrue(sendsSampleOf("k"));
+        assertFalse(sendsSampleOf("absent"));
+
+        group.hasFarLinks = true;
+        assertTrue(sendsSampleOf("absent"));
+    }
+
+    @Test
+    void slowOrCorruptRowIsNotSampled() {
+        group.hasFarLinks = true;
+        group.ask(A, "SET", "k", "1");
+        group.node(B).isOnDisk = _ -> true;
+        assertFalse(sendsSampleOf("k"));
+
+        group.node(B).isOnDisk = _ -> {
+            throw new UncheckedIOException(new IOException("a row cannot be read"));
+        };
+        assertFalse(sendsSampleOf("k"));
     }
 
     @Test

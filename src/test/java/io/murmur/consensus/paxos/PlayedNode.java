@@ -23,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A node of a [PlayedGroup]: a replica with its rows and its log.
@@ -37,6 +38,9 @@ final class PlayedNode implements PaxosStep {
 
     /// The time that passes with each reading of the running clock.
     long nanosPerLook;
+
+    /// Is called for each read that must not wait for the disk. See [MemoryRows].
+    Predicate<Key> isOnDisk = _ -> false;
 
     NavigableMap<Key, Row> rows = new TreeMap<>();
 
@@ -72,7 +76,7 @@ final class PlayedNode implements PaxosStep {
         var supplies = new PaxosDependencies(
                 id,
                 new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
-                new MemoryRows(rows),
+                new MemoryRows(rows, key -> isOnDisk.test(key)),
                 ledger,
                 ENGINE,
                 new GroupSettings(16 << 20, group.surroundings, group.safeguards),

@@ -160,6 +160,7 @@ final class ShortcutScenes {
 
     /// B has lost the only copy of a key besides that of C. It now lacks the key, as A does.
     static void blankReplicaReads(PlayedGroup group) {
+        group.hasFarLinks = true;
         group.connect(B, C);
         group.ask(B, "SET", "k", "1");
         group.loseHeld();

@@ -65,6 +65,17 @@ final class RecentRowsTest {
     }
 
     @Test
+    void findsCachedRowWithoutReadingStoredOnes() {
+        assertNull(rows.findIfCached(KEY));
+        assertEquals(ending(100, 1), rows.findInMemory(KEY));
+        assertEquals(ending(100, 1), rows.findIfCached(KEY));
+        rows.remove(KEY);
+        assertNull(rows.findIfCached(KEY));
+        rows.put(KEY, ending(500, 2));
+        assertEquals(ending(500, 2), rows.findIfCached(KEY));
+    }
+
+    @Test
     void cachesNewRowOnlyOnRequest() {
         RowCache cache = new RowCache(1 << 16);
         RecentRows caching = new RecentRows(GROUP, stored, cache);

@@ -24,6 +24,11 @@ public interface Rows {
     @Nullable
     Row findInMemory(Key key);
 
+    /// Returns the row of a key if it is cached or has changed recently, and otherwise null. Never reads the disk,
+    /// not even a fast one.
+    @Nullable
+    Row findIfCached(Key key);
+
     /// Returns false if the key's value certainly has no pages, that is, no further rows. Never reads the disk.
     boolean mayHavePages(Key key);
 
