@@ -6,6 +6,7 @@ import io.murmur.lab.proxy.DelayLine;
 import io.murmur.lab.proxy.LinkQuality;
 import io.murmur.load.target.Ports;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -84,7 +85,8 @@ final class EtcdPeerProxy implements AutoCloseable {
         RandomGenerator random = new SplittableRandom();
         byte[] buffer = new byte[BUFFER_BYTES];
         try {
-            for (int length; (length = from.getInputStream().read(buffer)) > 0; ) {
+            InputStream in = from.getInputStream();
+            for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
                 byte[] bytes = Arrays.copyOf(buffer, length);
                 if (isRequest && sender.get() == UNKNOWN) {
                     sender.set(senderOf(new String(bytes, StandardCharsets.ISO_8859_1), advertisedPorts));

@@ -259,7 +259,7 @@ final class FailoverDrill {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(LatencyTable.markdownRow(
-                Stream.concat(Stream.of("median / longest wait in ms", siteName(best)), network.locations().stream())
+                Stream.concat(Stream.of("median / longest wait in ms", "period"), network.locations().stream())
                         .toList()));
         lines.add("|---|---|" + "--:|".repeat(network.size()));
         for (GroupKind kind : KINDS) {

@@ -128,7 +128,8 @@ final class LatencyTable {
     List<String> lines() {
         List<String> headings = new ArrayList<>(List.of("median / p99 / bound in ms", "leaders"));
         headings.addAll(network.locations());
-        List<String> lines = new ArrayList<>(List.of(markdownRow(headings), "|---|---|" + "--:|".repeat(network.size())));
+        List<String> lines =
+                new ArrayList<>(List.of(markdownRow(headings), "|---|---|" + "--:|".repeat(network.size())));
         lines.addAll(rows);
         return lines;
     }

@@ -100,7 +100,8 @@ public final class Regions implements Callable<Integer> {
     /// Runs the lab, and leaves its JSON and HTML reports in `data`.
     private JsonNode runLab(Network network, Path data, String name) throws IOException, InterruptedException {
         Path json = data.resolve(name + ".json");
-        List<String> command = new ArrayList<>(List.of(options.program().toString(), "lab", "--latency-only", "--json"));
+        List<String> command =
+                new ArrayList<>(List.of(options.program().toString(), "lab", "--latency-only", "--json"));
         command.addAll(List.of("--profile", network.name(), "--protocols", protocols, "--data", data.toString()));
         command.addAll(List.of("--report", data.resolve(name + ".html").toString()));
         if (isQuick) {

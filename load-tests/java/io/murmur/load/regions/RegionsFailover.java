@@ -78,6 +78,8 @@ public final class RegionsFailover implements Callable<Integer> {
                 "Round trips: " + network.describeRoundTrips() + ". " + clientsPerSite
                         + " clients per site and namespace.",
                 ""));
+        // The start script may first have to build Murmur, which must not count against the timeout of the nodes.
+        var _ = Machine.version(options.program().toString());
         try (Testbed testbed =
                 new Testbed(data, network, mix, List.of(options.program().toString()), System.getenv())) {
             testbed.start();

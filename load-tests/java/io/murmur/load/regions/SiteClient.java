@@ -49,7 +49,8 @@ final class SiteClient {
         try (Client client = testbed.client(site)) {
             for (int turn = 0; !isStopped.getAsBoolean(); turn++) {
                 Item item = items.get(turn / 2 % KEYS);
-                Wait wait = retry(turn % 2 == 0 ? () -> client.read(item) : () -> client.write(item, testbed.nextValue()));
+                Wait wait =
+                        retry(turn % 2 == 0 ? () -> client.read(item) : () -> client.write(item, testbed.nextValue()));
                 waits.add(wait);
                 Pause.until(wait.startNanos() + SPACING_NANOS);
             }
