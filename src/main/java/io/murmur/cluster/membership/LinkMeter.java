@@ -123,7 +123,7 @@ public final class LinkMeter {
         long sampleMicros = (nowNanos - echo.sentNanos()) / NANOS_PER_MICRO - echo.heldMicros();
         // A sample is negative if this node's monotonic clock stood still, for example in a suspended machine.
         if (echo.boot() == boot && sampleMicros >= 0) {
-            member.estimate.add((int) Math.min(sampleMicros, Integer.MAX_VALUE));
+            member.estimate.add((int) Math.min(sampleMicros, Integer.MAX_VALUE), nowNanos - probe.sentNanos());
             if (member.estimate.isKnown()) {
                 own.measurements.put(from, new Measurement(member.estimate.micros(), nowNanos));
             }
