@@ -42,6 +42,7 @@ final class BoundMetrics {
         metrics.bindPaxos(decided());
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindLocalReads(_ -> 0);
+        metrics.setLinkTimes(Map.of("b", 0.011));
         metrics.bindGossip(() -> 81);
         metrics.bindBackup(() -> 86);
         metrics.bindClockWatch(() -> 82, () -> 83);

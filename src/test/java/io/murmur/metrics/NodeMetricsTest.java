@@ -8,6 +8,7 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -166,9 +167,18 @@ final class NodeMetricsTest {
                 metrics.operations().recordEnd(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = seriesOf(name -> !name.matches("murmur_(raft_|paxos_|transactions|tracking_|backup_).*")
+        int series = seriesOf(name -> !name.matches("murmur_(raft_|paxos_|link_|transactions|tracking_|backup_).*")
                 && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
+    }
+
+    @Test
+    void hasOneSeriesForEachMeasuredLink() {
+        metrics.setLinkTimes(Map.of("b", 0.012, "c", 0.073));
+        assertEquals(2, seriesOf(name -> name.startsWith("murmur_link_")));
+        assertSample("murmur_link_round_trip_seconds{peer=\"b\"}", 0.012);
+        metrics.setLinkTimes(Map.of("c", 0.073));
+        assertEquals(1, seriesOf(name -> name.startsWith("murmur_link_")));
     }
 
     /// A node has 21 series. Each namespace adds 17, regardless of its number of groups. Each follower in a
