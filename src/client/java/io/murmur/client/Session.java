@@ -8,7 +8,6 @@ import io.murmur.client.reply.Reply;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /// Commands that never read data older than what this session has already read or written, even in a `passive`
 /// namespace. A [local session][MurmurClient#localSession()] also reads `raft` keys from the nearest replica.
@@ -19,8 +18,8 @@ public final class Session implements Commands {
     private final Caller caller;
     private final ReadMode mode;
     /// Completes when the latest command has ended, so that the next one may start.
-    private final AtomicReference<CompletableFuture<@Nullable Void>> lastTurn =
-            new AtomicReference<>(CompletableFuture.completedFuture(null));
+    private final AtomicReference<CompletableFuture<Boolean>> lastTurn =
+            new AtomicReference<>(CompletableFuture.completedFuture(true));
 
     private volatile String token;
 
@@ -46,7 +45,7 @@ public final class Session implements Commands {
         if (needsPermit && !caller.limits().acquirePermit(caller.deadline())) {
             return caller.replyOrThrow(requestOf(command), Outcome.refused(Limits.rejectionReason()));
         }
-        CompletableFuture<@Nullable Void> turn = new CompletableFuture<>();
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
         try {
             lastTurn.getAndSet(turn).join();
             Request request = requestOf(command);
@@ -59,7 +58,7 @@ public final class Session implements Commands {
             if (needsPermit) {
                 caller.limits().releasePermit();
             }
-            turn.complete(null);
+            turn.complete(true);
         }
     }
 
@@ -80,17 +79,17 @@ public final class Session implements Commands {
             caller.deliver(requestOf(command), Outcome.refused(Limits.rejectionReason()), result);
             return result;
         }
-        CompletableFuture<@Nullable Void> turn = new CompletableFuture<>();
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
         Runnable send = () -> {
             Request request = requestOf(command);
             caller.send(request, caller.deadline(), outcome -> {
                 keepToken(outcome);
                 caller.limits().releasePermit();
-                turn.complete(null);
+                turn.complete(true);
                 caller.deliver(request, outcome, result);
             });
         };
-        CompletableFuture<@Nullable Void> previous = lastTurn.getAndSet(turn);
+        CompletableFuture<Boolean> previous = lastTurn.getAndSet(turn);
         // Continue on another thread. Otherwise a long queue of commands that all fail would overflow the stack.
         CompletableFuture<Void> unused =
                 previous.isDone() ? previous.thenRun(send) : previous.thenRunAsync(send, caller::runCallback);
