@@ -51,7 +51,7 @@ public final class Regions implements Callable<Integer> {
     private boolean isQuick;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/regions.md");
+    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/regions.txt");
 
     private Regions() {}
 

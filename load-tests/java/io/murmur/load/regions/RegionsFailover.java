@@ -60,7 +60,7 @@ public final class RegionsFailover implements Callable<Integer> {
     private double jitterMinutes;
 
     @Mixin
-    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/regions-failover.md");
+    private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/regions-failover.txt");
 
     private RegionsFailover() {}
 
