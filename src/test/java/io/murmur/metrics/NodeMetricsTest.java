@@ -175,10 +175,11 @@ final class NodeMetricsTest {
     @Test
     void hasOneSeriesForEachMeasuredLink() {
         metrics.setLinkTimes(Map.of("b", 0.012, "c", 0.073));
-        assertEquals(2, seriesOf(name -> name.startsWith("murmur_link_")));
-        assertSample("murmur_link_round_trip_seconds{peer=\"b\"}", 0.012);
+        assertEquals(2, seriesOf(family -> family.startsWith("murmur_link_")));
+        String name = "murmur_link_round_trip_seconds";
+        assertEquals(0.012, page().sample(name, name + "{peer=\"b\"}"));
         metrics.setLinkTimes(Map.of("c", 0.073));
-        assertEquals(1, seriesOf(name -> name.startsWith("murmur_link_")));
+        assertEquals(1, seriesOf(name::equals));
     }
 
     /// A node has 21 series. Each namespace adds 17, regardless of its number of groups. Each follower in a
