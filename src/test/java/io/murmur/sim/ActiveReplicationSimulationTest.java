@@ -9,12 +9,13 @@ import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Simulates active replication under faults. Every guarantee must hold for every seed, and switching off any
 /// safeguard must break a guarantee.
@@ -206,131 +207,16 @@ class ActiveReplicationSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {
-                "CONFIRM_START",
-                "FORMATION_NEEDS_ALL",
-                "BLANK_DOES_NOT_VOTE_IN_FORMED",
-                "FOUNDER_WAITS_FOR_MEMBERS",
-                "REPORT_RAFT_PROGRESS",
-                "TOKEN_EXCEEDS_LAST",
-                "TOKEN_FOLLOWS_TIME",
-                "REFUSE_STALE_TOKEN",
-                "REFUSE_SUPERSEDED",
-                "REMEMBER_WITHOUT_EFFECT",
-                "NOTICE_SHRUNK_LOG",
-                "RELEASE_IDLE_LOG",
-                "RELEASE_AFTER_FLUSH",
-                "FORGET_OWN_EARLIER_EVENTS",
-                "WRITE_WAITS_FOR_LOCK",
-                "READ_WAITS_FOR_PREPARED",
-                "LIST_WAITS_FOR_PREPARED",
-                "LOCK_READ_KEYS",
-                "VALIDATE_READS",
-                "VALIDATE_UNDECLARED_READS",
-                "ONE_TRANSACTION_TIME",
-                "ADOPT_TRANSACTION_TIME",
-                "ABORT_FOR_FOREIGN_KEY",
-                "WATCH_COMMITTED_INDEX",
-                "FLUSH_HIDES_OLD_KEYS",
-                "FLUSH_HOLDS_TRANSACTIONS",
-                "REFUSE_LATE_PREPARE",
-                "DECIDE_AT_HOME",
-                "PROVE_ABORT",
-                "KEEP_DECISION",
-                "HOLD_COMMITS_FOR_CUT",
-                "DECISION_IS_SYNCED",
-                "PRESUME_ABORT_IN_OWN_LINEAGE",
-                "TAKE_PAGE_NUMBERS_AT_PREPARE",
-                "READ_FROM_MAJORITY",
-                "REACCEPT_FOUND_VALUE",
-                "PROMISE_OUTLIVES_PROCESS",
-                "PURGE_RAISES_FLOOR",
-                "REMEMBER_PURGED",
-                "COPY_ONLY_CHOSEN",
-                "NEW_ERA_BEFORE_FILL",
-                "RAISE_AT_ALL_REPLICAS",
-                "RESET_AFTER_GAP",
-                "RESET_WHILE_SILENT",
-                "INVALIDATE_AFTER_REPLY",
-                "REPEAT_INVALIDATION",
-                "BOOTSTRAP_FROM_ENOUGH",
-                "READ_AGAIN",
-                "REDO_STALE_ELEMENT_CHANGE",
-                "UNDO_WRONG_TYPE",
-                "RETRY_CHECK_NEEDS_HISTORY",
-                "REMEMBER_OPERATIONS",
-                "REFUSE_FORWARD_AFTER_LOOKUP",
-                "FORGET_OPERATIONS_AFTER_LOST_EVENT",
-                "RESTORE_FROM_ENOUGH",
-                "RESTORE_ALL_EVENTS",
-                "FALLBACK_ACCEPTS_AGAIN",
-                "CONFIRM_REJECTION",
-                "ADOPT_WHEN_STORED",
-                "VOTES_OF_SAME_INCARNATIONS",
-                "PURGE_VOTE_WITHOUT_GAPS",
-                "PURGE_VOTE_IS_SYNCED",
-                "DELETE_BEFORE_PURGE",
-                "ADD_ONCE",
-                "REDO_INCREMENT_OF_ENDED_KEY",
-                "NEWEST_REPORT_WINS",
-                "SUPERSEDE_OWN_OLD_REPORTS",
-                "MERGE_USERS",
-                "SYNC_EVERY_SEGMENT",
-                "STOP_AFTER_FAILURE",
-                "WRITE_AGAIN_AT_START",
-                "SKIP_LOST_RECORDS",
-                "REFUSE_DAMAGED_END",
-                "CHECK_LATER_RECORDS",
-                "LIST_SEGMENTS_FIRST",
-                "VOTE_IS_SYNCED",
-                "APPEND_IS_SYNCED",
-                "COMMIT_OWN_TERM",
-                "TRUNCATE_ONLY_ON_CONFLICT",
-                "FOLLOW_AFTER_RESTART",
-                "CONFIRM_READS",
-                "ANSWER_AFTER_COMMIT",
-                "REMEMBER_RESULTS",
-                "KEEP_ORDER_OF_CONNECTION",
-                "RUN_ONCE_PER_TERM",
-                "LOG_BEHIND_RESENT",
-                "FENCE_AFTER_TIMEOUT",
-                "LOG_EARLIER_ANSWERS",
-                "BLANK_REPLICA_GIVES_NO_VOTE",
-                "FILL_AFTER_MAJORITY",
-                "REPLAY_NO_OLDER_TERM",
-                "END_WAIT_BETWEEN_ATTEMPTS",
-                "ANNOUNCE_ONCE",
-                "KEEP_PROMISE",
-                "PROPOSE_LATEST_ACCEPTED",
-                "VOID_NEEDS_ALL",
-                "VOID_NEEDS_NO_COPIES",
-                "RECOVER_FROM_ALL",
-                "REFUSE_DECLARED_LOST",
-                "ASK_BOTH_LISTS",
-                "REFUSE_OTHER_EPOCH",
-                "FILL_FROM_ENOUGH",
-                "FILL_FROM_SCRATCH",
-                "FORGET_BEFORE_JOINING",
-                "COMMIT_WHILE_MOVING",
-                "BLANK_STEWARD_IS_SILENT",
-                "FETCH_FROM_REPLICAS",
-                "FILLED_NEEDS_ALL_VOTES",
-                "PROVISIONAL_VOTE_NEEDS_ALL",
-                "DROP_PURGED_WITH_QUORUM",
-                "AGREE_AFTER_DROPPING_PURGED",
-                "WAIT_FOR_LEAVING_REPLICA",
-                "REFUSE_RESERVED_KEYS",
-                "SEARCH_AFTER_WRITES",
-                "END_BATCH_BEFORE_EPOCH",
-                "REFUSE_PAGE_BEHIND_LOG"
-            })
+    @MethodSource("leaderlessSafeguards")
     void detectsDisabledSafeguard(Safeguard off) {
         int seeds = seedsToNotice(off);
         boolean caught = isNoticed(off, LIKELY.getOrDefault(off, 0L))
                 || LongStream.range(0, seeds).parallel().anyMatch(seed -> isNoticed(off, seed));
         assertTrue(caught, "nobody noticed in " + seeds + " seeds that " + off + " was off");
+    }
+
+    private static Stream<Safeguard> leaderlessSafeguards() {
+        return Stream.of(Safeguard.values()).filter(safeguard -> seedsToNotice(safeguard) > 0);
     }
 
     private static boolean isNoticed(Safeguard off, long seed) {
@@ -477,7 +363,31 @@ class ActiveReplicationSimulationTest {
                     END_BATCH_BEFORE_EPOCH,
                     REFUSE_PAGE_BEHIND_LOG,
                     PROVISIONAL_VOTE_NEEDS_ALL,
-                    FILLED_NEEDS_ALL_VOTES -> 0;
+                    FILLED_NEEDS_ALL_VOTES,
+                    WITNESS_IS_VOTER,
+                    WITNESS_HAS_SAME_TERM,
+                    WITNESS_HAS_SAME_EPOCH,
+                    WITNESS_MAKES_MAJORITY,
+                    EARLY_REPLY_AFTER_LEADER_SYNC,
+                    EARLY_REPLY_AFTER_FOLLOWER_SYNC,
+                    EARLY_REPLY_IN_OWN_TERM,
+                    NO_EARLY_REPLY_WITH_NOTICES,
+                    LIST_AFTER_EARLY_REPLIES,
+                    PAIR_HAS_SYNCED,
+                    PAIR_HOLDS_SAME_STEP,
+                    PAIR_IS_MAJORITY,
+                    SAMPLE_PER_ATTEMPT,
+                    OFFER_IS_FINAL,
+                    LOCAL_READ_AWAITS_INDEX,
+                    LOCAL_READ_RAISES_INDEX,
+                    LOCAL_READ_FOLLOWS_EARLIER,
+                    WRITE_FOLLOWS_LOCAL_READS,
+                    UNKNOWN_INDEX_NEEDS_LEADER,
+                    LOCAL_READ_AVOIDS_PREPARED,
+                    LOCAL_READ_AVOIDS_EXPIRED,
+                    LOCAL_READ_NEEDS_WHOLE_ROWS,
+                    STALE_READ_PROVES_AGE,
+                    BARRIER_COVERS_LOG -> 0;
         };
     }
 }
