@@ -101,7 +101,8 @@ final class DelayedEtcd implements AutoCloseable {
             }
             Pause.millis(POLL_MILLIS);
         }
-        throw new IOException("etcd has not moved its leader: " + problem + "\n" + processes.get(member).logTail());
+        throw new IOException("etcd has not moved its leader: " + problem + "\n"
+                + processes.get(member).logTail());
     }
 
     /// Returns the member that all members follow, or -1 if there is none.

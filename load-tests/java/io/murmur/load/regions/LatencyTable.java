@@ -65,7 +65,8 @@ final class LatencyTable {
             addRow("`" + name + "` read", leaders, cellsOf(protocol, "reads"), needsMajority, readRounds);
         }
         JsonNode localReads = result.path("localReads");
-        for (String kind : localReads.findValuesAsText("kind").stream().distinct().toList()) {
+        for (String kind :
+                localReads.findValuesAsText("kind").stream().distinct().toList()) {
             List<Cell> cells = localReads
                     .valueStream()
                     .filter(read -> read.path("kind").asText().equals(kind))

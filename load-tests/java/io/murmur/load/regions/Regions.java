@@ -63,8 +63,8 @@ public final class Regions implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         int runCount = options.checked(this::runCount);
         Path data = options.newFolder();
-        List<String> lines = new ArrayList<>(List.of(Machine.description() + ", " + Machine.disk(data)
-                + (hasEtcd ? "; " + Machine.version("etcd") : "")));
+        List<String> lines = new ArrayList<>(List.of(
+                Machine.description() + ", " + Machine.disk(data) + (hasEtcd ? "; " + Machine.version("etcd") : "")));
         List<String> misses = new ArrayList<>();
         for (Network network : networks) {
             for (int run = 1; run <= runCount; run++) {

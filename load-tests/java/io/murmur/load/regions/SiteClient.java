@@ -73,8 +73,8 @@ final class SiteClient {
         attempts.add(command.get());
         while (!attempts.getLast().isAcknowledged()) {
             if (System.nanoTime() - startNanos > TIMEOUT_NANOS) {
-                throw new IOException(
-                        "a command has failed for five minutes: " + attempts.getLast().error());
+                throw new IOException("a command has failed for five minutes: "
+                        + attempts.getLast().error());
             }
             Pause.millis(RETRY_MILLIS);
             attempts.add(command.get());

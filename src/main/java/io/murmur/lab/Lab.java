@@ -47,7 +47,9 @@ public record Lab(
 
     public int stepCount() {
         // One step for starting the nodes, then the measurements, then the faults.
-        return 1 + Measurements.stepCount(protocols, isLatencyOnly) + faultKinds().size() * FaultScenario.STEPS;
+        return 1
+                + Measurements.stepCount(protocols, isLatencyOnly)
+                + faultKinds().size() * FaultScenario.STEPS;
     }
 
     /// Starts the nodes, runs all steps, and kills the nodes.

@@ -61,7 +61,9 @@ final class Latencies {
     @Nullable
     String leader() {
         return protocol == Protocol.RAFT
-                ? testbed.network().locations().get(leaders.of(samples.getFirst().item().key()))
+                ? testbed.network()
+                        .locations()
+                        .get(leaders.of(samples.getFirst().item().key()))
                 : null;
     }
 

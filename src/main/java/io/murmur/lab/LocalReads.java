@@ -101,7 +101,8 @@ final class LocalReads {
     }
 
     static LabResult.LocalRead summariseLocation(String kind, String location, List<Recorded> reads, History writes) {
-        List<Recorded> answered = reads.stream().filter(Recorded::isAcknowledged).toList();
+        List<Recorded> answered =
+                reads.stream().filter(Recorded::isAcknowledged).toList();
         return new LabResult.LocalRead(
                 kind,
                 location,
@@ -109,6 +110,7 @@ final class LocalReads {
                 reads.size() - answered.size(),
                 answered.isEmpty() ? null : Latencies.quantile(answered, Recorded::latencyMillis, 0.5),
                 answered.isEmpty() ? null : Latencies.quantile(answered, Recorded::latencyMillis, 0.99),
-                Figures.percent((double) answered.stream().filter(writes::isStale).count(), answered.size()));
+                Figures.percent(
+                        (double) answered.stream().filter(writes::isStale).count(), answered.size()));
     }
 }

@@ -118,7 +118,9 @@ public record Network(
                         .replaceAll("^-|-$", ""))
                 .toList();
         return zones.contains("") || zones.stream().distinct().count() < size()
-                ? IntStream.rangeClosed(1, size()).mapToObj(number -> "site-" + number).toList()
+                ? IntStream.rangeClosed(1, size())
+                        .mapToObj(number -> "site-" + number)
+                        .toList()
                 : zones;
     }
 

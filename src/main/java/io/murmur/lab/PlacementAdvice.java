@@ -29,8 +29,8 @@ record PlacementAdvice(List<String> best, List<Candidate> candidates, List<Strin
             reasons.add("All locations are about equally fast, so leave the leaders spread over them.");
             return new PlacementAdvice(best, candidates, reasons);
         }
-        reasons.add("Leaders are fastest in " + String.join(" or ", best)
-                + ". The cluster moves them there by itself.");
+        reasons.add(
+                "Leaders are fastest in " + String.join(" or ", best) + ". The cluster moves them there by itself.");
         reasons.add("The round trips predict a mean of "
                 + candidates.stream()
                         .map(one -> Figures.formatBrief(one.meanMillis()) + " ms with the leader in " + one.location())

@@ -22,7 +22,8 @@ public final class Prediction {
     private final LinkTimes times;
 
     public Prediction(Network network) {
-        this.nodes = IntStream.rangeClosed(1, network.size()).mapToObj(NodeId::new).toList();
+        this.nodes =
+                IntStream.rangeClosed(1, network.size()).mapToObj(NodeId::new).toList();
         LinkTimes.Builder builder = LinkTimes.builder();
         for (int from = 0; from < network.size(); from++) {
             for (int to = 0; to < from; to++) {

@@ -68,14 +68,13 @@ final class LabIT {
         Process lab = start("--profile", "usa", "--connections", "8", "--key", MARKUP);
         assertEquals(0, lab.waitFor(), () -> text("out") + text("err"));
         assertEquals(List.of(), Directories.listEntries(folder.resolve("data")));
-        for (String part :
-                List.of(
-                        "Virginia - Ohio 11 ms",
-                        "Leaders of raft: 1 in Ohio",
-                        "Proposers of paxos: 16 in Ohio",
-                        "Leaders are fastest in Ohio",
-                        "BLOCKED until the restart",
-                        "murmur.namespaces.app { protocol = ")) {
+        for (String part : List.of(
+                "Virginia - Ohio 11 ms",
+                "Leaders of raft: 1 in Ohio",
+                "Proposers of paxos: 16 in Ohio",
+                "Leaders are fastest in Ohio",
+                "BLOCKED until the restart",
+                "murmur.namespaces.app { protocol = ")) {
             assertTrue(text("out").contains(part), () -> text("out"));
         }
         String page = text("murmur-lab.html");

@@ -72,7 +72,9 @@ final class AdvisorTest {
                 advisorOf("30 2 90 60 100 130", Protocol.ACTIVE)
                         .recommend(Need.DURABILITY)
                         .protocol());
-        assertNull(new Advisor(NETWORK, List.of(), List.of()).recommend(Need.DURABILITY).hocon());
+        assertNull(new Advisor(NETWORK, List.of(), List.of())
+                .recommend(Need.DURABILITY)
+                .hocon());
     }
 
     @ParameterizedTest

@@ -42,8 +42,8 @@ final class NetworkTest {
         東京;Ohio;Oregon           | site-1;site-2;site-3
         """)
     void derivesValidAndDistinctZones(String locations, String zones) {
-        Network network =
-                new Network("", List.of(locations.split(";", -1)), Network.uniform(1).roundTripMillis());
+        Network network = new Network(
+                "", List.of(locations.split(";", -1)), Network.uniform(1).roundTripMillis());
         assertEquals(zones, String.join(";", network.zones()));
     }
 }

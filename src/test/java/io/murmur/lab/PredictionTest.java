@@ -35,8 +35,8 @@ final class PredictionTest {
         assertEquals(
                 expected,
                 IntStream.range(0, 3)
-                        .mapToObj(client -> Figures.formatExact(
-                                prediction.predictMillis(protocol, isWrite, client, nodes)))
+                        .mapToObj(client ->
+                                Figures.formatExact(prediction.predictMillis(protocol, isWrite, client, nodes)))
                         .collect(Collectors.joining(" ")));
     }
 

@@ -55,7 +55,8 @@ final class LocalReadChecks {
         nodes.writeAll(1, "last");
         try (RawClient client = connect(nodes, 3)) {
             assertEquals("OK", client.ask("KV.READS", "STALE"));
-            Clients.await("n3 has the value", () -> client.ask("GET", "together").equals("\"last\""));
+            Clients.await(
+                    "n3 has the value", () -> client.ask("GET", "together").equals("\"last\""));
             nodes.stop(1, 2);
             Clients.await("n3 is alone", () -> nodes.ask(3, "GET", "together").startsWith("-CLUSTERDOWN"));
             assertEquals("\"last\"", client.ask("GET", "together"));

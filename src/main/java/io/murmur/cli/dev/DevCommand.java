@@ -284,9 +284,8 @@ public final class DevCommand implements Callable<Integer> {
 
     private int requestedOrExistingCount(DevDirectory directory, int defaultCount) throws CommandFailed {
         int existingCount = directory.nodeCount();
-        int nodeCount = requestedNodeCount != null
-                ? requestedNodeCount
-                : existingCount == 0 ? defaultCount : existingCount;
+        int nodeCount =
+                requestedNodeCount != null ? requestedNodeCount : existingCount == 0 ? defaultCount : existingCount;
         if (nodeCount < 1 || nodeCount > DevDirectory.NODES_MAX) {
             throw usageError("--nodes is " + nodeCount + "; it must be from 1 to " + DevDirectory.NODES_MAX);
         }

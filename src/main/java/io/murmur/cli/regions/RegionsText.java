@@ -60,7 +60,8 @@ final class RegionsText {
         regions.nodes().forEach(node -> titles.add(node.name()));
         table.row(titles);
         for (RegionFacts.Node from : regions.nodes()) {
-            List<String> cells = new ArrayList<>(List.of(from.name(), from.zone().isEmpty() ? "-" : from.zone()));
+            List<String> cells =
+                    new ArrayList<>(List.of(from.name(), from.zone().isEmpty() ? "-" : from.zone()));
             for (RegionFacts.Node to : regions.nodes()) {
                 Double reverse = times.get(List.of(to.name(), from.name()));
                 Double seconds = reverse != null ? reverse : times.get(List.of(from.name(), to.name()));

@@ -42,7 +42,8 @@ final class EarlyReplies {
     void deliverDue(GroupStep step) {
         while (!waiting.isEmpty()) {
             Waiting first = waiting.getFirst();
-            if (raft.isVoter() && raft.isMajorityWith(first.leader(), first.reply().witness())) {
+            if (raft.isVoter()
+                    && raft.isMajorityWith(first.leader(), first.reply().witness())) {
                 if (!raft.hasSyncedFrom(first.leader(), first.reply().index())) {
                     return;
                 }

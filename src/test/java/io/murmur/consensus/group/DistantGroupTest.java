@@ -76,7 +76,9 @@ final class DistantGroupTest {
         List<DistantNode> nodes = elected(CONTINENT, 1, 0, 2);
         nodes.get(1).call(_ -> {}, "SET", "key", "value");
         pass(12 + 25);
-        assertEquals(nodes.get(1).replica.log().lastIndex(), nodes.get(2).replica.log().commitIndex());
+        assertEquals(
+                nodes.get(1).replica.log().lastIndex(),
+                nodes.get(2).replica.log().commitIndex());
     }
 
     @ParameterizedTest

@@ -195,7 +195,8 @@ final class FollowerReadsTest {
         node.leader.submit(8, 1, "SET", "k", "w");
         node.leader.submit(caller.bits(), 1, "KV.BARRIER");
         TestGroup.settle(node.three.toArray(TestGroup[]::new));
-        return node.leader.entries() - ((Answered) node.leader.takeReplies(caller).getFirst()).logIndex();
+        return node.leader.entries()
+                - ((Answered) node.leader.takeReplies(caller).getFirst()).logIndex();
     }
 
     @Test

@@ -123,7 +123,8 @@ final class WitnessTest {
     void leaderOfEarlierEpochServesNoRead() {
         assertPreventedOnlyBy(Safeguard.WITNESS_HAS_SAME_EPOCH, group -> {
             // In the new epoch, two nodes that the old leader does not know can elect another leader.
-            group.second.follow(new Replicas(5, List.of(group.second.node, new NodeId(4), new NodeId(5)), null, null, false));
+            group.second.follow(
+                    new Replicas(5, List.of(group.second.node, new NodeId(4), new NodeId(5)), null, null, false));
             return readsAtOnce(group.second, group.first);
         });
     }

@@ -65,7 +65,10 @@ final class PaxosDelaysTest {
         long roundNanos = served.rounds().stream().mapToLong(Span::nanos).sum();
         assertEquals(nanos, served.linkNanos() + served.queuedNanos() + served.ranNanos() + roundNanos);
         assertEquals(
-                group.replicas.voters().stream().filter(group::isReachable).findFirst().orElseThrow(),
+                group.replicas.voters().stream()
+                        .filter(group::isReachable)
+                        .findFirst()
+                        .orElseThrow(),
                 served.leader());
         caller.pass(500);
         return nanos / NANOS_PER_MILLI;
@@ -173,7 +176,9 @@ final class PaxosDelaysTest {
         millisOf(A, "INCR", "k");
         group.node(A).stop();
         millisOf(C, "INCR", "k");
-        assertEquals(List.of(80L, 80L), Stream.of(B, C).map(site -> millisOf(site, "INCR", "k")).toList());
+        assertEquals(
+                List.of(80L, 80L),
+                Stream.of(B, C).map(site -> millisOf(site, "INCR", "k")).toList());
 
         group.restart(A);
         millisOf(C, "INCR", "k");

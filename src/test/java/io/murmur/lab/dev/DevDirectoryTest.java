@@ -183,8 +183,7 @@ final class DevDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "null", "{}", "{\"locations\": [\"a\", \"b\", \"c\"], \"roundTripMillis\": [[0]]}"})
+    @ValueSource(strings = {"", "null", "{}", "{\"locations\": [\"a\", \"b\", \"c\"], \"roundTripMillis\": [[0]]}"})
     void refusesADamagedNetwork(String content) throws Exception {
         folder.writeConfigs(nodes(3), null, Map.of(), true);
         Files.writeString(folder.root().resolve("network.json"), content);

@@ -50,7 +50,8 @@ final class Shortcuts {
                     || !topology.nodes().get(replica).isReachable()) {
                 continue;
             }
-            Long linkNanos = leaderPeer.linkNanos.get(topology.nodes().get(replica).name());
+            Long linkNanos =
+                    leaderPeer.linkNanos.get(topology.nodes().get(replica).name());
             if (linkNanos == null) {
                 return leader;
             }

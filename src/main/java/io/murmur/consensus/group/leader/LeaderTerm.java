@@ -344,7 +344,8 @@ public final class LeaderTerm {
 
     /// Handles a command from a caller. Runs it now if possible, and otherwise holds it.
     public void submit(Submit submit, GroupStep step) {
-        ArrivedCommand command = new ArrivedCommand(submit, step.arrivedNanos(), locks.sequence(), replies.earlyIndex());
+        ArrivedCommand command =
+                new ArrivedCommand(submit, step.arrivedNanos(), locks.sequence(), replies.earlyIndex());
         if (heldCommands.addIfPredecessorHeld(command)) {
             readAhead(submit, step);
             return;
@@ -362,7 +363,8 @@ public final class LeaderTerm {
     /// @param waitCount the number of times that the command has already waited
     /// @return null if the command has been handled, and otherwise the reason why it has to wait
     private HeldCommands.@Nullable Obstacle tryRun(ArrivedCommand command, int waitCount, GroupStep step) {
-        if (command.earlyIndex() > raft.commitIndex() && needsEarlyWrites(command.submit().operation())) {
+        if (command.earlyIndex() > raft.commitIndex()
+                && needsEarlyWrites(command.submit().operation())) {
             lastAwaitedIndex = Math.max(lastAwaitedIndex, command.earlyIndex());
             return new HeldCommands.Uncommitted(command.earlyIndex());
         }

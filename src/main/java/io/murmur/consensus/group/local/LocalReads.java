@@ -173,9 +173,7 @@ public final class LocalReads {
             return ReadOutcome.NO_REPLICA;
         }
         ReadSession session = read.mode.session();
-        if (session != null
-                && session.hasOpenRequest(group)
-                && safeguards.has(Safeguard.LOCAL_READ_FOLLOWS_EARLIER)) {
+        if (session != null && session.hasOpenRequest(group) && safeguards.has(Safeguard.LOCAL_READ_FOLLOWS_EARLIER)) {
             return hasTimedOut(read) ? ReadOutcome.COMMAND : null;
         }
         long sessionIndex = session == null ? 0 : session.indexOf(group);

@@ -90,7 +90,8 @@ public record RegionFacts(
     /// @param replicas the nodes, in the order in which they should lead or propose
     /// @param leaders how many of the groups each node leads. Null unless the protocol is `raft` and the reporting
     ///     node is one of the replicas.
-    public record Groups(List<String> replicas, int count, @Nullable Map<String, Integer> leaders) {
+    public record Groups(
+            List<String> replicas, int count, @Nullable Map<String, Integer> leaders) {
 
         public Groups {
             replicas = List.copyOf(replicas);

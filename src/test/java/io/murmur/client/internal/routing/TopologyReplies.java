@@ -38,11 +38,16 @@ final class TopologyReplies {
         IntFunction<Object> replicasFrom =
                 first -> list(Math.min(groups.replicas(), size), place -> (first + place) % size);
         Reply together = map(
-                "name", "default",
-                "protocol", "raft",
-                "leaders", list(1, _ -> groups.leader()),
-                "voters", replicasFrom.apply(groups.leader()),
-                "stale-reads", groups.readsStale() ? 1 : 0);
+                "name",
+                "default",
+                "protocol",
+                "raft",
+                "leaders",
+                list(1, _ -> groups.leader()),
+                "voters",
+                replicasFrom.apply(groups.leader()),
+                "stale-reads",
+                groups.readsStale() ? 1 : 0);
         return map(
                 "cluster", cluster,
                 "epoch", epoch,
