@@ -11,8 +11,8 @@ record Period(long fromNanos, long untilNanos) {
 
     /// Returns the median and the longest of the waits that overlap this period, as text in milliseconds.
     ///
-    /// @param isClipped whether to ignore the part of a wait before this period. Use it for the clients of a node that
-    ///     was down until then
+    /// @param isClipped whether to ignore the part of a wait before this period. Use it for the clients of a node
+    ///     that was down until then
     String describe(List<SiteClient.Wait> waits, boolean isClipped) {
         double[] millis = waits.stream()
                 .filter(wait -> wait.endNanos() > fromNanos && wait.startNanos() < untilNanos)

@@ -55,8 +55,8 @@ public record LabResult(
 
     /// One kind of local read at one location. Its lower bound is 0.
     ///
-    /// @param kind `session` or `stale`, followed by `-after-write` for reads that directly follow a write of the same
-    ///     key on their connection
+    /// @param kind `session` or `stale`, followed by `-after-write` for reads that directly follow a write of the
+    ///     same key on their connection
     /// @param commands the number of reads that were answered
     /// @param medianMillis null if no read was answered
     /// @param p99Millis null if no read was answered

@@ -47,7 +47,8 @@ final class Measurements {
 
     /// The results of all measurements.
     ///
-    /// @param areLeadersSettled whether the leaders reached the best locations, and stayed while latency was measured
+    /// @param areLeadersSettled whether the leaders reached the best locations, and stayed while latency was
+    ///     measured
     record Results(
             List<LabResult.OfProtocol> protocols,
             List<LabResult.LocalRead> localReads,

@@ -244,7 +244,8 @@ public final class TargetSession implements AutoCloseable {
     }
 
     /// Protects the connection from namespaces with stale reads, including those that get this setting later. Earlier
-    /// releases lack the command, and the user may lack the permission. Both matter only if such a namespace exists.
+    /// releases lack the command, and the user may lack the permission. Both matter only if such a namespace
+    /// exists.
     private void chooseLinearizableReads(RedisConnection open) throws IOException, CommandFailed {
         Reply reply = open.call("KV.READS", "LINEARIZABLE");
         if (reply instanceof Reply.Failure failure && isConnectionLimit(reply)) {

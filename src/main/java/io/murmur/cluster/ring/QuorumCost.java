@@ -27,8 +27,8 @@ public final class QuorumCost {
 
     /// Returns the time that a client at the node `client` waits if `leader` is the leader or proposer of `voters`.
     ///
-    /// If the client's node and the leader are a majority, one round trip between them is enough. Otherwise the leader
-    /// also has to hear from a majority.
+    /// If the client's node and the leader are a majority, one round trip between them is enough. Otherwise the
+    /// leader also has to hear from a majority.
     public static long waitMicros(LinkTimes times, NodeId client, NodeId leader, List<NodeId> voters) {
         return waitMicros(times::roundTripMicros, client, leader, voters);
     }

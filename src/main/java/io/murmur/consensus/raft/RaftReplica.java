@@ -239,7 +239,8 @@ public final class RaftReplica {
         return follower == null || follower.matchIndex == 0 ? leaderState.firstIndex - 1 : follower.matchIndex;
     }
 
-    /// Returns the leader, or else the candidate that this replica has just voted for. Returns null if there is neither.
+    /// Returns the leader, or else the candidate that this replica has just voted for. Returns null if there is
+    /// neither.
     public @Nullable NodeId likelyLeader(RaftStep step) {
         return role instanceof Role.Follower followerState && awaitsElection(followerState, step)
                 ? state.vote()
@@ -256,7 +257,8 @@ public final class RaftReplica {
         return syncMarks.durableIndex();
     }
 
-    /// Returns this replica's current term and epoch, or null if it is not a voter and so may have forgotten a later term.
+    /// Returns this replica's current term and epoch, or null if it is not a voter and so may have forgotten a
+    /// later term.
     public @Nullable Witness witness() {
         return isVoter() || !settings.safeguards().has(Safeguard.WITNESS_IS_VOTER)
                 ? new Witness(state.term(), replicas.epoch())

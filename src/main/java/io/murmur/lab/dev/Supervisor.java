@@ -52,8 +52,8 @@ public final class Supervisor {
     /// Creates a supervisor.
     ///
     /// @param http the HTTP settings for the health requests to the nodes
-    /// @param setUp runs once when all nodes are ready, before the message that says so. It returns a warning for the
-    ///     user, or an empty text
+    /// @param setUp runs once when all nodes are ready, before the message that says so. It returns a warning for
+    ///     the user, or an empty text
     public Supervisor(
             StatusDisplay display, Messages messages, LocalCluster cluster, NodeHttp http, Callable<String> setUp) {
         this.setUp = new FutureTask<>(setUp);

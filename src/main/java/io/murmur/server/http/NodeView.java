@@ -79,7 +79,8 @@ public interface NodeView {
     /// The distances between the nodes, and the places of the replicas and leaders.
     ///
     /// @param zones the zone of each member; empty if it has none
-    /// @param isUpgraded whether all members are known to support the placement of leaders, shortcuts and local reads
+    /// @param isUpgraded whether all members are known to support the placement of leaders, shortcuts and local
+    ///     reads
     /// @param groups the groups of all `raft` and `paxos` namespaces
     record Geography(Map<NodeId, String> zones, LinkTimes linkTimes, boolean isUpgraded, List<Group> groups) {
 

@@ -54,8 +54,8 @@ public sealed interface GroupMessage extends Message {
     /// @param mayHaveRun whether an attempt of this command, or of an earlier one, got no reply. The leader then
     ///     logs the command even if it changes nothing
     /// @param waiter the client to wake if the command blocks, or null if no client waits
-    /// @param witness the state of the Raft replica on the caller's node when this attempt was sent, or null if that
-    ///     node has no voter
+    /// @param witness the state of the Raft replica on the caller's node when this attempt was sent, or null if
+    ///     that node has no voter
     record Submit(
             AttemptId attemptId,
             long floor,
@@ -97,8 +97,8 @@ public sealed interface GroupMessage extends Message {
     /// @param queuedMicros the part of `micros` in which the command waited, see `Served`. It is 0, like
     ///     `ranMicros`, while the cluster has nodes of earlier releases
     /// @param ranMicros the part of `micros` in which the command was executed
-    /// @param logIndex a committed index that includes everything that the command read or wrote. It is also 0 while
-    ///     the cluster has nodes of earlier releases
+    /// @param logIndex a committed index that includes everything that the command read or wrote. It is also 0
+    ///     while the cluster has nodes of earlier releases
     record Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros, long logIndex)
             implements ToCaller {
         public Answered(AttemptId attemptId, Reply reply, long micros, long queuedMicros, long ranMicros) {

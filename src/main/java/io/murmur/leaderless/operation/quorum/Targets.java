@@ -131,8 +131,8 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     }
 
     /// Returns the nodes to which this node may forward an operation that it cannot execute, in order of preference.
-    /// The nearest node comes first, unless the reply depends on the order of writes. All nodes must send such writes
-    /// to the same replica.
+    /// The nearest node comes first, unless the reply depends on the order of writes. All nodes must send such
+    /// writes to the same replica.
     public List<NodeId> forwardingOrder(ClientOperation.OfKey operation, Target target) {
         List<NodeId> others = reachableOthers(target);
         return operation.replyDependsOnOrder() ? others : nearestFirst(others, target);

@@ -45,7 +45,7 @@ public record Topology(
 
     /// A namespace with its Raft or Paxos groups.
     ///
-    /// @param candidates for each group, the nodes that may be its leader or proposer. The known leader comes first,
-    ///     followed by the voters in order of preference. The list is empty for leaderless protocols
+    /// @param candidates for each group, the nodes that may be its leader or proposer. The known leader comes
+    ///     first, followed by the voters in order of preference. The list is empty for leaderless protocols
     public record Groups(Namespace namespace, List<List<NodeId>> candidates) {}
 }
