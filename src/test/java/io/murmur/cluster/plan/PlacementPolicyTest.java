@@ -168,6 +168,35 @@ final class PlacementPolicyTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.5, 4, 4", "0.3, 80, 80", "4, 80, 80"})
+    void waitsTheMinimumStayIfOneSlowNodeExplainsTheTimes(double ab, double bc, double ac) {
+        double[][] slow = triangle(ab, bc, ac);
+        assertEquals(0, run(STAY_SECONDS, slow) + run(TEN_MINUTES, profile("room")));
+        assertEquals(1, cluster.formed().epoch());
+    }
+
+    @Test
+    void waitsTheMinimumStayIfTwoSlowNodesOfFiveExplainTheTimes() {
+        cluster = new PlannedCluster(5, 3, 64, RAFT);
+        double[][] slow = {
+            {0, 0, 0, 40, 40}, {0, 0, 0, 40, 40}, {0, 0, 0, 40, 40}, {40, 40, 40, 0, 80}, {40, 40, 40, 80, 0}
+        };
+        assertEquals(0, run(STAY_SECONDS, slow));
+        assertEquals(1, run(1, slow));
+    }
+
+    @Test
+    void takesNoShortWaitAfterOneCheckWithoutFastLinks() {
+        assertEquals(0, run(10, triangle(0.3, 80, 80)) + run(1, triangle(9, 80, 80)));
+    }
+
+    @Test
+    void waitsTheMinimumStayForAFirstPlacementLongAfterTheStart() {
+        assertEquals(0, run(TEN_MINUTES, profile("room")) + run(STAY_SECONDS, USA));
+        assertEquals(1, run(1, USA));
+    }
+
     @Test
     void proposesNothingWithoutLeadersOrLinkTimes() {
         assertEquals(0, run(TEN_MINUTES, () -> LinkTimes.NONE));
