@@ -39,6 +39,11 @@ public final class LinkMeter {
     /// A probe that has not been echoed yet.
     private record Received(long boot, long sentNanos, long arrivedNanos) {}
 
+    /// A result of [#times].
+    ///
+    /// @param oldestNanos when the oldest measurement that was current at `builtNanos` was learnt
+    private record Built(LinkTimes times, long builtNanos, long oldestNanos) {}
+
     /// The state of one member, which may be this node.
     private static final class Member {
         private final LinkEstimate estimate = new LinkEstimate();
@@ -53,6 +58,8 @@ public final class LinkMeter {
     private final long boot;
     private final Member own = new Member();
     private final Map<NodeId, Member> members = new TreeMap<>();
+    /// Null if a time has changed since the last call of [#times].
+    private @Nullable Built built;
 
     /// Creates a meter that knows no other member.
     ///
@@ -68,6 +75,7 @@ public final class LinkMeter {
         nodes.forEach(node -> members.computeIfAbsent(node, _ -> new Member()));
         if (members.keySet().removeIf(node -> !node.equals(self) && !nodes.contains(node))) {
             members.values().forEach(member -> member.measurements.keySet().retainAll(members.keySet()));
+            built = null;
         }
     }
 
@@ -116,7 +124,7 @@ public final class LinkMeter {
         member.received = new Received(senderBoot, probe.sentNanos(), nowNanos);
         for (LinkProbe.Time time : probe.times()) {
             if (members.containsKey(time.to()) && !time.to().equals(from)) {
-                member.measurements.put(time.to(), new Measurement(time.micros(), nowNanos));
+                store(member, time.to(), new Measurement(time.micros(), nowNanos));
             }
         }
         LinkProbe.Echo echo = probe.echo();
@@ -125,13 +133,38 @@ public final class LinkMeter {
         if (echo.boot() == boot && sampleMicros >= 0) {
             member.estimate.add((int) Math.min(sampleMicros, Integer.MAX_VALUE), nowNanos - probe.sentNanos());
             if (member.estimate.isKnown()) {
-                own.measurements.put(from, new Measurement(member.estimate.micros(), nowNanos));
+                store(own, from, new Measurement(member.estimate.micros(), nowNanos));
             }
         }
     }
 
-    /// Returns the times of all links that either end has measured.
+    private void store(Member member, NodeId to, Measurement measurement) {
+        Measurement previous = member.measurements.put(to, measurement);
+        if (previous == null
+                || previous.micros() != measurement.micros()
+                || (built != null && previous.isOutdated(built.builtNanos()))) {
+            built = null;
+        }
+    }
+
+    /// Returns the times of all links that either end has measured. The result is reused until a measurement changes
+    /// or may have become outdated.
     public LinkTimes times(long nowNanos) {
+        if (built == null || nowNanos - built.oldestNanos() > OUTDATED_NANOS) {
+            built = new Built(buildTimes(nowNanos), nowNanos, nowNanos - greatestCurrentAge(nowNanos));
+        }
+        return built.times();
+    }
+
+    private long greatestCurrentAge(long nowNanos) {
+        return members.values().stream()
+                .flatMap(member -> member.measurements.values().stream())
+                .filter(measurement -> !measurement.isOutdated(nowNanos))
+                .mapToLong(measurement -> nowNanos - measurement.learntNanos())
+                .reduce(0, Math::max);
+    }
+
+    private LinkTimes buildTimes(long nowNanos) {
         LinkTimes.Builder builder = LinkTimes.builder();
         members.forEach((from, member) -> member.measurements.forEach((to, measurement) -> {
             Member other = members.get(to);

@@ -65,10 +65,13 @@ public final class LinkProbes {
     }
 
     /// Handles a probe. It counts only if membership has accepted the process that sent it.
-    synchronized void receive(Peer from, LinkProbe probe) {
+    void receive(Peer from, LinkProbe probe) {
+        // The clock is read first, so that the wait for the lock is not part of the sample.
         long arrivedNanos = System.nanoTime();
         if (peers.isCurrent(from)) {
-            meter.onProbe(from.node(), from.boot(), probe, arrivedNanos);
+            synchronized (this) {
+                meter.onProbe(from.node(), from.boot(), probe, arrivedNanos);
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.cluster.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -98,6 +99,34 @@ class LinkMeterTest {
         assertFalse(timesAt(0).isKnown(id(0), id(1)));
         passSeconds(2);
         assertAllKnowTrueTimes();
+    }
+
+    @Test
+    void reusesTheTimesUntilOneChanges() {
+        start(3);
+        passSeconds(3);
+        LinkTimes before = timesAt(0);
+        passSeconds(2);
+        assertSame(before, timesAt(0));
+        millis = (_, _) -> 2;
+        passSeconds(2);
+        assertAllKnowTrueTimes();
+    }
+
+    @Test
+    void rebuildsTheTimesWhenOneBecomesOutdatedOrCurrent() {
+        LinkMeter meter = new LinkMeter(id(0), BOOT);
+        meter.setMembers(ids(3));
+        long second = 1_000 * World.MILLI;
+        LinkProbe fast = new LinkProbe(0, LinkProbe.Echo.NONE, List.of(new LinkProbe.Time(id(2), 100)));
+        LinkProbe slow = new LinkProbe(0, LinkProbe.Echo.NONE, List.of(new LinkProbe.Time(id(1), 900)));
+        meter.onProbe(id(1), BOOT, fast, 0);
+        meter.onProbe(id(2), BOOT, slow, 8 * second);
+
+        assertEquals(100, meter.times(9 * second).roundTripMicros(id(1), id(2)));
+        assertEquals(900, meter.times(11 * second).roundTripMicros(id(1), id(2)));
+        meter.onProbe(id(1), BOOT, fast, 12 * second);
+        assertEquals(100, meter.times(12 * second).roundTripMicros(id(1), id(2)));
     }
 
     @Test
