@@ -127,12 +127,12 @@ public final class Sentinel {
 
     /// Closes the connections of the plain port, because most clients ask for the master only when they connect. The
     /// connections of Sentinel clients look like any others, so all are closed, except those that were used to
-    /// discover nodes, and those whose stale reads still work here.
+    /// discover nodes, and those whose stale reads or local sessions still work here.
     private void disconnectClients(Topology.Member self) {
         String port = Integer.toString(self.plainPort());
         List<Session> clients = sessions.all().stream()
                 .filter(session -> session.localPort().equals(port) && !session.isUsedForDiscovery())
-                .filter(session -> !session.usesStaleReads())
+                .filter(session -> !session.usesStaleReads() && session.localIndexes() == null)
                 .toList();
         clients.forEach(session -> session.link().drain());
         if (!clients.isEmpty()) {

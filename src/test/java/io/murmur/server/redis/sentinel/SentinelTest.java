@@ -148,6 +148,23 @@ final class SentinelTest {
         }
     }
 
+    @Test
+    void keepsConnectionsWhoseReadsWorkOnANodeThatIsCutOff() throws IOException {
+        try (RawClient local = new RawClient(port(1));
+                RawClient stale = new RawClient(port(1));
+                RawClient ordinary = new RawClient(port(1))) {
+            assertEquals("OK", local.ask("KV.SESSION", "BEGIN", "LOCAL"));
+            assertEquals("OK", stale.ask("KV.READS", "STALE"));
+            assertEquals("OK", ordinary.ask("KV.SESSION", "BEGIN"));
+            assertEquals(address(0), ask(1, "SENTINEL get-master-addr-by-name mymaster"));
+            fixture.isolate(1);
+
+            assertTrue(ordinary.isClosedByTheServer());
+            assertEquals("PONG", local.ask("PING"));
+            assertEquals("PONG", stale.ask("PING"));
+        }
+    }
+
     /// Lettuce queries only the first sentinel that accepts its connection, and only when it connects.
     @Test
     void lettuceLeavesIsolatedMaster() {
