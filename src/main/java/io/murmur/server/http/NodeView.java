@@ -97,7 +97,8 @@ public interface NodeView {
     ///
     /// @param voters the replicas, in the order in which they should lead or propose
     /// @param leader the leader that this node's replica follows; null if there is no such replica or leader
-    record Group(String namespace, List<NodeId> voters, @Nullable NodeId leader) {
+    record Group(
+            String namespace, List<NodeId> voters, @Nullable NodeId leader) {
         public Group {
             voters = List.copyOf(voters);
         }
