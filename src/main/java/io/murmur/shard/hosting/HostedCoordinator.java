@@ -32,7 +32,6 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
     /// The kind of the log records of commit decisions. See [GroupProtocol#kind].
     static final int KIND = 255;
 
-    private final ShardDependencies dependencies;
     private final GroupHost.Shared shared;
     private final GroupTable groups;
     private final Coordinator coordinator;
@@ -44,7 +43,6 @@ public final class HostedCoordinator implements CoordinatorHost, ShardClients, T
             GroupTable groups,
             Caller caller,
             CommitCounts counts) {
-        this.dependencies = dependencies;
         this.shared = shared;
         this.groups = groups;
         ShardSettings settings = shared.files().settings();

@@ -74,7 +74,7 @@ class LinkMeterTest {
     }
 
     private void passSeconds(int seconds) {
-        world.runUntil(world.nanos() + seconds * 1_000 * World.MILLI);
+        world.runUntil(world.nanos() + seconds * 1_000L * World.MILLI);
     }
 
     private LinkTimes timesAt(int node) {

@@ -34,6 +34,8 @@ public final class RegionAnalysis {
                 && longestLinkSeconds < NetworkTimes.NEGLIGIBLE_SECONDS;
     }
 
+    /// Returns the report on the whole cluster.
+    ///
     /// @param views the facts of each node that has replied; not empty
     public static RegionsDocument of(List<RegionFacts> views) {
         return new RegionAnalysis(FactsMerge.of(views)).document();
