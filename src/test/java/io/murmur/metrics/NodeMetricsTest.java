@@ -167,7 +167,7 @@ final class NodeMetricsTest {
                 metrics.operations().recordEnd(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = seriesOf(name -> !name.matches("murmur_(raft_|paxos_|link_|transactions|tracking_|backup_).*")
+        int series = seriesOf(name -> !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_).*")
                 && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
@@ -210,6 +210,11 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfSeriesOfTransactions() {
         assertEquals(8, seriesOf(name -> name.startsWith("murmur_transactions")));
+    }
+
+    @Test
+    void limitsTheNumberOfSeriesOfLocalReads() {
+        assertEquals(6, seriesOf(name -> name.startsWith("murmur_local_")));
     }
 
     @Test
