@@ -6,7 +6,6 @@ import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,8 +56,7 @@ final class Registers {
         }
         try {
             return Proposal.ballotOf(rows.findInMemory(key));
-        } catch (RowOnDisk | UncheckedIOException _) {
-            // A corrupt row must not interrupt the caller. The acceptor reports it when the round reads it.
+        } catch (RowOnDisk _) {
             return null;
         }
     }

@@ -19,7 +19,6 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 /// replica has, the read waits for the replies of all replicas. They prove that no replica holds the missing events
 /// any more.
 final class ReadMachine implements RequestMachine {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// The maximum number of phases ([Target#PHASE_BITS]). Each round of read requests has an even number, and its
     /// repair has the next odd number.
@@ -114,7 +115,7 @@ final class ReadMachine implements RequestMachine {
 
     /// Postpones the next retry, because the read needs another round trip to the first `count` replicas.
     private void allowRoundTrip(int count) {
-        retryNanos += TimeUnit.MILLISECONDS.toNanos(allowanceMillis(count));
+        retryNanos += allowanceMillis(count) * NANOS_PER_MILLI;
     }
 
     private int phase() {

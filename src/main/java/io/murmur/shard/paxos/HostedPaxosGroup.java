@@ -23,6 +23,7 @@ import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
 import io.murmur.storage.rows.StoredRows;
+import java.io.UncheckedIOException;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -71,7 +72,11 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
 
     @Override
     public void sendSample(NodeId proposer, GroupMessage.AttemptId attemptId, Key key) {
-        replica.sendSample(proposer, attemptId, key);
+        try {
+            replica.sendSample(proposer, attemptId, key);
+        } catch (UncheckedIOException _) {
+            // A corrupt row must not interrupt the caller. The acceptor reports it when the round reads it.
+        }
     }
 
     @Override

@@ -17,8 +17,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -72,15 +70,10 @@ final class PaxosRoundsTest {
     }
 
     @Test
-    void slowOrCorruptRowIsNotSampled() {
+    void slowRowIsNotSampled() {
         group.hasFarLinks = true;
         group.ask(A, "SET", "k", "1");
         group.node(B).isOnDisk = _ -> true;
-        assertFalse(sendsSampleOf("k"));
-
-        group.node(B).isOnDisk = _ -> {
-            throw new UncheckedIOException(new IOException("a row cannot be read"));
-        };
         assertFalse(sendsSampleOf("k"));
     }
 
