@@ -294,7 +294,7 @@ public final class ThreeShards implements AutoCloseable {
     }
 
     /// Runs an action on the thread of a node's shard.
-    void on(int place, Consumer<Shard> action) {
+    public void on(int place, Consumer<Shard> action) {
         Node node = nodes.get(place);
         on(node, () -> action.accept(Objects.requireNonNull(node.shard)));
     }

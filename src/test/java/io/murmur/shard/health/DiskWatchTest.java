@@ -12,6 +12,7 @@ import io.murmur.engine.Sequenced;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.shard.CorruptRows;
+import io.murmur.shard.Shard;
 import io.murmur.shard.ShardWorkload;
 import io.murmur.shard.ThreeShards;
 import io.murmur.shard.context.ShardClients;
@@ -215,6 +216,8 @@ final class DiskWatchTest {
         awaitObstacle(0, "Start or reconnect their nodes");
         assertFalse(Files.exists(aside(0)));
         shards.start(2);
+        // The node may have been behind when it was killed. It then cannot win an election, and must ask the others.
+        shards.on(2, Shard::catchUpAfterStart);
         awaitReplaced();
         assertFirstIsWhole(STEPS);
     }
