@@ -167,8 +167,9 @@ final class NodeMetricsTest {
                 metrics.operations().recordEnd(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series = seriesOf(name -> !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_).*")
-                && !name.matches(OF_KEYS_AND_CLOCKS));
+        int series =
+                seriesOf(name -> !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_).*")
+                        && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
 

@@ -88,7 +88,8 @@ final class TopologyPathTest {
             String topology = topology(nodes, 1);
             assertTrue(topology.matches(".*replicas, .(.\\d, \\d, \\d](, )?){4}].*"), topology);
             assertTrue(topology.matches(".*name, spread, [^]]*leaders, .\\d, \\d, \\d, \\d].*"), topology);
-            assertTrue(topology.matches(".*name, paxos, protocol, paxos, [^]]*leaders, .\\d, \\d, \\d, \\d].*"), topology);
+            assertTrue(
+                    topology.matches(".*name, paxos, protocol, paxos, [^]]*leaders, .\\d, \\d, \\d, \\d].*"), topology);
 
             int leader = leader(nodes, 1);
             int other = leader % 3 + 1;
