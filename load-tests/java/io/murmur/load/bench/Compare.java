@@ -9,6 +9,7 @@ import io.murmur.load.raft.Leader;
 import io.murmur.load.raft.RaftTarget;
 import io.murmur.load.target.AttachedTarget;
 import io.murmur.load.target.EtcdTarget;
+import io.murmur.load.target.KvrocksTarget;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.MurmurTarget;
 import io.murmur.load.target.RedisTarget;
@@ -18,6 +19,7 @@ import io.murmur.tls.Certificates;
 import io.murmur.tls.TestCertificates;
 import io.murmur.tls.TlsFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +51,7 @@ public final class Compare implements Callable<Integer> {
 
     private static final String TARGETS =
             "murmur, passive, raft, spread, direct, two-phase, three-phase, paxos, tls, before, raft-before,"
-                    + " spread-before, etcd, redis, cassandra, pekko-data, attached";
+                    + " spread-before, paxos-before, etcd, redis, cassandra, pekko-data, attached";
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -61,8 +63,9 @@ public final class Compare implements Callable<Integer> {
             paramLabel = "ROWS",
             description = "Measures the throughput goals instead, and exits with 1 if a required ratio is missed."
                     + " ROWS is a comma-separated list of: " + Workload.NAMES + ". Needs redis-server,"
-                    + " redis-benchmark and, for active, etcd. The rows choose the targets and the load. The defaults"
-                    + " become 100000 keys, 3 seconds and 120 seconds of warm-up.")
+                    + " redis-benchmark, etcd for active, and Kvrocks for large. The rows choose the targets and the"
+                    + " load. The defaults become 100000 keys, 3 seconds and 120 seconds of warm-up. The loads"
+                    + " write three members for each key. active and large get half and a quarter of the warm-up.")
     private @Nullable String workloads;
 
     @Option(names = "--targets", split = ",", description = TARGETS + " (default: murmur,etcd).")
@@ -94,6 +97,15 @@ public final class Compare implements Callable<Integer> {
 
     @Option(names = "--keys", description = "Number of keys (default: 1000000, quick: 20000).")
     private @Nullable Long keys;
+
+    @Option(names = "--large-keys", description = "Number of keys of large-reads (default: 10000000, quick: 50000).")
+    private @Nullable Long largeKeys;
+
+    @Option(
+            names = "--kvrocks",
+            defaultValue = "${env:KVROCKS:-kvrocks}",
+            description = "The Kvrocks program (default: the variable KVROCKS, or kvrocks on the PATH).")
+    private String kvrocks = "kvrocks";
 
     @Option(names = "--value-bytes", description = "Size of each value in bytes (default: ${DEFAULT-VALUE}).")
     private int valueBytes = 100;
@@ -180,8 +192,16 @@ public final class Compare implements Callable<Integer> {
                 throw new ParameterException(spec.commandLine(), option + " cannot be combined with --workloads");
             }
         }
-        if (settings().rounds() < 1 || settings().seconds() <= 0 || settings().keys() < 1) {
-            throw new ParameterException(spec.commandLine(), "--rounds, --seconds and --keys must be positive");
+        if (settings().rounds() < 1
+                || settings().seconds() <= 0
+                || settings().keys() < 1
+                || settings().largeKeys() < 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "--rounds, --seconds, --keys and --large-keys must be positive");
+        }
+        if (valueBytes < RedisBenchmark.VALUE_BYTES_MIN) {
+            throw new ParameterException(
+                    spec.commandLine(), "--value-bytes must be at least " + RedisBenchmark.VALUE_BYTES_MIN);
         }
         try {
             return Workload.named(names);
@@ -190,38 +210,56 @@ public final class Compare implements Callable<Integer> {
         }
     }
 
+    /// Runs the rows of one Murmur cluster after another, so that idle stores take neither CPU time nor page cache.
     private int runWorkloads(List<Workload> rows) throws IOException, InterruptedException {
         Folders.renew(data);
         List<String> conditions = new ArrayList<>(conditions(settings()));
-        conditions.add(String.join("; ", Workloads.versions(rows)));
-        List<Callable<Target>> starts = rows.stream()
-                .flatMap(row -> before == null
-                        ? Stream.of(row.store(), row.peer())
-                        : Stream.of(row.store(), row.peer(), row.store() + Workload.BEFORE))
-                .distinct()
-                .<Callable<Target>>map(name -> () -> startForWorkloads(name))
-                .toList();
-        try (Targets targets = new Targets(starts)) {
-            Workloads run = new Workloads(rows, settings(), targets.all(), data, Compare::say);
-            conditions.addAll(run.conditions());
-            WorkloadTable table = new WorkloadTable(run.measure(), before != null);
-            List<String> faults = run.faults();
-            StringBuilder text = new StringBuilder("# Workloads\n\n");
-            conditions.forEach(line -> text.append("- ").append(line).append('\n'));
-            text.append('\n').append(table.text());
-            faults.forEach(
-                    fault -> text.append("\nNO RESULT for ").append(fault).append('\n'));
-            publish(text + (profile ? run.profile(data.resolve("profiles")) : ""));
-            return table.passes() && faults.isEmpty() ? 0 : 1;
+        conditions.add(String.join("; ", Workloads.versions(rows, kvrocks)));
+        conditions.add("CPU is that of all three servers of a store; the busiest thread is shown with its share of"
+                + " the CPU time of its node");
+        Results<Workload> results = new Results<>();
+        WorkloadTable table = new WorkloadTable(results, before != null);
+        List<String> faults = new ArrayList<>();
+        StringBuilder profiles = new StringBuilder();
+        for (String store : rows.stream().map(Workload::store).distinct().toList()) {
+            List<Workload> own =
+                    rows.stream().filter(row -> row.store().equals(store)).toList();
+            try (Targets targets = startForWorkloads(own.getFirst())) {
+                Workloads run = new Workloads(own, settings(), targets.all(), data, Compare::say);
+                results.addAll(run.measure());
+                say(table.text());
+                conditions.addAll(run.conditions());
+                faults.addAll(run.faults());
+                profiles.append(profile ? run.profile(data.resolve("profiles")) : "");
+            } catch (IOException | UncheckedIOException e) {
+                faults.add(store + ": " + e.getMessage());
+            }
         }
+        StringBuilder text = new StringBuilder("# Workloads\n\n");
+        conditions.forEach(line -> text.append("- ").append(line).append('\n'));
+        text.append('\n').append(table.text());
+        faults.forEach(fault -> text.append("\nFAILED: ").append(fault).append('\n'));
+        publish(text.append(profiles).toString());
+        return table.passes() && faults.isEmpty() ? 0 : 1;
+    }
+
+    private Targets startForWorkloads(Workload row) throws IOException, InterruptedException {
+        Stream<String> names = before == null
+                ? Stream.of(row.store(), row.peer())
+                : Stream.of(row.store(), row.peer(), row.store() + Workload.BEFORE);
+        return new Targets(names.<Callable<Target>>map(name -> () -> startForWorkloads(name))
+                .toList());
     }
 
     private Target startForWorkloads(String name) throws IOException {
         say("starting " + name);
         Path script = name.endsWith(Workload.BEFORE) ? otherBuild() : murmur;
         Path folder = data.resolve(name).toAbsolutePath();
-        if (name.startsWith("raft")) {
+        if (name.startsWith("raft") || name.startsWith("large")) {
             return new RaftTarget(name, script, folder);
+        }
+        if (name.equals("kvrocks")) {
+            return new KvrocksTarget(kvrocks, folder);
         }
         if (name.startsWith("active")) {
             String anyPlainPort = "murmur.ports.single = 0\n";
@@ -254,6 +292,7 @@ public final class Compare implements Callable<Integer> {
                         RespCodec::inPairs);
             case "before" -> murmur(name, otherBuild(), folder);
             case "raft-before", "spread-before" -> raftTarget(name, otherBuild(), folder);
+            case "paxos-before" -> new MurmurTarget(name, fleet(otherBuild(), folder, "protocol = paxos"));
             case "etcd" -> new EtcdTarget(folder);
             case "redis" -> new RedisTarget(folder);
             case "cassandra" -> new CassandraTarget(folder);
@@ -328,6 +367,7 @@ public final class Compare implements Callable<Integer> {
     private Settings settings() {
         return new Settings(
                 keys != null ? keys : quick ? 20_000 : workloads != null ? 100_000 : 1_000_000,
+                largeKeys != null ? largeKeys : quick ? 50_000 : 10_000_000,
                 valueBytes,
                 warmUpSeconds != null ? warmUpSeconds : quick ? 3 : workloads != null ? 120 : 60,
                 rounds != null ? rounds : quick ? 2 : 3,

@@ -29,7 +29,8 @@ public record Measurement(
         long sent,
         long refused,
         long memoryMib,
-        ClusterEffort effort) {
+        ClusterEffort effort,
+        BusiestThread busiestThread) {
 
     private static final double NANOS_PER_MICRO = 1_000;
 
@@ -49,7 +50,8 @@ public record Measurement(
                 tally.sent(),
                 tally.refused(),
                 meter.memoryMib(),
-                meter.effort());
+                meter.effort(),
+                meter.busiestThread());
     }
 
     public double serverMicrosPerOperation() {

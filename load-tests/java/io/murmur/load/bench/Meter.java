@@ -6,17 +6,19 @@ import io.murmur.load.storage.Usage;
 import io.murmur.load.target.ProcessCpu;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// Measures the cost of a round: CPU time of the servers, of the generator and of the machine, the work that
 /// the servers did, and their memory at the end.
 public final class Meter implements RoundListener {
 
-    private record Reading(long server, long own, long machine) {}
+    private record Reading(long server, long own, long machine, List<Map<ProcessCpu.Task, Long>> threads) {}
 
     private final List<Long> pids;
     private final ClusterEffort.Source efforts;
-    private Reading before = new Reading(0, 0, 0);
+    private Reading before = new Reading(0, 0, 0, List.of());
     private Reading after = before;
     private ClusterEffort effort = ClusterEffort.UNKNOWN;
     private long memoryMib;
@@ -61,7 +63,18 @@ public final class Meter implements RoundListener {
     }
 
     private Reading read() throws IOException {
-        return new Reading(ProcessCpu.ofProcesses(pids), ProcessCpu.ofThisProcess(), ProcessCpu.ofMachine());
+        long server = ProcessCpu.ofProcesses(pids);
+        long own = ProcessCpu.ofThisProcess();
+        long machine = ProcessCpu.ofMachine();
+        List<Map<ProcessCpu.Task, Long>> threads = new ArrayList<>();
+        for (long pid : pids) {
+            threads.add(ProcessCpu.ofTasks(pid));
+        }
+        return new Reading(server, own, machine, threads);
+    }
+
+    BusiestThread busiestThread() {
+        return BusiestThread.between(before.threads(), after.threads());
     }
 
     long serverMicros() {

@@ -11,15 +11,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /// Runs `redis-benchmark` with pipelines against one store.
 ///
 /// That program sends a number of requests and has no time limit. Each run is therefore sized from the rate of
 /// the previous run of the same test.
+///
+/// The program's built-in tests write the same value each time, and a store may skip such a write. This class passes
+/// its own commands instead. The program replaces each `__rand_int__` in them with its own random number of twelve
+/// digits, anew for every request. A value begins and ends with such a number.
 final class RedisBenchmark {
 
     static final String PROGRAM = "redis-benchmark";
+
+    private static final String RANDOM = "__rand_int__";
+
+    /// The size of the two random numbers in a value.
+    static final int VALUE_BYTES_MIN = 2 * RANDOM.length();
 
     private static final int CONNECTIONS = 50;
     private static final int DEPTH = 16;
@@ -27,38 +38,6 @@ final class RedisBenchmark {
     private static final double FIRST_PER_SECOND = 5_000;
     private static final int TIMEOUT_SECONDS = 120;
     private static final int CSV_COLUMNS = 8;
-
-    /// The result of one run.
-    ///
-    /// @param error why the run has no result; empty if it has one
-    record Run(long requests, double perSecond, double p50Millis, double p99Millis, double maxMillis, String error) {
-
-        static Run failed(String error) {
-            return new Run(0, 0, 0, 0, 0, error);
-        }
-
-        /// Converts this run to a measurement. A failed run counts as one rejected request, because the program
-        /// stops at the first error reply.
-        Measurement measured(Meter meter) {
-            long failures = error.isEmpty() ? 0 : 1;
-            return new Measurement(
-                    perSecond,
-                    p50Millis,
-                    p99Millis,
-                    Double.NaN,
-                    maxMillis,
-                    requests,
-                    failures,
-                    (long) (requests * 1e9 / Math.max(1, perSecond)),
-                    meter.serverMicros(),
-                    meter.ownMicros(),
-                    meter.machineMicros(),
-                    requests,
-                    failures,
-                    meter.memoryMib(),
-                    meter.effort());
-        }
-    }
 
     private final Target target;
     private final KeySpace space;
@@ -75,7 +54,25 @@ final class RedisBenchmark {
 
     /// Returns the options of `redis-benchmark` that define the load.
     static String options(KeySpace space) {
-        return "-c " + CONNECTIONS + " -P " + DEPTH + " -r " + space.keys() + " -d " + space.valueBytes();
+        return "-c " + CONNECTIONS + " -P " + DEPTH + " -r " + space.keys();
+    }
+
+    /// Returns the command of a test.
+    static String command(Workload test, int valueBytes) {
+        String value = new Random(1)
+                .ints(valueBytes - VALUE_BYTES_MIN, 'a', 'z' + 1)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining("", RANDOM, RANDOM));
+        return switch (test) {
+            case SET -> "SET key:" + RANDOM + " " + value;
+            case GET -> "GET key:" + RANDOM;
+            case INCR -> "INCR counter:" + RANDOM;
+            case LPUSH -> "LPUSH mylist " + value;
+            case HSET -> "HSET myhash element:" + RANDOM + " " + value;
+            case ZADD -> "ZADD myzset " + RANDOM + " element:" + RANDOM;
+            case LOAD_HASH, LOAD_ZSET, RAFT_WRITES, RAFT_READS, ACTIVE_WRITES, LARGE_READS ->
+                throw new IllegalArgumentException(test + " does not use " + PROGRAM);
+        };
     }
 
     /// Returns the number of requests for a run of about `seconds`, rounded to whole pipelines on all connections.
@@ -88,11 +85,11 @@ final class RedisBenchmark {
         return acknowledged.getOrDefault(test, 0L);
     }
 
-    Run run(Workload test, double seconds, RoundListener watch) throws IOException, InterruptedException {
+    PipelineRun run(Workload test, double seconds, RoundListener watch) throws IOException, InterruptedException {
         long requests = requests(rates.getOrDefault(test, FIRST_PER_SECOND), seconds);
         InetSocketAddress address = target.primary();
         String command = PROGRAM + " -h " + address.getAddress().getHostAddress() + " -p " + address.getPort() + " "
-                + options(space) + " -n " + requests + " -t " + test.shownName() + " --csv";
+                + options(space) + " -n " + requests + " --csv " + command(test, space.valueBytes());
         watch.started();
         Process process = new ProcessBuilder(command.split(" ", -1))
                 .redirectErrorStream(true)
@@ -105,9 +102,9 @@ final class RedisBenchmark {
             process.destroyForcibly();
         }
         watch.ended();
-        Run run = ended
+        PipelineRun run = ended
                 ? parse(test, requests, process.exitValue(), Files.readString(output))
-                : Run.failed(PROGRAM + " did not end in time");
+                : PipelineRun.failed(PROGRAM + " did not end in time");
         if (run.error().isEmpty()) {
             rates.put(test, run.perSecond());
             acknowledged.merge(test, requests, Long::sum);
@@ -115,19 +112,19 @@ final class RedisBenchmark {
         return run;
     }
 
-    /// Reads the output of `--csv`: test, rate, and the mean, lowest, p50, p95, p99 and highest latency.
-    static Run parse(Workload test, long requests, int exit, String output) {
+    /// Reads the output of `--csv`: command, rate, and the mean, lowest, p50, p95, p99 and highest latency.
+    static PipelineRun parse(Workload test, long requests, int exit, String output) {
         List<String> lines = output.lines().toList();
         Optional<String> error =
                 lines.stream().filter(line -> line.startsWith("Error")).findFirst();
         if (error.isPresent() || exit != 0) {
-            return Run.failed(error.orElse(PROGRAM + " ended with " + exit + ": " + output.strip()));
+            return PipelineRun.failed(error.orElse(PROGRAM + " ended with " + exit + ": " + output.strip()));
         }
         return lines.stream()
                 .map(line -> line.replace("\"", "").split(",", -1))
-                .filter(cells -> cells.length == CSV_COLUMNS && cells[0].equals(test.name()))
+                .filter(cells -> cells.length == CSV_COLUMNS && cells[0].startsWith(test.name() + " "))
                 .filter(cells -> cells[1].matches("[0-9.]+"))
-                .map(cells -> new Run(
+                .map(cells -> new PipelineRun(
                         requests,
                         Double.parseDouble(cells[1]),
                         Double.parseDouble(cells[4]),
@@ -135,6 +132,6 @@ final class RedisBenchmark {
                         Double.parseDouble(cells[7]),
                         ""))
                 .findFirst()
-                .orElse(Run.failed(PROGRAM + " printed no result: " + output.strip()));
+                .orElse(PipelineRun.failed(PROGRAM + " printed no result: " + output.strip()));
     }
 }

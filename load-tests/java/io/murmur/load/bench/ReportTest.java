@@ -63,6 +63,7 @@ final class ReportTest {
                 perSecond,
                 failures,
                 300,
-                ClusterEffort.UNKNOWN);
+                ClusterEffort.UNKNOWN,
+                BusiestThread.UNKNOWN);
     }
 }

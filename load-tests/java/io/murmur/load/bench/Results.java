@@ -21,6 +21,11 @@ public final class Results<S> {
                 .add(measurement);
     }
 
+    /// Adds the steps of other results, which must be new.
+    void addAll(Results<S> other) {
+        rounds.putAll(other.rounds);
+    }
+
     public Set<S> steps() {
         return rounds.keySet();
     }

@@ -4,6 +4,7 @@ import java.util.List;
 
 /// The parameters of the comparison.
 ///
+/// @param largeKeys the number of keys of the workload `large-reads`
 /// @param warmUpSeconds the warm-up time of each store, which is divided among the kinds of load
 /// @param rounds the number of measured rounds for each scenario and store
 /// @param seconds the measured time of a round
@@ -13,6 +14,7 @@ import java.util.List;
 /// @param openRates the rates of open loops, in requests per second
 record Settings(
         long keys,
+        long largeKeys,
         int valueBytes,
         int warmUpSeconds,
         int rounds,

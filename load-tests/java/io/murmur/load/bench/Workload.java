@@ -8,28 +8,35 @@ import java.util.Set;
 
 /// A row of `compare --workloads`: a load, and the throughput that Murmur must reach as a multiple of its peer's.
 enum Workload {
-    SET(Group.PIPELINES, 0.6, 1.2),
-    GET(Group.PIPELINES, 0.25, 0.6),
-    INCR(Group.PIPELINES, 0.45, 1.0),
-    LPUSH(Group.PIPELINES, 0.45, 1.0),
-    HSET(Group.PIPELINES, 0.25, 0.6),
-    ZADD(Group.PIPELINES, 0.25, 0.6),
-    RAFT_WRITES(Group.RAFT, 1.2, 1.5),
-    RAFT_READS(Group.RAFT, 0.55, 0.8),
-    ACTIVE_WRITES(Group.ACTIVE, 1.7, 2.5);
+    SET(Group.PIPELINES, 0.9, 1.3),
+    GET(Group.PIPELINES, 0.5, 0.8),
+    INCR(Group.PIPELINES, 0.6, 1.0),
+    LPUSH(Group.PIPELINES, 0.6, 1.0),
+    HSET(Group.PIPELINES, 0.45, 0.8),
+    ZADD(Group.PIPELINES, 0.3, 0.6),
+    LOAD_HASH(Group.LOADS, 0.15, 0.4),
+    LOAD_ZSET(Group.LOADS, 0.15, 0.4),
+    RAFT_WRITES(Group.RAFT, 1.5, 2),
+    RAFT_READS(Group.RAFT, 0.6, 0.9),
+    ACTIVE_WRITES(Group.ACTIVE, 1.7, 2.5),
+    LARGE_READS(Group.LARGE, 0.9, 1.3);
 
     /// The suffix for the name of a store that runs the `--before` build.
     static final String BEFORE = "-before";
 
-    static final String NAMES = "all, pipelines (set, get, incr, lpush, hset, zadd), raft (raft-writes, raft-reads),"
-            + " active (active-writes)";
+    static final String NAMES = "all, pipelines (set, get, incr, lpush, hset, zadd), loads (load-hash, load-zset),"
+            + " raft (raft-writes, raft-reads), active (active-writes), large (large-reads), and small for all but"
+            + " large";
 
-    private static final int CONNECTIONS = 200;
+    static final int CONNECTIONS = 200;
 
-    private enum Group {
+    /// The rows of a group use the same kind of client.
+    enum Group {
         PIPELINES,
+        LOADS,
         RAFT,
-        ACTIVE
+        ACTIVE,
+        LARGE
     }
 
     private final Group group;
@@ -48,10 +55,8 @@ enum Workload {
     static List<Workload> named(String names) {
         Set<Workload> chosen = EnumSet.noneOf(Workload.class);
         for (String name : names.split(",", -1)) {
-            List<Workload> rows = Arrays.stream(values())
-                    .filter(row ->
-                            List.of("all", row.shownName(), shown(row.group)).contains(name))
-                    .toList();
+            List<Workload> rows =
+                    Arrays.stream(values()).filter(row -> row.isNamed(name)).toList();
             if (rows.isEmpty()) {
                 throw new IllegalArgumentException("no workload '" + name + "': there are " + NAMES);
             }
@@ -60,11 +65,16 @@ enum Workload {
         return List.copyOf(chosen);
     }
 
+    private boolean isNamed(String name) {
+        return List.of("all", shownName(), shown(group)).contains(name)
+                || (name.equals("small") && group != Group.LARGE);
+    }
+
     private static String shown(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// Returns the name on the command line. For a pipeline, it is also the name of the test in `redis-benchmark`.
+    /// Returns the name on the command line.
     String shownName() {
         return shown(this);
     }
@@ -72,32 +82,39 @@ enum Workload {
     String title() {
         return switch (this) {
             case SET, GET, INCR, LPUSH, HSET, ZADD -> "pipelined " + name();
+            case LOAD_HASH -> "loading a large hash";
+            case LOAD_ZSET -> "loading a large sorted set";
+            case LARGE_READS -> "uniform reads of many keys, Kvrocks";
             case RAFT_WRITES -> "raft writes, Redis with WAIT 1";
             case RAFT_READS -> "raft reads, Redis";
             case ACTIVE_WRITES -> "active writes, etcd";
         };
     }
 
-    boolean isPipelined() {
-        return group == Group.PIPELINES;
+    Group group() {
+        return group;
     }
 
-    /// Returns the generator's load for a row that is not pipelined.
+    /// Returns the generator's load for a row of the groups `RAFT` and `ACTIVE`.
     Scenario scenario() {
         return new Scenario(this == RAFT_READS ? 100 : 0, false, CONNECTIONS, 0);
     }
 
     /// Returns the name of the Murmur cluster that runs this row.
     String store() {
-        return group == Group.ACTIVE ? "active" : "raft";
+        return switch (group) {
+            case PIPELINES, LOADS, RAFT -> "raft";
+            case ACTIVE -> "active";
+            case LARGE -> "large";
+        };
     }
 
     String peer() {
-        return group == Group.ACTIVE ? "etcd" : "redis";
-    }
-
-    boolean runsOn(String name) {
-        return List.of(store(), store() + BEFORE, peer()).contains(name);
+        return switch (group) {
+            case PIPELINES, LOADS, RAFT -> "redis";
+            case ACTIVE -> "etcd";
+            case LARGE -> "kvrocks";
+        };
     }
 
     double required() {

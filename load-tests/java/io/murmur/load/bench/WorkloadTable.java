@@ -1,5 +1,6 @@
 package io.murmur.load.bench;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -22,10 +23,11 @@ final class WorkloadTable {
     }
 
     String text() {
-        StringBuilder text = new StringBuilder("| workload | Murmur op/s | CPU us/op | peer op/s | CPU us/op |")
-                .append(hasBefore ? " before op/s | CPU us/op | before's ratio |" : "")
+        String figures = " op/s | CPU us/op | p99 ms |";
+        StringBuilder text = new StringBuilder("| workload | Murmur" + figures + " busiest thread | peer" + figures)
+                .append(hasBefore ? " before" + figures + " busiest thread | before's ratio |" : "")
                 .append(" ratio | in single rounds | required | aim | failed | verdict |\n|---|")
-                .append("--:|".repeat(hasBefore ? 12 : 9))
+                .append("--:|".repeat(hasBefore ? 17 : 12))
                 .append("---|\n");
         results.steps().forEach(row -> text.append(line(row)));
         return text.toString();
@@ -40,11 +42,15 @@ final class WorkloadTable {
                 .toArray();
         return String.format(
                 Locale.ROOT,
-                "| %s | %s | %s |%s %s | %.2f to %.2f | %.2f | %.2f | %,d | %s |\n",
+                "| %s | %s | %s | %s |%s %s | %.2f to %.2f | %.2f | %.2f | %,d | %s |\n",
                 row.title(),
                 figures(row, row.store()),
+                busiestThread(row, row.store()),
                 figures(row, row.peer()),
-                hasBefore ? " " + figures(row, before) + " | " + shownRatio(row, before) + " |" : "",
+                hasBefore
+                        ? " " + figures(row, before) + " | " + busiestThread(row, before) + " | "
+                                + shownRatio(row, before) + " |"
+                        : "",
                 shownRatio(row, row.store()),
                 single[0],
                 single[single.length - 1],
@@ -57,9 +63,20 @@ final class WorkloadTable {
     private String figures(Workload row, String store) {
         return String.format(
                 Locale.ROOT,
-                "%,.0f | %.1f",
+                "%,.0f | %.1f | %.1f",
                 results.median(row, store, Measurement::perSecond),
-                results.median(row, store, Measurement::serverMicrosPerOperation));
+                results.median(row, store, Measurement::serverMicrosPerOperation),
+                results.median(row, store, Measurement::p99Millis));
+    }
+
+    /// Shows the round with the median share, because the thread may differ from round to round.
+    private String busiestThread(Workload row, String store) {
+        List<BusiestThread> threads = rounds(row, store).stream()
+                .map(Measurement::busiestThread)
+                .sorted(Comparator.comparingDouble(BusiestThread::share))
+                .toList();
+        BusiestThread median = threads.get(threads.size() / 2);
+        return String.format(Locale.ROOT, "%.0f%% %s", 100 * median.share(), median.name());
     }
 
     private String shownRatio(Workload row, String store) {

@@ -16,24 +16,24 @@ final class WorkloadTableTest {
 
     @Test
     void showsRatioOfMediansAndCpuOfBothSides() {
-        add(Workload.SET, "raft", 30_000, 40_000, 35_000);
+        add(Workload.SET, "raft", 45_000, 60_000, 50_000);
         add(Workload.SET, "redis", 50_000, 50_000, 40_000);
         WorkloadTable table = new WorkloadTable(results, false);
         assertEquals(
-                "| pipelined SET | 35,000 | 28.6 | 50,000 | 20.0 | 0.70 | 0.60 to 0.88 | 0.60 | 1.20 | 0 |"
-                        + " required reached |",
+                "| pipelined SET | 50,000 | 20.0 | 2.0 | 40% shard | 50,000 | 20.0 | 2.0 | 1.00 | 0.90 to 1.25 |"
+                        + " 0.90 | 1.30 | 0 | required reached |",
                 table.text().lines().toList().getLast());
         assertTrue(table.passes());
     }
 
     @Test
     void failsIfOneRowMissesItsRequiredRatio() {
-        add(Workload.GET, "raft", 600);
+        add(Workload.GET, "raft", 800);
         add(Workload.GET, "redis", 1_000);
         add(Workload.ACTIVE_WRITES, "active", 1_690);
         add(Workload.ACTIVE_WRITES, "etcd", 1_000);
         WorkloadTable table = new WorkloadTable(results, false);
-        assertTrue(table.text().contains("| 0.25 | 0.60 | 0 | aim reached |"), table.text());
+        assertTrue(table.text().contains("| 0.50 | 0.80 | 0 | aim reached |"), table.text());
         assertTrue(table.text().contains("| 1.70 | 2.50 | 0 | MISSED |"), table.text());
         assertFalse(table.passes());
     }
@@ -56,7 +56,7 @@ final class WorkloadTableTest {
         add(Workload.SET, "raft-before", 100);
         add(Workload.SET, "redis", 1_000);
         WorkloadTable table = new WorkloadTable(results, true);
-        assertTrue(table.text().contains("| 100 | 10000.0 | 0.10 | 1.00 |"), table.text());
+        assertTrue(table.text().contains("| 100 | 10000.0 | 2.0 | 40% shard | 0.10 | 1.00 |"), table.text());
         assertEquals(
                 1,
                 table.text()
@@ -69,7 +69,9 @@ final class WorkloadTableTest {
 
     @Test
     void selectsRowsByNameAndGroup() {
-        assertEquals(9, Workload.named("all").size());
+        assertEquals(12, Workload.named("all").size());
+        assertEquals(11, Workload.named("small").size());
+        assertEquals(Workload.named("all"), Workload.named("small,large"));
         assertEquals(6, Workload.named("pipelines,set").size());
         assertEquals(List.of(Workload.ZADD, Workload.RAFT_WRITES, Workload.RAFT_READS), Workload.named("raft,zadd"));
         assertThrows(IllegalArgumentException.class, () -> Workload.named("set,sadd"));
@@ -96,6 +98,7 @@ final class WorkloadTableTest {
                 rate,
                 failures,
                 0,
-                ClusterEffort.UNKNOWN);
+                ClusterEffort.UNKNOWN,
+                new BusiestThread("shard", 0.4));
     }
 }

@@ -1,14 +1,18 @@
 package io.murmur.load.bench;
 
+import io.murmur.load.bench.Workload.Group;
 import io.murmur.load.codec.KeySpace;
+import io.murmur.load.generator.Generator;
 import io.murmur.load.generator.RoundListener;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.profile.Profiler;
+import io.murmur.load.storage.Usage;
 import io.murmur.load.target.Quiet;
 import io.murmur.load.target.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,10 +21,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
-/// Runs `compare --workloads`. Fills the stores, warms them up, measures each [Workload] on one store after another,
-/// and checks the data.
+/// Runs the rows of `compare --workloads` that have the same peer. Fills the stores, warms them up, measures each
+/// [Workload] on one store after another, and checks the data.
 final class Workloads {
 
     /// Each pass runs all rows, so that the JIT compiler has seen them all before it settles.
@@ -28,19 +34,42 @@ final class Workloads {
 
     private static final double PEER_WARM_UP_SECONDS = 0.3;
     private static final double QUIET_SECONDS_MAX = 2;
+    private static final double QUIET_AFTER_LARGE_LOAD_SECONDS_MAX = 60;
+    private static final int MEMBERS_PER_KEY = 3;
+    private static final long MEMORY_MIB_LIMIT = 512;
+
+    /// The result of a turn, which becomes a measurement together with the meter that has watched the turn.
+    private record Turn(
+            long operations, double perSecond, double p99Millis, String error, Function<Meter, Measurement> measured) {
+
+        static Turn of(PipelineRun run) {
+            return new Turn(run.operations(), run.perSecond(), run.p99Millis(), run.error(), run::measured);
+        }
+
+        static Turn of(Generator.Outcome outcome) {
+            return new Turn(
+                    outcome.tally().done(),
+                    outcome.perSecond(),
+                    outcome.tally().latencyMillis(99),
+                    outcome.tally().refusal(),
+                    meter -> Measurement.of(outcome.tally(), outcome.nanos(), meter));
+        }
+    }
 
     private final List<Workload> rows;
     private final Settings settings;
     private final List<Target> targets;
     private final Consumer<String> progress;
     private final KeySpace space;
-    private final Turns turns;
+    private final CheckedKeys largeKeys;
     private final Map<String, RedisBenchmark> benchmarks = new HashMap<>();
+    private final Map<Workload, BulkLoad> loads = new EnumMap<>(Workload.class);
 
     /// The stores with a failed run of `redis-benchmark`. It is unknown how many requests of that run they
     /// executed.
     private final Set<String> interrupted = new HashSet<>();
 
+    /// @param targets this build, the peer, and optionally another build
     /// @param folder the directory for the output of `redis-benchmark`
     Workloads(List<Workload> rows, Settings settings, List<Target> targets, Path folder, Consumer<String> progress) {
         this.rows = rows;
@@ -48,7 +77,7 @@ final class Workloads {
         this.targets = targets;
         this.progress = progress;
         space = new KeySpace(settings.keys(), settings.valueBytes());
-        turns = new Turns(space, settings.seconds(), settings.threads(), progress);
+        largeKeys = new CheckedKeys(settings.largeKeys(), Workload.CONNECTIONS);
         for (Target target : targets) {
             benchmarks.put(target.name(), new RedisBenchmark(target, space, folder.resolve("redis-benchmark.log")));
         }
@@ -56,12 +85,16 @@ final class Workloads {
 
     /// Returns the versions of the other programs that `rows` need.
     ///
+    /// @param kvrocks the Kvrocks program
     /// @throws IOException if a program is not installed
-    static List<String> versions(List<Workload> rows) throws IOException {
+    static List<String> versions(List<Workload> rows, String kvrocks) throws IOException {
         List<String> programs = rows.stream()
-                .flatMap(row -> row.isPipelined()
-                        ? Stream.of("redis-server", RedisBenchmark.PROGRAM)
-                        : Stream.of(row.peer().equals("redis") ? "redis-server" : row.peer()))
+                .flatMap(row -> switch (row.group()) {
+                    case PIPELINES -> Stream.of("redis-server", RedisBenchmark.PROGRAM);
+                    case LOADS, RAFT -> Stream.of("redis-server");
+                    case ACTIVE -> Stream.of("etcd");
+                    case LARGE -> Stream.of(kvrocks);
+                })
                 .distinct()
                 .toList();
         List<String> versions = new ArrayList<>();
@@ -71,97 +104,152 @@ final class Workloads {
         return versions;
     }
 
-    /// Returns facts about the loads, one per line.
-    List<String> conditions() {
-        return List.of(
-                "pipelines: " + RedisBenchmark.PROGRAM + " " + RedisBenchmark.options(space)
-                        + " at the plain port of the raft leader, and at a Redis primary with appendfsync always that"
-                        + " does not wait for its two replicas",
-                "other rows: 200 connections with one request each, to all three nodes of Murmur and etcd",
-                "raft and Redis also hold " + space.keys() + " counters, and a hash and a sorted set of that size",
-                "CPU is that of all three servers of a store");
+    /// Returns facts about the loads, one per line. Call it after [#measure].
+    List<String> conditions() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Group group : rows.stream().map(Workload::group).distinct().toList()) {
+            lines.add(describe(group));
+        }
+        for (Target target : targets) {
+            lines.add(target.name() + ": a server's resident memory peaked at " + peakMib(target) + " MiB");
+        }
+        return lines;
+    }
+
+    private String describe(Group group) {
+        return switch (group) {
+            case PIPELINES ->
+                "pipelines: " + RedisBenchmark.PROGRAM + " " + RedisBenchmark.options(space) + " with changing values"
+                        + " and scores, at the plain port of the raft leader, and at a Redis primary with appendfsync"
+                        + " always that does not wait for its two replicas; the hash and the sorted set have "
+                        + space.keys() + " members";
+            case LOADS ->
+                "loading: " + MEMBERS_PER_KEY * space.keys() + " members into a new key at the leader or primary, in"
+                        + " pipelines of " + BulkLoad.COMMANDS_PER_PIPELINE + " commands with "
+                        + BulkLoad.MEMBERS_PER_COMMAND + " members each; an operation is one member";
+            case RAFT -> "raft writes and reads: 200 connections with one request each, to all three nodes of Murmur";
+            case ACTIVE -> "active writes: 200 connections with one request each, to all three nodes of each store";
+            case LARGE ->
+                "many keys: " + settings.largeKeys() + " keys with verified values, read by 200 connections to the"
+                        + " leader or primary";
+        };
     }
 
     Results<Workload> measure() throws IOException, InterruptedException {
         for (Target target : targets) {
-            turns.fill(target, Workload.RAFT_WRITES.scenario());
-            if (Workload.SET.runsOn(target.name())) {
-                PipelineData.fill(target, space);
-            }
+            fill(target);
         }
-        Turns.each(WARM_UP_PASSES, rows, targets, (row, target, _) -> warmUp(row, target));
+        Turns.each(WARM_UP_PASSES, rows, targets, (row, target, _) -> {
+            double seconds = target.name().equals(row.peer()) ? PEER_WARM_UP_SECONDS : warmUpSeconds(row);
+            run(row, target, seconds, RoundListener.NONE, "warm-up");
+        });
         Results<Workload> results = new Results<>();
         Turns.each(settings.rounds(), rows, targets, (row, target, round) -> {
-            if (row.runsOn(target.name())) {
-                // Work left over from the previous turn would slow down this store.
-                Quiet.await(targets.stream().flatMap(any -> any.pids().stream()).toList(), QUIET_SECONDS_MAX);
-                results.add(row, target.name(), measure(row, target, round));
-            }
+            // Work left over from the previous turn would slow down this store.
+            Quiet.await(targets.stream().flatMap(any -> any.pids().stream()).toList(), QUIET_SECONDS_MAX);
+            Meter meter = new Meter(target.pids(), () -> ClusterEffort.UNKNOWN);
+            Turn turn = run(row, target, secondsOf(row), meter, "round " + round);
+            results.add(row, target.name(), turn.measured().apply(meter));
         });
         return results;
     }
 
-    private void warmUp(Workload row, Target target) throws IOException, InterruptedException {
-        if (!row.runsOn(target.name())) {
-            return;
+    private void fill(Target target) throws IOException, InterruptedException {
+        if (has(Group.LARGE)) {
+            progress.accept(largeKeys.load(target, 0, progress));
+            Quiet.await(target.pids(), QUIET_AFTER_LARGE_LOAD_SECONDS_MAX);
         }
-        long shares = WARM_UP_PASSES
-                * rows.stream().filter(any -> any.runsOn(target.name())).count();
-        double seconds =
-                target.name().equals(row.peer()) ? PEER_WARM_UP_SECONDS : (double) settings.warmUpSeconds() / shares;
-        if (row.isPipelined()) {
-            pipeline(row, target, seconds, RoundListener.NONE, "warm-up");
-        } else {
-            turns.warmUp(target, seconds, List.of(row.scenario()));
+        if (has(Group.PIPELINES) || has(Group.RAFT) || has(Group.ACTIVE)) {
+            turns(settings.seconds()).fill(target, Workload.RAFT_WRITES.scenario());
+        }
+        if (has(Group.PIPELINES)) {
+            PipelineData.fill(target, space);
         }
     }
 
-    private Measurement measure(Workload row, Target target, int round) throws IOException, InterruptedException {
-        if (!row.isPipelined()) {
-            return turns.measure(target, row.scenario(), round);
-        }
-        Meter meter = new Meter(target.pids(), () -> ClusterEffort.UNKNOWN);
-        return pipeline(row, target, settings.seconds(), meter, "round " + round)
-                .measured(meter);
+    private boolean has(Group group) {
+        return rows.stream().anyMatch(row -> row.group() == group);
     }
 
-    private RedisBenchmark.Run pipeline(Workload row, Target target, double seconds, RoundListener watch, String phase)
+    /// Returns the time of one pass for one row. A cluster with a single load has less code to compile.
+    private double warmUpSeconds(Workload row) {
+        double share = switch (row.group()) {
+            case PIPELINES, LOADS, RAFT -> 1.0 / rows.size();
+            case ACTIVE -> 0.5;
+            case LARGE -> 0.25;
+        };
+        return settings.warmUpSeconds() * share / WARM_UP_PASSES;
+    }
+
+    /// Returns the time of a measured turn. A bulk load always runs to its end, so that all stores do the same work.
+    private double secondsOf(Workload row) {
+        return row.group() == Group.LOADS ? Double.POSITIVE_INFINITY : settings.seconds();
+    }
+
+    private Turn run(Workload row, Target target, double seconds, RoundListener watch, String phase)
             throws IOException, InterruptedException {
-        RedisBenchmark.Run run = benchmark(target).run(row, seconds, watch);
-        if (!run.error().isEmpty()) {
+        Turn turn = switch (row.group()) {
+            case PIPELINES -> Turn.of(benchmark(target).run(row, seconds, watch));
+            case LOADS -> Turn.of(load(row).run(target.primary(), seconds, watch));
+            case RAFT, ACTIVE -> Turn.of(turns(seconds).run(target, row.scenario(), watch));
+            case LARGE -> Turn.of(largeKeys.run(target, LongUnaryOperator.identity(), 100, seconds, watch));
+        };
+        if (row.group() == Group.PIPELINES && !turn.error().isEmpty()) {
             interrupted.add(target.name());
         }
         progress.accept(String.format(
                 Locale.ROOT,
-                "%s: %-8s %-36s %,9.0f/s  p99 %7.2f ms  %s",
+                "%s: %-13s %-36s %,9.0f/s  p99 %7.2f ms  %s",
                 phase,
                 target.name(),
                 row.title(),
-                run.perSecond(),
-                run.p99Millis(),
-                run.error()));
-        return run;
+                turn.perSecond(),
+                turn.p99Millis(),
+                turn.error()));
+        return turn;
+    }
+
+    private Turns turns(double seconds) {
+        return new Turns(space, Math.max(0.001, seconds), settings.threads(), progress);
     }
 
     private RedisBenchmark benchmark(Target target) {
         return Objects.requireNonNull(benchmarks.get(target.name()));
     }
 
-    /// Describes each store whose data does not match its replies to the pipelines. The `--before` build is not
-    /// checked.
-    List<String> faults() {
+    private BulkLoad load(Workload row) {
+        BulkLoad.Type type = row == Workload.LOAD_HASH ? BulkLoad.Type.HASH : BulkLoad.Type.SORTED_SET;
+        return loads.computeIfAbsent(row, _ -> new BulkLoad(type, MEMBERS_PER_KEY * space.keys()));
+    }
+
+    /// Describes each store whose data does not match its replies to the pipelines, and a node that needed too much
+    /// memory for many keys. The `--before` build is not checked.
+    List<String> faults() throws IOException {
         List<String> faults = new ArrayList<>();
         for (Target target : targets) {
-            if (interrupted.contains(target.name()) && !target.name().endsWith(Workload.BEFORE)) {
-                faults.add(target.name() + ": a run of " + RedisBenchmark.PROGRAM + " failed");
-            } else if (Workload.SET.runsOn(target.name()) && !target.name().endsWith(Workload.BEFORE)) {
+            if (has(Group.PIPELINES) && !target.name().endsWith(Workload.BEFORE)) {
                 faults.addAll(check(target));
             }
+        }
+        long peakMib = peakMib(targets.getFirst());
+        if (has(Group.LARGE) && peakMib >= MEMORY_MIB_LIMIT) {
+            faults.add("a node with many keys used " + peakMib + " MiB, which is not below " + MEMORY_MIB_LIMIT);
         }
         return faults;
     }
 
+    private static long peakMib(Target target) throws IOException {
+        long peak = 0;
+        for (long pid : target.pids()) {
+            peak = Math.max(peak, Usage.memoryMib(pid, "VmHWM"));
+        }
+        return peak;
+    }
+
     private List<String> check(Target target) {
+        if (interrupted.contains(target.name())) {
+            return List.of(target.name() + ": a run of " + RedisBenchmark.PROGRAM + " failed");
+        }
         try {
             PipelineData.check(target, space, benchmark(target));
             return List.of();
@@ -173,20 +261,13 @@ final class Workloads {
     /// Runs each row once more on this build, and reports which code used the CPU time.
     String profile(Path folder) throws IOException, InterruptedException {
         StringBuilder text = new StringBuilder();
-        Turns.each(1, rows, targets, (row, target, _) -> {
-            if (target.name().equals(row.store())) {
-                Profiler profiler = new Profiler(target.pids(), folder.resolve(row.shownName()));
-                profiler.begin();
-                long operations = row.isPipelined()
-                        ? pipeline(row, target, settings.seconds(), profiler, "profile")
-                                .requests()
-                        : turns.run(target, row.scenario(), profiler).tally().done();
-                text.append("\n## CPU of ")
-                        .append(row.shownName())
-                        .append("\n\n")
-                        .append(profiler.end(operations));
-            }
-        });
+        Target target = targets.getFirst();
+        for (Workload row : rows) {
+            Profiler profiler = new Profiler(target.pids(), folder.resolve(row.shownName()));
+            profiler.begin();
+            Turn turn = run(row, target, secondsOf(row), profiler, "profile");
+            text.append("\n## CPU of ").append(row.shownName()).append("\n\n").append(profiler.end(turn.operations()));
+        }
         return text.toString();
     }
 }

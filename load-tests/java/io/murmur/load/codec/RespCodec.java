@@ -2,6 +2,7 @@ package io.murmur.load.codec;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// A codec for the Redis protocol. It sends SET and GET, and optionally a WAIT for replicas after each SET. A read
 /// from a single server uses Murmur's KV.GET.
@@ -24,7 +25,9 @@ public final class RespCodec implements Codec {
     private final int repliesToSet;
 
     private boolean writesPairs;
-    private long sent;
+    /// Selects the next value. It starts at random, so that a round does not repeat the writes of the previous one.
+    private long salt = ThreadLocalRandom.current().nextInt();
+
     private int repliesDue;
     private Reply worst = Reply.DONE;
     private String refusal = "";
@@ -60,7 +63,7 @@ public final class RespCodec implements Codec {
 
     @Override
     public void encode(Operation operation, long key, ByteBuffer out) {
-        sent++;
+        salt++;
         worst = Reply.DONE;
         switch (operation) {
             case SET -> {
@@ -80,7 +83,7 @@ public final class RespCodec implements Codec {
         out.put(head);
         space.putKey(key, out);
         out.put(setMiddle);
-        space.putValue(key + sent, out);
+        space.putValue(key + salt, out);
     }
 
     private void ask(byte[] head, long key, byte[] tail, ByteBuffer out) {

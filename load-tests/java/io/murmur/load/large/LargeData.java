@@ -1,15 +1,14 @@
 package io.murmur.load.large;
 
+import io.murmur.load.bench.CheckedKeys;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.bench.Measurement;
 import io.murmur.load.bench.Meter;
 import io.murmur.load.bench.Results;
 import io.murmur.load.bench.Turns;
 import io.murmur.load.codec.CheckedValues;
-import io.murmur.load.codec.KeySpace;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.generator.Generator;
-import io.murmur.load.generator.Round;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.raft.RaftTarget;
 import io.murmur.load.storage.Usage;
@@ -21,10 +20,11 @@ import io.murmur.load.target.Targets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,6 @@ import picocli.CommandLine.Option;
 public final class LargeData implements Callable<Integer> {
 
     private static final int KEYS_MIN = 100;
-    private static final long LEAD_MILLIS = 500;
     private static final double PEER_WARM_UP_SECONDS = 0.5;
     private static final double QUIET_AFTER_LOAD_SECONDS = 60;
     private static final double QUIET_AFTER_TURN_SECONDS = 3;
@@ -76,7 +75,7 @@ public final class LargeData implements Callable<Integer> {
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/large-data.txt");
 
     private final LargeReport report = new LargeReport();
-    private final SplittableRandom seeds = new SplittableRandom(1);
+    private final Map<Integer, CheckedKeys> keysByCount = new HashMap<>();
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new LargeData()).execute(arguments));
@@ -159,7 +158,7 @@ public final class LargeData implements Callable<Integer> {
     private void load(List<Target> targets, int from, int until) throws IOException {
         report.add(String.format(Locale.ROOT, "\n## %,d keys\n", until));
         for (Target target : targets) {
-            String loaded = new Loader(target, space(until)).load(from, System.err::println);
+            String loaded = checkedKeys(until).load(target, from, System.err::println);
             System.err.println(loaded);
             report.add("- " + loaded);
             Quiet.await(target.pids(), QUIET_AFTER_LOAD_SECONDS);
@@ -178,23 +177,9 @@ public final class LargeData implements Callable<Integer> {
 
     private Measurement turn(Target target, Access access, int count, Zipf zipf, double time)
             throws IOException, InterruptedException {
-        KeySpace space = space(count);
         LongUnaryOperator choice = access.isSkewed() ? _ -> zipf.nextKey() : LongUnaryOperator.identity();
-        Round round = new Round(
-                List.of(target.primary()),
-                _ -> new CheckedValues(space, choice),
-                space,
-                1,
-                connections,
-                1,
-                access.isRead() ? 100 : 0,
-                0,
-                LEAD_MILLIS,
-                Math.max(1, (long) (time * 1_000)),
-                Round.Purpose.MEASURE);
         Meter meter = new Meter(target.pids(), () -> ClusterEffort.UNKNOWN);
-        // With the same seed, a round would find the keys of the previous one in the caches.
-        Generator.Outcome outcome = new Generator(seeds.nextLong()).run(round, meter);
+        Generator.Outcome outcome = checkedKeys(count).run(target, choice, access.isRead() ? 100 : 0, time, meter);
         Measurement measurement = Measurement.of(outcome.tally(), outcome.nanos(), meter);
         System.err.printf(
                 Locale.ROOT,
@@ -209,8 +194,8 @@ public final class LargeData implements Callable<Integer> {
         return measurement;
     }
 
-    private static KeySpace space(int count) {
-        return new KeySpace(count, CheckedValues.VALUE_BYTES);
+    private CheckedKeys checkedKeys(int count) {
+        return keysByCount.computeIfAbsent(count, _ -> new CheckedKeys(count, connections));
     }
 
     private static List<Long> peaksMib(Target target) throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.load.bench.BusiestThread;
 import io.murmur.load.bench.Measurement;
 import io.murmur.load.bench.Results;
 import io.murmur.load.meter.ClusterEffort;
@@ -70,6 +71,7 @@ final class LargeReportTest {
                 rate,
                 failures,
                 0,
-                ClusterEffort.UNKNOWN);
+                ClusterEffort.UNKNOWN,
+                BusiestThread.UNKNOWN);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.load.bench.BusiestThread;
 import io.murmur.load.bench.Measurement;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.report.Curve.Step;
@@ -73,6 +74,21 @@ final class CurvesTest {
     /// Returns a measurement of one second of load.
     static Measurement measurement(long perSecond) {
         return new Measurement(
-                perSecond, 1, 2, 3, 4, perSecond, 0, 1_000_000_000, 5, 6, 7, perSecond, 0, 300, ClusterEffort.UNKNOWN);
+                perSecond,
+                1,
+                2,
+                3,
+                4,
+                perSecond,
+                0,
+                1_000_000_000,
+                5,
+                6,
+                7,
+                perSecond,
+                0,
+                300,
+                ClusterEffort.UNKNOWN,
+                BusiestThread.UNKNOWN);
     }
 }

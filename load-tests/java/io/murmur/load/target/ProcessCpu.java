@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,6 +20,9 @@ public final class ProcessCpu {
     private static final int IDLE_FIELD = 4;
     private static final int WAIT_FIELD = 5;
     private static final int STEAL_FIELD = 8;
+
+    /// A thread of a process.
+    public record Task(long id, String name) {}
 
     private ProcessCpu() {}
 
@@ -48,6 +52,13 @@ public final class ProcessCpu {
     /// Returns the time of each thread of a process, by name. Threads with the same name are added up.
     public static Map<String, Long> ofThreads(long pid) throws IOException {
         Map<String, Long> micros = new TreeMap<>();
+        ofTasks(pid).forEach((task, used) -> micros.merge(task.name(), used, Long::sum));
+        return micros;
+    }
+
+    /// Returns the time of each thread of a process.
+    public static Map<Task, Long> ofTasks(long pid) throws IOException {
+        Map<Task, Long> micros = new HashMap<>();
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
             for (Path task : tasks) {
                 addThread(task, micros);
@@ -56,11 +67,11 @@ public final class ProcessCpu {
         return micros;
     }
 
-    private static void addThread(Path task, Map<String, Long> micros) throws IOException {
+    private static void addThread(Path task, Map<Task, Long> micros) throws IOException {
         try {
             String stat = Files.readString(task.resolve("stat"));
             String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
-            micros.merge(name, micros(stat), Long::sum);
+            micros.put(new Task(Long.parseLong(task.getFileName().toString()), name), micros(stat));
         } catch (IOException e) {
             // A thread may end before its file is opened, or while it is read.
             if (Files.exists(task)) {

@@ -95,9 +95,14 @@ public final class RespClient implements AutoCloseable {
 
     /// Sends several commands without waiting. Their replies arrive in the same order.
     public void sendAll(List<List<String>> commands) throws IOException {
+        sendEncoded(encode(commands));
+    }
+
+    /// Encodes commands for [#sendEncoded].
+    public static byte[] encode(List<List<String>> commands) {
         StringBuilder request = new StringBuilder();
         commands.forEach(words -> append(words, request));
-        sendEncoded(request.toString().getBytes(StandardCharsets.UTF_8));
+        return request.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /// Sends commands that are already encoded in the Redis protocol, without waiting.

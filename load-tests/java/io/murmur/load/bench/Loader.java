@@ -1,4 +1,4 @@
-package io.murmur.load.large;
+package io.murmur.load.bench;
 
 import io.murmur.load.codec.CheckedValues;
 import io.murmur.load.codec.KeySpace;
