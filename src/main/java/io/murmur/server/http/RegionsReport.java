@@ -93,6 +93,7 @@ final class RegionsReport {
                 namespace.readQuorum(),
                 namespace.leaders(),
                 namespace.readsStale(),
+                namespace.maxStalenessMillis() > 0,
                 byReplicas.values().stream()
                         .map(groups -> describe(groups, isRaft))
                         .toList());

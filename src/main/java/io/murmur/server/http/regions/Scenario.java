@@ -92,8 +92,14 @@ record Scenario(NetworkTimes network, RegionFacts.Namespace namespace, List<Shar
         return mean(share -> network.throughQuorum(client, share.replicas(), quorum));
     }
 
-    /// Returns the time of a local or stale read. A node without a replica sends it to the leader.
+    /// Returns the time of a local or stale read. A node without a replica sends it to the leader. A bounded
+    /// read needs a leader too, but does not wait for it.
     double localRead(String client) {
-        return mean(share -> share.replicas().contains(client) ? 0 : write(client, share));
+        boolean isBounded = namespace.staleReads() && namespace.boundedStaleness();
+        return mean(share -> {
+            double throughLeader = write(client, share);
+            boolean isLocal = share.replicas().contains(client) && !(isBounded && Double.isNaN(throughLeader));
+            return isLocal ? 0 : throughLeader;
+        });
     }
 }

@@ -56,6 +56,7 @@ public record RegionFacts(
     /// @param commit `off`, `two-phase` or `three-phase`
     /// @param leaders the setting `leaders`; empty if the cluster chooses
     /// @param staleReads whether the namespace has `reads = stale`
+    /// @param boundedStaleness whether the namespace has a `max-staleness`
     public record Namespace(
             String name,
             String protocol,
@@ -64,6 +65,7 @@ public record RegionFacts(
             int readQuorum,
             List<String> leaders,
             boolean staleReads,
+            boolean boundedStaleness,
             List<Groups> groups) {
 
         public Namespace {
@@ -80,7 +82,8 @@ public record RegionFacts(
         }
 
         public Namespace withGroups(List<Groups> next) {
-            return new Namespace(name, protocol, commit, writeQuorum, readQuorum, leaders, staleReads, next);
+            return new Namespace(
+                    name, protocol, commit, writeQuorum, readQuorum, leaders, staleReads, boundedStaleness, next);
         }
     }
 

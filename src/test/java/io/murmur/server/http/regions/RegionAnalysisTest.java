@@ -58,7 +58,7 @@ final class RegionAnalysisTest {
     }
 
     private static Namespace raft(List<String> leaders, Groups... groups) {
-        return new Namespace("orders", "raft", "off", 2, 2, leaders, false, List.of(groups));
+        return new Namespace("orders", "raft", "off", 2, 2, leaders, false, false, List.of(groups));
     }
 
     private static Namespace raft(Groups... groups) {
@@ -67,7 +67,7 @@ final class RegionAnalysisTest {
 
     private static Namespace other(String protocol, int writeQuorum, int readQuorum) {
         List<Groups> groups = List.of(new Groups(OHIO_FIRST, 16, null));
-        return new Namespace("orders", protocol, "off", writeQuorum, readQuorum, List.of(), false, groups);
+        return new Namespace("orders", protocol, "off", writeQuorum, readQuorum, List.of(), false, false, groups);
     }
 
     private RegionFacts viewOf(String node, Namespace namespace) {
@@ -321,11 +321,23 @@ final class RegionAnalysisTest {
     void expectsLocalStaleReadsAndAdvisesTwoPhase() {
         List<Groups> groups = List.of(led(OHIO_FIRST, "oh"));
         RegionsDocument regions =
-                analyse(new Namespace("orders", "raft", "three-phase", 2, 2, List.of(), true, groups));
+                analyse(new Namespace("orders", "raft", "three-phase", 2, 2, List.of(), true, false, groups));
 
         assertEquals("0 0 0", reads(regions));
         assertEquals(List.of("two-phase"), kinds(regions));
         assertTrue(advice(regions, "two-phase").gain().contains("transactions at or from 98 ms to 49 ms"));
+    }
+
+    @Test
+    void expectsNoBoundedStaleReadsOnANodeThatIsCutOff() {
+        List<Groups> groups = List.of(led(OHIO_FIRST, "oh"));
+        Namespace bounded = new Namespace("orders", "raft", "off", 2, 2, List.of(), true, true, groups);
+        assertEquals("0 0 0", reads(analyse(bounded)));
+
+        unavailable.addAll(List.of("oh", "or"));
+        Namespace unbounded = new Namespace("orders", "raft", "off", 2, 2, List.of(), true, false, groups);
+        assertTrue(reads(analyse(unbounded)).endsWith("0"));
+        assertTrue(reads(analyse(bounded)).endsWith("?"));
     }
 
     @Test
