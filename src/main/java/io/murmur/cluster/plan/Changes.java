@@ -34,8 +34,11 @@ final class Changes {
         Changes changes = new Changes(nextEpoch);
         for (Planning.Change change : nextEpoch.draft) {
             FormedCluster.Rules rules = change.rules();
-            if (rules != null && (runningPlan != null || !targetRules.equals(nextEpoch.rules))) {
-                throw new PlanRefused("replicas and namespaces change one at a time, and while no other plan runs");
+            if (rules != null && runningPlan != null) {
+                throw new PlanRefused("replicas and namespaces change only while no other plan runs");
+            } else if (rules != null && !targetRules.equals(nextEpoch.rules)) {
+                throw new PlanRefused("replicas and namespaces change one at a time, and the draft already has such a"
+                        + " change. Execute it with murmur plan commit, or discard it with murmur plan abort");
             }
             targetRules = rules == null ? targetRules : rules;
             changes.apply(change);

@@ -5,14 +5,18 @@ import java.util.List;
 /// Formats sizes and durations as they are written in a configuration.
 final class Units {
 
-    private record Unit(String name, long factor) {}
+    private record Unit(String singular, String plural, long factor) {
+        Unit(String symbol, long factor) {
+            this(symbol, symbol, factor);
+        }
+    }
 
     private static final List<Unit> SIZES =
             List.of(new Unit("GiB", 1L << 30), new Unit("MiB", 1L << 20), new Unit("KiB", 1L << 10), new Unit("B", 1));
     private static final List<Unit> DURATIONS = List.of(
-            new Unit("days", 86_400_000),
-            new Unit("hours", 3_600_000),
-            new Unit("minutes", 60_000),
+            new Unit("day", "days", 86_400_000),
+            new Unit("hour", "hours", 3_600_000),
+            new Unit("minute", "minutes", 60_000),
             new Unit("s", 1_000),
             new Unit("ms", 1));
 
@@ -33,6 +37,7 @@ final class Units {
                 .filter(unit -> value != 0 && value % unit.factor == 0)
                 .findFirst()
                 .orElse(units.getLast());
-        return value / largestUnit.factor + " " + largestUnit.name;
+        long count = value / largestUnit.factor;
+        return count + " " + (count == 1 ? largestUnit.singular : largestUnit.plural);
     }
 }

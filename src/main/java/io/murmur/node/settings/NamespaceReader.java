@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigUtil;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.cluster.namespace.Locality;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.Namespaces;
@@ -40,7 +41,7 @@ final class NamespaceReader {
     /// The result of reading the namespaces.
     ///
     /// @param canonical the settings as a text that does not depend on how they were written
-    /// @param warnings one message for each setting that is allowed but gives up a guarantee
+    /// @param warnings one message for each setting that is allowed, but gives up a guarantee or has no effect
     record NamespaceSettings(Namespaces namespaces, String canonical, List<String> warnings) {}
 
     private final ConfigReader namespacesConfig;
@@ -109,7 +110,11 @@ final class NamespaceReader {
             case NamespaceKind.Leaderless _ ->
                 readLeaderless(name, namespaceConfig, protocol, writeQuorum, readQuorum, conflict, synced);
         };
-        return namespace.withLocality(LocalitySettings.read(namespaceConfig, protocol));
+        Locality locality = LocalitySettings.read(namespaceConfig, protocol);
+        if (locality.maxStalenessMillis() > 0 && !locality.readsStale()) {
+            warnings.add(namespaceConfig.path() + ": max-staleness has no effect, since reads is linearizable");
+        }
+        return namespace.withLocality(locality);
     }
 
     /// Returns whether a namespace with these values can have a commit protocol. Other namespaces do not inherit

@@ -260,7 +260,7 @@ final class OrdersTest {
 
     @Test
     void changesRulesOneAtATimeAndInANewEpochOfEachPartition() {
-        assertRefused("one at a time", cluster.replicas(2), cluster.namespace("r"));
+        assertRefused("the draft already has such a change", cluster.replicas(2), cluster.namespace("r"));
         cluster.commit(cluster.namespace("r"));
         cluster.map().replicaSets().forEach(set -> assertEquals(cluster.formed().epoch(), set.epoch()));
         assertRefused("while no other plan runs", cluster.replicas(2));

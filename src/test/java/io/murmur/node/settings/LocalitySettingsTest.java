@@ -98,13 +98,21 @@ final class LocalitySettingsTest {
                 "leaders = [\"\"] | different zones or node names",
                 "reads = local | one of linearizable, stale",
                 "max-staleness = 0 | unbounded or a duration from 1 ms",
-                "max-staleness = 2 d | unbounded or a duration from 1 ms",
+                "max-staleness = 2 d | unbounded or a duration from 1 ms to 1 day",
                 "max-staleness = soon | unbounded or a duration from 1 ms"
             })
     void explainsAnInvalidSetting(String settings, String expected) {
         String problems = Configurations.problemsOf(RAFT + "murmur.namespaces.x { " + settings + " }")
                 .toString();
         assertTrue(problems.contains(expected), problems);
+    }
+
+    @Test
+    void warnsOfABoundWithoutStaleReads() throws BadSettings {
+        assertEquals(
+                List.of("murmur.namespaces.default: max-staleness has no effect, since reads is linearizable"),
+                ClusterRules.warningsOf(changed(rulesOf(RAFT), "max-staleness=2s")));
+        assertEquals(List.of(), ClusterRules.warningsOf(rulesOf(ALL_SET)));
     }
 
     @Test

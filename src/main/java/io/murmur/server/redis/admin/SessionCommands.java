@@ -19,6 +19,10 @@ import io.murmur.shard.SessionIndexes;
 final class SessionCommands {
 
     private static final int FIRST_OPTION = 2;
+
+    /// Every token is longer than this, so a shorter word is a misspelled or misplaced option.
+    private static final int OPTION_LENGTH_MAX = 7;
+
     private static final Reply UPGRADE_REQUIRED = new Reply.Failure(
             "NOTSUPPORTED", "not all members of the cluster run a version with local sessions; upgrade all of them");
 
@@ -43,7 +47,7 @@ final class SessionCommands {
         int tokenIndex = isLocal ? FIRST_OPTION + 1 : FIRST_OPTION;
         boolean isSync = isLocal && request.size() > tokenIndex && request.is(request.size() - 1, "SYNC");
         int tokenCount = request.size() - tokenIndex - (isSync ? 1 : 0);
-        if (tokenCount > 1) {
+        if (tokenCount > 1 || (tokenCount == 1 && request.bytesAt(tokenIndex).length <= OPTION_LENGTH_MAX)) {
             call.answer(Reply.error("syntax error: KV.SESSION BEGIN [token] or KV.SESSION BEGIN LOCAL [token] [SYNC]"));
             return;
         } else if (isLocal && !cluster.hasLocalReads()) {

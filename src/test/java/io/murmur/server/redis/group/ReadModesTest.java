@@ -146,7 +146,9 @@ final class ReadModesTest {
         for (String bad : List.of("STALE MAXAGE 0", "STALE MAXAGE 86400001", "STALE MAXAGE x", "STALE 5", "FAST")) {
             assertTrue(ask("KV.READS " + bad).startsWith("-ERR"), bad);
         }
-        assertTrue(ask("KV.SESSION BEGIN LOCAL a b").contains("syntax error"));
+        for (String bad : List.of("LOCAL a b", "LOCL", "SYNC", "LOCAL SYNK")) {
+            assertTrue(ask("KV.SESSION BEGIN " + bad).contains("syntax error"), bad);
+        }
         assertEquals("[\"mode\", \"stale\", \"maxage\", 250]", ask("KV.READS"));
     }
 }
