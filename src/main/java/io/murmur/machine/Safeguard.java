@@ -293,6 +293,9 @@ public enum Safeguard {
     /// The log is released only after the flush of the rows has ended, not when it begins.
     RELEASE_AFTER_FLUSH,
 
+    /// A row that was read in the background is not cached if its key has changed since the read began.
+    DISCARD_OUTDATED_READ,
+
     /// A steward whose disk may have lost a promise makes no promises until the other stewards have decided an
     /// epoch for it.
     BLANK_STEWARD_IS_SILENT,

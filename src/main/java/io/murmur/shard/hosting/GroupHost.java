@@ -58,7 +58,11 @@ public final class GroupHost {
         this.id = id;
         this.protocol = protocol;
         this.shared = shared;
-        this.rows = new RecentRows(id, shared.files().stored(), shared.files().cache());
+        this.rows = new RecentRows(
+                id,
+                shared.files().stored(),
+                shared.files().cache(),
+                shared.files().settings().safeguards());
         this.group = stored.start(this, shared.peers().replicasOf(id));
     }
 

@@ -10,6 +10,8 @@ import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.rows.StoredRows;
 import io.murmur.storage.rows.StoredRows.ExpiryMark;
 import java.util.ArrayList;
@@ -46,12 +48,16 @@ public final class RecentRows implements Rows {
     private final GroupId group;
     private final StoredRows stored;
     private final RowCache cache;
+    private final Safeguards safeguards;
     private ChangedRows changed = new ChangedRows();
     /// The changes that the running checkpoint is writing to RocksDB.
     private ChangedRows writing = new ChangedRows();
     /// The pages that were read from disk for a command or a snapshot, which will request them again.
     private final Map<WantedRows, List<KeyedRow>> loadedPages = new HashMap<>();
-    /// The keys whose rows were read from disk for a command. The rows themselves are in RocksDB's cache.
+    /// The running background reads of single rows. A change of the key removes its read, whose result is then
+    /// outdated.
+    private final Map<Key, BackgroundRead> currentReads = new HashMap<>();
+    /// The keys whose rows were read from disk for a command that has not run again yet.
     private final Set<Key> loadedKeys = new HashSet<>();
     /// The number of completed checkpoints. A page that was read before a checkpoint ended may lack the changes of
     /// that checkpoint.
@@ -64,7 +70,8 @@ public final class RecentRows implements Rows {
     /// drops their entries from the expiry index without reading RocksDB.
     private @Nullable Set<Key> deletedSinceExpiry;
 
-    public RecentRows(GroupId group, StoredRows stored, RowCache cache) {
+    public RecentRows(GroupId group, StoredRows stored, RowCache cache, Safeguards safeguards) {
+        this.safeguards = safeguards;
         this.cache = cache;
         this.group = group;
         this.stored = stored;
@@ -114,9 +121,12 @@ public final class RecentRows implements Rows {
         } else if (hasRecentChange(key)) {
             return recent(key);
         }
-        // A row that was just loaded may already have left RocksDB's cache. Read it here, or it could be loaded
-        // forever.
-        row = loadedKeys.contains(key) ? stored.find(group, key) : stored.findCached(group, key);
+        // A row that was just loaded is missing if it is too large for the cache, or if its read has failed. Read it
+        // here, or it would be loaded forever.
+        if (!stored.areReadsFast() && !loadedKeys.contains(key)) {
+            throw new RowOnDisk(WantedRows.of(key));
+        }
+        row = stored.find(group, key);
         if (row != null) {
             cache.add(group, key, row);
         }
@@ -129,12 +139,13 @@ public final class RecentRows implements Rows {
         return row != null ? row : recent(key);
     }
 
-    /// A read that runs on a thread that may wait for the disk. The read of a single key only fills RocksDB's cache.
+    /// A read that runs on a thread that may wait for the disk.
     public final class BackgroundRead implements Runnable {
 
         private final WantedRows wanted;
         private final int checkpointsBefore = checkpointCount;
-        /// The rows that were read. It is null before the read and after a failed read.
+        /// The rows that were read. It is null before the read, after a failed read, and for a single row that is too
+        /// large for the cache.
         private volatile @Nullable List<KeyedRow> found;
 
         private BackgroundRead(WantedRows wanted) {
@@ -143,17 +154,33 @@ public final class RecentRows implements Rows {
 
         @Override
         public void run() {
-            found = stored.load(group, wanted);
+            found = stored.whileOpen(() ->
+                    wanted.isPage() ? stored.after(group, wanted) : readRow(Objects.requireNonNull(wanted.key())));
+        }
+
+        private @Nullable List<KeyedRow> readRow(Key key) {
+            Row row = stored.find(group, key);
+            if (row == null) {
+                return List.of();
+            }
+            // Large rows are dropped, because a pipeline could fill the heap with them.
+            return cache.accepts(key, row) ? List.of(new KeyedRow(key, row)) : null;
         }
     }
 
     /// Loads the row of a key into RocksDB's cache. Must be called on a thread that may wait for the disk.
     public void load(Key key) {
-        stored.load(group, WantedRows.of(key));
+        var _ = stored.whileOpen(() -> stored.find(group, key));
     }
 
+    /// Prepares a background read. The caller must pass it to [#onLoaded] when it has run.
     public BackgroundRead read(WantedRows wanted) {
-        return new BackgroundRead(wanted);
+        BackgroundRead read = new BackgroundRead(wanted);
+        Key key = wanted.key();
+        if (!wanted.isPage() && key != null && !hasRecentChange(key)) {
+            currentReads.put(key, read);
+        }
+        return read;
     }
 
     /// Stores the result of a background read.
@@ -164,7 +191,12 @@ public final class RecentRows implements Rows {
     public void onLoaded(BackgroundRead backgroundRead) {
         WantedRows wanted = backgroundRead.wanted;
         if (!wanted.isPage()) {
-            loadedKeys.add(wanted.key());
+            Key key = Objects.requireNonNull(wanted.key());
+            List<KeyedRow> found = backgroundRead.found;
+            if (currentReads.remove(key, backgroundRead) && found != null && !found.isEmpty()) {
+                cache.add(group, key, found.getFirst().row());
+            }
+            loadedKeys.add(key);
         } else if (backgroundRead.checkpointsBefore == checkpointCount) {
             List<KeyedRow> page = backgroundRead.found;
             loadedPages.put(wanted, page == null ? stored.after(group, wanted) : page);
@@ -200,6 +232,7 @@ public final class RecentRows implements Rows {
     }
 
     private void recordChange(Key key, Row row) {
+        discardRead(key);
         changed.put(key, row);
         if (deletedSinceExpiry != null) {
             deletedSinceExpiry.remove(key);
@@ -207,9 +240,16 @@ public final class RecentRows implements Rows {
         earliestExpiry = earliestExpiry.earlierOf(row.item().dueAt());
     }
 
+    private void discardRead(Key key) {
+        if (!currentReads.isEmpty() && safeguards.has(Safeguard.DISCARD_OUTDATED_READ)) {
+            currentReads.remove(key);
+        }
+    }
+
     @Override
     public void remove(Key key) {
         cache.replace(group, key, null);
+        discardRead(key);
         changed.put(key, null);
         if (deletedSinceExpiry != null && deletedSinceExpiry.size() < DELETED_KEYS_MAX) {
             deletedSinceExpiry.add(key);

@@ -91,6 +91,12 @@ public final class RowCache {
         return new Row(Item.readFrom(entryReader), index);
     }
 
+    /// Returns whether a row is small enough for the cache. May be called from any thread.
+    boolean accepts(Key key, Row row) {
+        // The weight of an item includes enough overhead for the other fields of the entry.
+        return key.length() + row.item().weight() <= ENTRY_BYTES_MAX;
+    }
+
     /// Removes all rows.
     public void clear() {
         Arrays.fill(slots, 0);
@@ -117,8 +123,7 @@ public final class RowCache {
     ///
     /// @param slot the slot of the key's old row, or -1 if there is none
     private void store(int slot, GroupId group, Key key, Row row) {
-        // The weight of an item includes enough overhead for the other fields of the entry.
-        boolean fits = key.length() + row.item().weight() <= ENTRY_BYTES_MAX;
+        boolean fits = accepts(key, row);
         if (fits) {
             row.item()
                     .writeTo(entry.reset()

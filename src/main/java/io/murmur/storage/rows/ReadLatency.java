@@ -8,13 +8,18 @@ final class ReadLatency {
 
     /// The approximate cost of handing a read to another thread and back.
     private static final long HANDOVER_NANOS = 40_000;
-    /// The cap on one sample, so that a descheduled thread does not make the disk look slow.
+    /// The cap on one sample.
     private static final long SAMPLE_NANOS_MAX = 1_000_000;
+    /// The cap on a sample that follows a fast one. On a busy machine a few reads in a hundred are descheduled for
+    /// milliseconds, and they must not make the disk look slow.
+    private static final long LONE_SAMPLE_NANOS_MAX = 200_000;
     /// The approximate number of reads in the moving average.
     private static final int WINDOW_READS = 128;
 
-    /// The moving average. Its initial value makes the disk count as slow.
-    private volatile long averageNanos = 2 * HANDOVER_NANOS;
+    /// The moving average. A slow disk raises it above the limit within a few reads.
+    private volatile long averageNanos;
+
+    private volatile boolean wasLastSlow;
 
     /// Returns whether an average read costs less than handing it to another thread.
     boolean isLow() {
@@ -23,6 +28,8 @@ final class ReadLatency {
 
     void record(long nanos) {
         long previousNanos = averageNanos;
-        averageNanos = previousNanos + (Math.min(nanos, SAMPLE_NANOS_MAX) - previousNanos) / WINDOW_READS;
+        long sampleNanos = Math.min(nanos, wasLastSlow ? SAMPLE_NANOS_MAX : LONE_SAMPLE_NANOS_MAX);
+        wasLastSlow = nanos >= LONE_SAMPLE_NANOS_MAX;
+        averageNanos = previousNanos + (sampleNanos - previousNanos) / WINDOW_READS;
     }
 }

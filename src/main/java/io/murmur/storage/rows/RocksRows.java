@@ -6,7 +6,6 @@ import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
-import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.HiddenKeys;
@@ -46,11 +45,9 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
-import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
-import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -103,7 +100,6 @@ public final class RocksRows implements StoredRows {
     private final ReadLatency latency = new ReadLatency();
     private final AtomicLong writes = new AtomicLong();
     private final ReadOptions reading;
-    private final ReadOptions cacheOnlyRead;
 
     /// Opens the rows in `directory`, and creates the directory if needed.
     ///
@@ -120,7 +116,6 @@ public final class RocksRows implements StoredRows {
         blockingFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
         backgroundFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(false));
         reading = closeLater(new ReadOptions().setVerifyChecksums(true));
-        cacheOnlyRead = closeLater(new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER));
         Options options = closeLater(new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
@@ -482,20 +477,6 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public List<KeyedRow> load(GroupId group, WantedRows wanted) {
-        Key key = wanted.key();
-        List<KeyedRow> page = whileOpen(() -> {
-            if (wanted.isPage()) {
-                return after(group, wanted);
-            }
-            // The row is read only to bring it into the block cache.
-            var _ = key == null ? null : find(group, key);
-            return List.of();
-        });
-        return page == null ? List.of() : page;
-    }
-
-    @Override
     public <T> @Nullable T whileOpen(Supplier<? extends @Nullable T> reading) {
         closeLock.readLock().lock();
         try {
@@ -511,21 +492,8 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public @Nullable Row findCached(GroupId group, Key key) {
-        if (latency.isLow()) {
-            return find(group, key);
-        }
-        try {
-            byte[] bytes = rocks.get(cacheOnlyRead, RowKeys.row(group.number(), key));
-            return bytes == null ? null : decodeRow(bytes);
-        } catch (RocksDBException failure) {
-            Status status = failure.getStatus();
-            // A cache-only read reports "incomplete" when it would have to read the disk.
-            if (status != null && status.getCode() == Status.Code.Incomplete) {
-                throw new RowOnDisk(WantedRows.of(key));
-            }
-            throw unreadable(failure);
-        }
+    public boolean areReadsFast() {
+        return latency.isLow();
     }
 
     private static UncheckedIOException unreadable(RocksDBException failure) {

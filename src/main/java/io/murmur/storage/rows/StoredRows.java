@@ -148,12 +148,6 @@ public interface StoredRows extends AutoCloseable {
     @Nullable
     Row find(GroupId group, Key key);
 
-    /// Reads a page of rows, or loads the row of one key into the cache. May be called from any thread, even while
-    /// the rows are being closed.
-    ///
-    /// @return the page, or an empty list if `wanted` is a single key
-    List<KeyedRow> load(GroupId group, WantedRows wanted);
-
     /// Runs `reading` and keeps the rows open meanwhile. Returns null if they are already closed. May be called from
     /// any thread.
     <T> @Nullable T whileOpen(Supplier<? extends @Nullable T> reading);
@@ -161,11 +155,8 @@ public interface StoredRows extends AutoCloseable {
     /// Returns false if the stored row of this key certainly has no pages. Does not read the disk.
     boolean mayHavePages(Key key);
 
-    /// Like [#find], but avoids waiting for the disk.
-    ///
-    /// @throws RowOnDisk if the row is not cached and recent reads have been slow
-    @Nullable
-    Row findCached(GroupId group, Key key);
+    /// Returns whether recent calls of [#find] were so fast that handing one to another thread would cost more.
+    boolean areReadsFast();
 
     /// Returns a page of rows, see [Rows#readPage].
     List<KeyedRow> after(GroupId group, WantedRows page);

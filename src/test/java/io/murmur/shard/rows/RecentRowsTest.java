@@ -10,12 +10,15 @@ import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.rows.RocksRows;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +37,7 @@ final class RecentRowsTest {
 
     RecentRowsTest(@TempDir Path folder) throws IOException {
         stored = new RocksRows(folder, 1 << 20, 1 << 20);
-        rows = new RecentRows(GROUP, stored, new RowCache(1 << 16));
+        rows = new RecentRows(GROUP, stored, new RowCache(1 << 16), Safeguards.ALL);
     }
 
     @BeforeEach
@@ -78,7 +81,7 @@ final class RecentRowsTest {
     @Test
     void cachesNewRowOnlyOnRequest() {
         RowCache cache = new RowCache(1 << 16);
-        RecentRows caching = new RecentRows(GROUP, stored, cache);
+        RecentRows caching = new RecentRows(GROUP, stored, cache, Safeguards.ALL);
         Key other = Key.of("other");
 
         caching.put(KEY, ending(500, 2));
@@ -177,5 +180,30 @@ final class RecentRowsTest {
             page = rows.readPage(new WantedRows(listed.getLast(), 5));
         }
         assertEquals(keys.subList(10, 20), listed);
+    }
+
+    @Test
+    void cachesRowThatWasReadInBackground() {
+        RecentRows fresh = new RecentRows(GROUP, stored, new RowCache(1 << 16), Safeguards.ALL);
+        RecentRows.BackgroundRead read = fresh.read(WantedRows.of(KEY));
+        read.run();
+        assertNull(fresh.findIfCached(KEY));
+        fresh.onLoaded(read);
+        assertEquals(ending(100, 1), fresh.findIfCached(KEY));
+    }
+
+    @Test
+    void discardsBackgroundReadOfKeyThatHasChanged() {
+        assertEquals(ending(500, 2), findAfterOvertakenRead(Safeguards.ALL));
+        assertEquals(ending(100, 1), findAfterOvertakenRead(Safeguards.without(Safeguard.DISCARD_OUTDATED_READ)));
+    }
+
+    private Row findAfterOvertakenRead(Safeguards safeguards) {
+        RecentRows fresh = new RecentRows(GROUP, stored, new RowCache(1 << 16), safeguards);
+        RecentRows.BackgroundRead read = fresh.read(WantedRows.of(KEY));
+        read.run();
+        fresh.put(KEY, ending(500, 2));
+        fresh.onLoaded(read);
+        return Objects.requireNonNull(fresh.findInMemory(KEY));
     }
 }

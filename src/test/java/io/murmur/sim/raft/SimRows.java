@@ -6,7 +6,6 @@ import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
-import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.leaderless.replica.message.Changes;
@@ -175,16 +174,8 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public @Nullable Row findCached(GroupId group, Key key) {
-        if (random.nextInt(ON_DISK_EVERY) == 0) {
-            throw new RowOnDisk(WantedRows.of(key));
-        }
-        return find(group, key);
-    }
-
-    @Override
-    public List<KeyedRow> load(GroupId group, WantedRows wanted) {
-        return wanted.isPage() ? after(group, wanted) : List.of();
+    public boolean areReadsFast() {
+        return random.nextInt(ON_DISK_EVERY) != 0;
     }
 
     /// Pages are short, so that a snapshot has several.

@@ -245,7 +245,8 @@ final class RocksRowsTest {
     @Test
     void readsOnTheCallingThreadOnlyWhileReadsAreQuick() {
         ReadLatency latency = new ReadLatency();
-        assertFalse(latency.isLow());
+        IntStream.range(0, 500).forEach(i -> latency.record(i % 20 == 0 ? 3_000_000 : 20_000));
+        assertTrue(latency.isLow(), "a busy machine is no slow disk");
         IntStream.range(0, 500).forEach(_ -> latency.record(8_000));
         latency.record(50_000_000);
         assertTrue(latency.isLow(), "one pause is no slow disk");
