@@ -65,8 +65,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            - name: MURMUR_HEAP
-              value: 1g
+            # The heap, the caches and the limits follow the container's memory limit.
+            - name: MURMUR_NODE_MEMORY
+              valueFrom:
+                resourceFieldRef:
+                  resource: limits.memory
           ports:
             - name: redis
               containerPort: 7379
@@ -103,7 +106,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3
-          # The memory request equals the limit: the heap, plus the same amount for RocksDB, buffers and threads.
+          # The memory request equals the limit, because the node fills its caches up to the limit.
           # There is no CPU limit, because a throttled node looks like a failed node.
           resources:
             requests:

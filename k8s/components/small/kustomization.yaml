@@ -1,4 +1,4 @@
-# Runs three nodes on one small machine, with Murmur's default memory settings. If the machine fails, all nodes fail.
+# Runs three nodes on one small machine, with little memory. If the machine fails, all nodes fail.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:

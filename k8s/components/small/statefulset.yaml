@@ -8,9 +8,6 @@ spec:
     spec:
       containers:
         - name: murmur
-          env:
-            - name: MURMUR_HEAP
-              value: 256m
           resources:
             requests:
               cpu: 100m

@@ -4,6 +4,7 @@ import io.murmur.cluster.features.Feature;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.recovery.SecondClusterMark;
 import io.murmur.node.settings.DataLocation;
+import io.murmur.node.settings.NodeResources;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.storage.AcceptLossFile;
@@ -50,7 +51,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
                     throw new StartRefused(AcceptLossFile.appendHint(message, path));
                 case Opening.Opened opened -> {
                     DataSearch.markAsLocated(location, path);
-                    yield validate(opened, settings.lanes());
+                    yield validate(opened, settings);
                 }
             };
         } catch (BadSettings badSettings) {
@@ -63,7 +64,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
         }
     }
 
-    private static OpenDataDirectory validate(Opening.Opened opened, int configuredLanes)
+    private static OpenDataDirectory validate(Opening.Opened opened, NodeSettings settings)
             throws StartRefused, IOException {
         DataDirectory dataDirectory = opened.dataDirectory();
         int lanes;
@@ -72,7 +73,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
             if (secondClusterRefusal != null) {
                 throw new StartRefused(secondClusterRefusal);
             }
-            lanes = resolveLaneCount(dataDirectory, configuredLanes);
+            lanes = resolveLaneCount(dataDirectory, settings);
             checkFeatureLevel(dataDirectory);
             // The operator's permission to accept data loss is valid for one start only.
             AcceptLossFile.delete(dataDirectory.path());
@@ -85,6 +86,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
                 dataDirectory.path(),
                 dataDirectory.identity().node(),
                 opened.fresh() ? "new" : opened.clean() ? "stopped cleanly" : "was not stopped cleanly, recovering");
+        LOG.info(NodeResources.summary(settings, lanes));
         if (dataDirectory.isRebuilding()) {
             LOG.warn("This data directory lost data: until it is rebuilt, this node stores writes, but neither"
                     + " acknowledges them nor answers reads");
@@ -116,12 +118,14 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
         }
     }
 
-    private static int resolveLaneCount(DataDirectory dataDirectory, int configured) throws StartRefused, IOException {
-        return switch (LayoutFile.lanes(dataDirectory, configured)) {
+    private static int resolveLaneCount(DataDirectory dataDirectory, NodeSettings settings)
+            throws StartRefused, IOException {
+        return switch (LayoutFile.lanes(dataDirectory, settings.lanes())) {
             case LayoutFile.Verdict.Refused(var message) ->
                 throw new StartRefused(AcceptLossFile.appendHint(message, dataDirectory.path()));
             case LayoutFile.Verdict.Accepted(var lanes, var warning) -> {
-                if (warning != null) {
+                // A default follows the cores, and may differ from the directory without any mistake by the operator.
+                if (warning != null && settings.resources().areLanesChosen()) {
                     LOG.warn(warning);
                 }
                 yield lanes;

@@ -164,6 +164,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         agreedSettings
                 .overruled()
                 .forEach(message -> LOG.warn("The configuration differs from the cluster: {}", message));
+        warnOfSmallCache(settings, agreedSettings);
         this.cluster = new CurrentCluster(
                 data.identity().actor(),
                 formed,
@@ -484,6 +485,9 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         formed.nodes().forEach(joined::remove);
         models.prepareEpoch(nextEpoch, nextSettings);
         cluster.applyEpoch(nextEpoch, nextSettings.namespaces());
+        if (settings.resources().warningFor(agreedSettings.namespaces()) == null) {
+            warnOfSmallCache(settings, nextSettings);
+        }
         agreedSettings = nextSettings;
         formed = nextEpoch;
         Map<NodeId, Set<Integer>> sharedPartitions = new TreeMap<>();
@@ -655,5 +659,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     public void close() throws IOException {
         rebuildWatch.close();
         models.close();
+    }
+
+    private static void warnOfSmallCache(NodeSettings settings, AgreedSettings agreed) {
+        String warning = settings.resources().warningFor(agreed.namespaces());
+        if (warning != null) {
+            LOG.warn(warning);
+        }
     }
 }

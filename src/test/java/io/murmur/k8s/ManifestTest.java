@@ -276,10 +276,10 @@ final class ManifestTest {
                         edit(SET, POD + "enableServiceLinks", null),
                         edit(SET, POD + "automountServiceAccountToken", true)),
                 question(
-                        "memory holds the heap and more",
-                        SemanticChecks::memoryHoldsTheHeapAndMore,
+                        "the node uses the memory of its container",
+                        SemanticChecks::theNodeUsesTheMemoryOfItsContainer,
                         edit(SET, CONTAINER + "resources/requests/memory", "1Gi"),
-                        edit(SET, CONTAINER + "env/2/value", "2g")),
+                        edit(SET, CONTAINER + "env/2/valueFrom/resourceFieldRef/resource", "limits.cpu")),
                 question(
                         "there is time to drain",
                         SemanticChecks::thereIsTimeToDrain,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SemanticChecks {
 
     private static final BigDecimal MEBI = BigDecimal.valueOf(1 << 20);
-    private static final int OUTSIDE_HEAP_MEBI_MIN = 512;
+    private static final int MEMORY_MEBI_MIN = 512;
     private static final int DRAIN_SECONDS = 10;
     private static final String NAMESPACE = "prod";
     private static final String HOST = "murmur.node.host";
@@ -197,14 +197,20 @@ final class SemanticChecks {
                 && Boolean.FALSE.equals(manifests.pod().getEnableServiceLinks());
     }
 
-    boolean memoryHoldsTheHeapAndMore() {
+    boolean theNodeUsesTheMemoryOfItsContainer() {
         Quantity asked = container.getResources().getRequests().get("memory");
         Quantity limit = container.getResources().getLimits().get("memory");
-        BigDecimal heap = Quantity.fromString(
-                        variable("MURMUR_HEAP").replace("g", "Gi").replace("m", "Mi"))
-                .getNumber();
-        BigDecimal needed = heap.add(MEBI.multiply(BigDecimal.valueOf(OUTSIDE_HEAP_MEBI_MIN)));
-        return limit != null && limit.equals(asked) && limit.getNumber().compareTo(needed) >= 0;
+        boolean followsLimit = container.getEnv().stream()
+                .filter(variable -> variable.getName().equals("MURMUR_NODE_MEMORY"))
+                .map(V1EnvVar::getValueFrom)
+                .anyMatch(source -> source != null
+                        && source.getResourceFieldRef() != null
+                        && "limits.memory".equals(source.getResourceFieldRef().getResource()));
+        BigDecimal needed = MEBI.multiply(BigDecimal.valueOf(MEMORY_MEBI_MIN));
+        return followsLimit
+                && limit != null
+                && limit.equals(asked)
+                && limit.getNumber().compareTo(needed) >= 0;
     }
 
     boolean thereIsTimeToDrain() {

@@ -2,7 +2,10 @@ package io.murmur.cli.config;
 
 import io.murmur.node.access.OpenNodeCheck;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.EffectiveValue;
+import io.murmur.node.configuration.MemoryPlan;
+import io.murmur.node.settings.NodeResources;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.Network;
 import io.murmur.node.transport.NetworkCheck;
@@ -72,6 +75,9 @@ public final class ConfigCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         warnings.forEach(warning -> out.println("warning: " + warning));
         ProtocolNote.lines(settings, values).forEach(out::println);
+        if (settings.resources().memory() != null) {
+            out.println(NodeResources.summary(settings, settings.lanes()));
+        }
         out.println(file + " is a valid configuration for " + settings.place().name());
         return ExitCode.OK;
     }
@@ -97,8 +103,13 @@ public final class ConfigCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     int print(@Parameters(paramLabel = "FILE", description = "The configuration.") Path file) throws BadSettings {
         PrintWriter out = spec.commandLine().getOut();
-        for (EffectiveValue value : EffectiveValue.loadAll(file, environment)) {
+        ConfigurationFile.Complete complete = ConfigurationFile.load(file, environment);
+        for (EffectiveValue value : EffectiveValue.allOf(complete.config())) {
             out.println(value.key() + " = " + value.text() + "  # " + value.source());
+        }
+        MemoryPlan memory = complete.memory();
+        if (memory != null) {
+            out.println("# JVM options that follow " + MemoryPlan.KEY + ": " + String.join(" ", memory.jvmOptions()));
         }
         return ExitCode.OK;
     }

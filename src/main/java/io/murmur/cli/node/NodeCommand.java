@@ -1,10 +1,12 @@
 package io.murmur.cli.node;
 
 import io.murmur.cli.process.GracefulExit;
+import io.murmur.cli.process.JvmRestart;
 import io.murmur.cli.process.ParentWatch;
 import io.murmur.cli.process.ProcessControl;
 import io.murmur.node.access.OpenNodeCheck;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.configuration.MemoryPlan;
 import io.murmur.node.settings.LogSettings;
 import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
@@ -15,15 +17,20 @@ import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.PortProbe;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// Implements `murmur node`, which checks the configuration and runs one node until the process receives a signal to
 /// stop.
@@ -56,6 +63,9 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(names = "--stop-with-parent", hidden = true, description = "Stop when standard input ends.")
     private boolean stopWithParent;
 
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     private final NodeLauncher launcher;
     private final Map<String, String> environment;
     private final ProcessControl process;
@@ -79,6 +89,7 @@ public final class NodeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         NodeSettings settings = NodeSettings.load(configFile, environment);
+        applyMemoryPlan(settings.resources().memory());
         logConfigurer.accept(settings.log());
         NetworkCheck.validate(settings, Network.SYSTEM);
         requireCertificates(settings);
@@ -94,6 +105,28 @@ public final class NodeCommand implements Callable<Integer> {
                         // A signal can arrive during startup. The node is then stopped as soon as it has started.
                         () -> startedNode.thenAccept(RunningNode::stop).join(),
                         settings.shutdown().limitMillis());
+    }
+
+    /// Replaces this JVM if it does not have the heap that follows `murmur.node.memory`. The new JVM runs this command
+    /// from its beginning.
+    private void applyMemoryPlan(@Nullable MemoryPlan memory) throws BadSettings, CommandFailed {
+        if (memory == null || !JvmRestart.isNeededFor(memory.jvmOptions())) {
+            return;
+        }
+        if (!Files.isRegularFile(configFile) && !configFile.equals(Path.of("/dev/null"))) {
+            throw new BadSettings(List.of("with " + MemoryPlan.KEY + ", the node reads its configuration twice, but "
+                    + configFile + " is a pipe or a device. Save the configuration in a file"));
+        }
+        try {
+            JvmRestart.restart(
+                    memory.jvmOptions(),
+                    spec.root().commandLine().getParseResult().originalArgs());
+        } catch (IOException failure) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "the JVM cannot be restarted with the heap that follows " + MemoryPlan.KEY + ": "
+                            + failure.getMessage());
+        }
     }
 
     /// Fails if the certificates are unusable.

@@ -79,6 +79,13 @@ public final class ConfigReader {
         return value != null && !ConfigurationFile.isDefault(reference, at, value);
     }
 
+    /// Returns whether the operator has set a key. Unlike [#isSet], this excludes values that follow other settings or
+    /// the machine.
+    public boolean isChosen(String key) {
+        ConfigValue value = valueOf(key);
+        return value != null && isSet(key) && !DerivedValues.isDerived(value);
+    }
+
     /// Returns the missing variable that the value of a key refers to, or null if there is none.
     public @Nullable MissingVariable missingVariableAt(String key) {
         return problems.missingVariableAt(pathOf(key));
@@ -124,12 +131,14 @@ public final class ConfigReader {
 
     /// Reads a size in bytes.
     public long size(String key, long min, long max) {
-        String allowed = "a size from " + Units.size(min) + " to " + Units.size(max) + ", such as 64 KiB";
-        return read(
-                key,
-                allowed,
-                (source, at) -> source.getMemorySize(at).toBytes(),
-                value -> value >= min && value <= max);
+        Long bytes = tryRead((source, where) -> source.getMemorySize(where).toBytes(), key);
+        if (bytes != null && bytes >= min && bytes <= max) {
+            return bytes;
+        }
+        reject(key, "a size from " + Units.size(min) + " to " + Units.size(max) + ", such as 64 KiB");
+        String at = join(referencePath, key);
+        // A key whose default is null has no size to fall back on.
+        return reference.hasPath(at) ? reference.getMemorySize(at).toBytes() : min;
     }
 
     /// Reads a duration in milliseconds.

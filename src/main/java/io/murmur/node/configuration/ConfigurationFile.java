@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a configuration from a HOCON file, its included files and the environment.
 public final class ConfigurationFile {
@@ -149,12 +150,17 @@ public final class ConfigurationFile {
         return resolved.withOnlyPath(ROOT).withFallback(resolved.withOnlyPath(PEKKO));
     }
 
-    /// Adds the defaults of `reference.conf` and the overrides of the environment to `config`, and checks for unknown
-    /// keys.
+    /// A configuration in which every key has its effective value.
+    ///
+    /// @param memory what follows from `murmur.node.memory`, or null if that is not set or is invalid
+    public record Complete(Config config, @Nullable MemoryPlan memory) {}
+
+    /// Adds the defaults of `reference.conf`, the overrides of the environment and the derived values to `config`, and
+    /// checks for unknown keys.
     ///
     /// @throws BadSettings if a value stands in place of a block, so that the rest cannot be read
-    public static Config complete(Config config, Map<String, String> environment, Problems problems)
-            throws BadSettings {
+    public static Complete complete(
+            Config config, Map<String, String> environment, MachineSize machine, Problems problems) throws BadSettings {
         Config reference = reference();
         Config complete =
                 FormerKeys.replaceFormerNames(config, reference, problems).withFallback(reference);
@@ -168,7 +174,22 @@ public final class ConfigurationFile {
         }
         Config overridden =
                 EnvironmentOverrides.apply(complete, environment, settablePaths(complete, known.paths()), problems);
-        return DependentDefaults.fill(overridden, reference);
+        DerivedValues values = new DerivedValues(overridden, reference);
+        MemoryPlan memory = MemoryDefaults.fill(values, environment, machine, problems);
+        ThreadDefaults.fill(
+                values, machine.cores(), memory == null ? MemoryDefaults.MEMORY_BYTES_MIN : memory.memoryBytes());
+        return new Complete(DependentDefaults.fill(values.config(), reference), memory);
+    }
+
+    /// Reads a file, and completes it for this machine. Most values are not validated.
+    ///
+    /// @throws BadSettings if the file cannot be read or has unknown keys
+    public static Complete load(Path file, Map<String, String> environment) throws BadSettings {
+        Problems problems = new Problems();
+        Complete complete =
+                complete(parse(file, environment).config(), environment, MachineSize.ofThisProcess(), problems);
+        problems.throwIfAny();
+        return complete;
     }
 
     /// Returns whether a value comes from `reference.conf`. An explicitly configured value is not a default, even if

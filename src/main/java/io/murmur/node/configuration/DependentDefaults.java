@@ -134,6 +134,6 @@ final class DependentDefaults {
     }
 
     private void set(String key, String value, String reason) {
-        config = config.withValue(key, ConfigValueFactory.fromAnyRef(value, "default: " + reason));
+        config = config.withValue(key, ConfigValueFactory.fromAnyRef(value, DerivedValues.ORIGIN_PREFIX + reason));
     }
 }

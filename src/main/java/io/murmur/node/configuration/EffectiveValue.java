@@ -26,10 +26,11 @@ public record EffectiveValue(
     ///
     /// @throws BadSettings if the file cannot be read or has unknown keys
     public static List<EffectiveValue> loadAll(Path file, Map<String, String> environment) throws BadSettings {
-        Problems problems = new Problems();
-        Config complete = ConfigurationFile.complete(
-                ConfigurationFile.parse(file, environment).config(), environment, problems);
-        problems.throwIfAny();
+        return allOf(ConfigurationFile.load(file, environment).config());
+    }
+
+    /// Returns the values of all keys of a complete configuration, sorted by key.
+    public static List<EffectiveValue> allOf(Config complete) {
         Config reference = ConfigurationFile.reference();
         List<EffectiveValue> values = new ArrayList<>();
         for (String key : ConfigurationFile.keysOf(complete)) {
@@ -37,7 +38,8 @@ public record EffectiveValue(
                 continue;
             }
             if (complete.getIsNull(key)) {
-                values.add(new EffectiveValue(key, "null", "default: it follows from other values", null, false));
+                String source = key.equals(MemoryPlan.KEY) ? "default" : "default: it follows from other values";
+                values.add(new EffectiveValue(key, "null", source, null, false));
                 continue;
             }
             ConfigValue value = complete.getValue(key);

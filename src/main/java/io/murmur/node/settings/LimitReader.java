@@ -12,6 +12,8 @@ import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.machine.Safeguards;
 import io.murmur.node.configuration.ConfigReader;
+import io.murmur.node.configuration.MemoryPlan;
+import io.murmur.node.configuration.Sizes;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.storage.rocks.StorageSettings;
 import io.murmur.wire.FrameLimits;
@@ -57,6 +59,18 @@ final class LimitReader {
                 storage.size("log-max", 16 * MIB, TIB),
                 storage.size("reserve", MIB, TIB),
                 storage.integer("queue-max", 16, 1 << 20));
+    }
+
+    NodeResources resources(@Nullable MemoryPlan memory, long heapBytes, StorageSettings storage) {
+        ConfigReader consensus = murmurConfig.at("consensus");
+        return new NodeResources(
+                memory,
+                heapBytes,
+                consensus.valueOf("cache") == null
+                        ? Sizes.consensusCacheBeside(storage.cacheBytes())
+                        : consensus.size("cache", 8 * MIB, TIB),
+                consensus.size("write-buffer", 4 * MIB, 1024 * MIB),
+                murmurConfig.at("storage").isChosen("lanes"));
     }
 
     /// Reads the settings of the HTTP server. Returns null if there is no address to bind.
@@ -124,8 +138,10 @@ final class LimitReader {
                 replica.integer("elements-max", 1, 10_000));
     }
 
-    CoordinatorSettings coordinator() {
+    CoordinatorSettings coordinator(int count) {
         ConfigReader coordinator = murmurConfig.at("coordinator");
+        // More cores must not multiply the memory that reads can hold.
+        int sharers = coordinator.isChosen("count") ? 1 : count;
         ReplicationLimits limits = new ReplicationLimits(
                 coordinator.integer("in-flight-max", 1, ReplicationLimits.IN_FLIGHT_MAX),
                 coordinator.millis("tick", 1, SECOND),
@@ -134,7 +150,7 @@ final class LimitReader {
                 (int) coordinator.size("whole-object-max", 0, 128 * KIB),
                 coordinator.integer("void-attempts-max", 1, 100_000),
                 (int) coordinator.size("change-saves-min", 0, 16 * MIB),
-                coordinator.size("read-bytes-max", MIB, 1024L * 1024 * MIB));
+                coordinator.size("read-bytes-max", MIB, TIB) / sharers);
         return new CoordinatorSettings(limits, Safeguards.ALL);
     }
 

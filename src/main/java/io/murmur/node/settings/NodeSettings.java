@@ -13,6 +13,7 @@ import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
+import io.murmur.node.configuration.MachineSize;
 import io.murmur.node.configuration.Problems;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.server.redis.RedisServerSettings;
@@ -53,6 +54,7 @@ import java.util.Objects;
 /// @param bootstrap the intervals at which a node without a cluster contacts the other nodes
 /// @param log the content and format of the log
 /// @param shutdown the time limits of a shutdown
+/// @param resources the memory plan, and the sizes that belong to no other block
 /// @param pekko the complete configuration of the actor system
 /// @param warnings one message for each setting that is allowed but has a drawback. They are logged at startup.
 public record NodeSettings(
@@ -81,6 +83,7 @@ public record NodeSettings(
         BootstrapLimits bootstrap,
         LogSettings log,
         ShutdownSettings shutdown,
+        NodeResources resources,
         Config pekko,
         List<String> warnings) {
 
@@ -94,6 +97,10 @@ public record NodeSettings(
 
     /// Reads the settings from a file, its included files and the overrides of the environment.
     public static NodeSettings load(Path file, Map<String, String> environment) throws BadSettings {
+        return load(file, environment, MachineSize.ofThisProcess());
+    }
+
+    static NodeSettings load(Path file, Map<String, String> environment, MachineSize machine) throws BadSettings {
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file is in a directory");
         ConfigurationFile.Content content = ConfigurationFile.parse(file, environment);
         List<String> warnings = new ArrayList<>();
@@ -106,12 +113,12 @@ public record NodeSettings(
             }
             warnings.add(emptyFileMessage + ", so only environment variables and defaults apply");
         }
-        return read(content.config(), directory, environment, new Problems(content.missing()), warnings);
+        return read(content.config(), directory, environment, machine, new Problems(content.missing()), warnings);
     }
 
-    /// Reads a configuration that overrides `reference.conf`, and ignores the environment.
+    /// Reads a configuration that overrides `reference.conf`, and ignores the environment and the machine.
     public static NodeSettings read(Config overrides) throws BadSettings {
-        return read(overrides, Path.of(""), Map.of(), new Problems(), List.of());
+        return read(overrides, Path.of(""), Map.of(), MachineSize.REFERENCE, new Problems(), List.of());
     }
 
     /// Returns these settings with their limits reduced to fit the number of files that the process may open. Adds a
@@ -164,6 +171,7 @@ public record NodeSettings(
                 bootstrap,
                 log,
                 shutdown,
+                resources,
                 PekkoSettings.withChannelLimit(pekko, budget.channels()),
                 allWarnings);
     }
@@ -172,10 +180,11 @@ public record NodeSettings(
             Config overrides,
             Path baseDirectory,
             Map<String, String> environment,
+            MachineSize machine,
             Problems problems,
             List<String> warnings)
             throws BadSettings {
-        Config complete = ConfigurationFile.complete(overrides, environment, problems);
+        ConfigurationFile.Complete complete = ConfigurationFile.complete(overrides, environment, machine, problems);
         return new SettingsReader(complete, baseDirectory, problems).readAll(warnings);
     }
 }

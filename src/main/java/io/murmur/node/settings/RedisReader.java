@@ -36,9 +36,10 @@ final class RedisReader {
     /// @param redis the settings below `murmur.redis`
     /// @param messageBytesMax the maximum size of a message between nodes. A message must have space for a value
     ///     and one sibling.
-    static @Nullable RedisServerSettings read(ConfigReader redis, NodePlace place, long messageBytesMax) {
+    /// @param heapBytes the maximum heap of the node
+    static @Nullable RedisServerSettings read(
+            ConfigReader redis, NodePlace place, long messageBytesMax, long heapBytes) {
         int problemsBefore = redis.problems().count();
-        long heapBytes = Runtime.getRuntime().maxMemory();
         long totalBytesMax = redis.valueOf(TOTAL_BYTES_KEY) == null
                 ? RedisServerSettings.defaultTotalBytesForHeap(heapBytes)
                 : redis.size(TOTAL_BYTES_KEY, 64 * KIB, 4 * TIB);
@@ -65,7 +66,7 @@ final class RedisReader {
                     redis.integer("connections-max", 1, 1_000_000),
                     redis.integer("backlog", 1, 65_535),
                     keyBytesMax,
-                    readValueLimit(redis, capacityBytes),
+                    readValueLimit(redis, heapBytes, capacityBytes),
                     requestBytesMax,
                     redis.valueOf(ARGUMENTS_KEY) == null
                             ? ArgumentLimit.defaultForHeap(heapBytes)
@@ -100,9 +101,9 @@ final class RedisReader {
         return names.stream().distinct().toList();
     }
 
-    private static ValueLimit readValueLimit(ConfigReader redis, long capacityBytes) {
+    private static ValueLimit readValueLimit(ConfigReader redis, long heapBytes, long capacityBytes) {
         return redis.valueOf(VALUE_BYTES_KEY) == null
-                ? ValueLimit.defaultForHeap(Runtime.getRuntime().maxMemory(), capacityBytes)
+                ? ValueLimit.defaultForHeap(heapBytes, capacityBytes)
                 : new ValueLimit((int) redis.size(VALUE_BYTES_KEY, 64, 512 * MIB), true);
     }
 

@@ -16,6 +16,7 @@ import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigReader;
 import io.murmur.node.configuration.ConfigurationFile;
+import io.murmur.node.configuration.MemoryPlan;
 import io.murmur.node.configuration.MissingVariable;
 import io.murmur.node.configuration.Problems;
 import io.murmur.server.http.HttpServerSettings;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a complete configuration into [NodeSettings]. It reads every block even if earlier blocks have problems, so
 /// that all problems are reported at once.
@@ -41,15 +43,17 @@ final class SettingsReader {
             + "|tls\\.(?:clients|client-certificates|nodes)|access\\.users\\..*\\.(?:passwords?|rules))");
 
     private final Config config;
+    private final @Nullable MemoryPlan memory;
     private final Problems problems;
     private final ConfigReader murmurConfig;
     private final Path baseDirectory;
 
     /// @param complete a configuration in which every key of `reference.conf` is set
     /// @param baseDirectory the directory against which relative paths are resolved
-    SettingsReader(Config complete, Path baseDirectory, Problems problems) {
+    SettingsReader(ConfigurationFile.Complete complete, Path baseDirectory, Problems problems) {
         this.baseDirectory = baseDirectory;
-        this.config = withInheritedValues(complete);
+        this.config = withInheritedValues(complete.config());
+        this.memory = complete.memory();
         this.problems = problems;
         this.murmurConfig =
                 ConfigReader.of(config, ConfigurationFile.reference(), problems).at(ConfigurationFile.ROOT);
@@ -100,7 +104,8 @@ final class SettingsReader {
         ClusterSettings cluster = clusterReader.cluster(replicas, namespaces.canonical());
         TransferLimits transfer = TransferReader.read(murmurConfig.at("transfer"));
         long messageBytesMax = transfer == null ? TransferLimits.DEFAULT.messageBytesMax() : transfer.messageBytesMax();
-        RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, messageBytesMax);
+        long heapBytes = memory == null ? Runtime.getRuntime().maxMemory() : memory.heapBytes();
+        RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, messageBytesMax, heapBytes);
         AccessSettings access = AccessReader.read(murmurConfig.at("access"));
         LimitReader limits = new LimitReader(murmurConfig);
         HttpServerSettings http = limits.http(place);
@@ -108,12 +113,13 @@ final class SettingsReader {
         long farLinkMillis = murmurConfig.at("consensus").millis("far-link", 0, 60_000);
         TlsSettings tls = TlsReader.read(murmurConfig.at("tls"), baseDirectory);
         StorageSettings storage = limits.storage();
+        NodeResources resources = limits.resources(memory, heapBytes, storage);
         int lanes = limits.lanes();
         ReplicaActorSettings replicaActors = limits.replicaActors();
         MembershipSettings membership = limits.membership();
         ReplicaLimits replica = limits.replica(membership);
-        CoordinatorSettings coordinator = limits.coordinator();
         int coordinators = limits.coordinators();
+        CoordinatorSettings coordinator = limits.coordinator(coordinators);
         ExchangeSettings exchange = limits.exchange();
         ScrubSettings scrub = limits.scrub();
         FrameLimits frames = limits.frames();
@@ -129,6 +135,9 @@ final class SettingsReader {
                 .filter(variable -> SECURITY_KEYS.matcher(variable.path()).matches())
                 .forEach(variable -> warnings.add(variable.warning()));
         warnings.addAll(namespaces.warnings());
+        if (memory != null) {
+            warnings.addAll(memory.warnings());
+        }
         return new NodeSettings(
                 place,
                 Objects.requireNonNull(cluster),
@@ -155,6 +164,7 @@ final class SettingsReader {
                 bootstrap,
                 log,
                 shutdown,
+                resources,
                 PekkoSettings.of(config, place, frames, replicaActors.readers(), tls.nodes()),
                 warnings);
     }

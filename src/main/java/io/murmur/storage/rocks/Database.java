@@ -49,10 +49,11 @@ public final class Database implements BatchWriter, AutoCloseable {
     private static final double MEMTABLE_FILTER_SHARE = 0.02;
     private static final int BLOCK_BYTES = 8 * 1024;
     private static final int METADATA_BLOCK_BYTES = 4 * 1024;
-    private static final long MEMTABLE_BYTES = 16L << 20;
-    /// The size of the base level, which equals one flush of all memtables. With a much larger base level, each
-    /// compaction would rewrite a small database completely.
-    private static final long LEVEL_BASE_BYTES = 4 * MEMTABLE_BYTES;
+    private static final long MEMTABLE_BYTES_MIN = 16L << 20;
+    private static final long MEMTABLE_BYTES_MAX = 32L << 20;
+    /// The size of the base level in memtables, which equals one flush of all of them. With a much larger base level,
+    /// each compaction would rewrite a small database completely.
+    private static final int LEVEL_BASE_MEMTABLES = 4;
     private static final int RECYCLED_LOGS = 4;
     /// Gives the cache four shards. With RocksDB's default, each shard of a small cache would have less than a MiB.
     private static final int CACHE_SHARD_BITS = 2;
@@ -91,7 +92,7 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setRecycleLogFileNum(RECYCLED_LOGS)
                 .setMaxTotalWalSize(settings.logBytesMax())
                 .setWriteBufferManager(memtables)
-                .setMaxBackgroundJobs(2)
+                .setMaxBackgroundJobs(BackgroundJobs.forCache(settings.cacheBytes()))
                 .setMaxOpenFiles(settings.tablesMax())
                 .setKeepLogFileNum(4)
                 .setMaxLogFileSize(1L << 20));
@@ -135,14 +136,17 @@ public final class Database implements BatchWriter, AutoCloseable {
                     .setPartitionFilters(true);
         }
         ColumnFamilyOptions options = closeLater(optionsFor(family));
-        if ((hasPointLookups || family == Family.DOTS) && settings.memtableBytes() >= 2 * MEMTABLE_BYTES) {
+        if ((hasPointLookups || family == Family.DOTS) && settings.memtableBytes() >= 2 * MEMTABLE_BYTES_MIN) {
             options.setArenaBlockSize(ARENA_BLOCK_BYTES);
         }
+        // Each family fills one memtable while another is flushed.
+        long memtableBytes = Math.clamp(
+                settings.memtableBytes() / (2 * LEVEL_BASE_MEMTABLES), MEMTABLE_BYTES_MIN, MEMTABLE_BYTES_MAX);
         return options.setTableFormatConfig(table)
                 .setMemtableWholeKeyFiltering(hasPointLookups)
                 .setMemtablePrefixBloomSizeRatio(hasPointLookups ? MEMTABLE_FILTER_SHARE : 0)
-                .setWriteBufferSize(MEMTABLE_BYTES)
-                .setMaxBytesForLevelBase(LEVEL_BASE_BYTES)
+                .setWriteBufferSize(memtableBytes)
+                .setMaxBytesForLevelBase(LEVEL_BASE_MEMTABLES * memtableBytes)
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
     }

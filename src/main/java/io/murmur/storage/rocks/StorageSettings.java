@@ -13,7 +13,9 @@ public record StorageSettings(
 
     private static final long MIB = 1L << 20;
     private static final int TABLES_MAX = 512;
-    private static final long OBJECT_CACHE_BYTES_MAX = 128 * MIB;
+    private static final long SMALL_OBJECT_CACHE_BYTES_MAX = 128 * MIB;
+    /// The [ObjectCache] is allocated and cleared at once, which delays the first write.
+    private static final long OBJECT_CACHE_BYTES_MAX = 1024 * MIB;
 
     public static final StorageSettings DEFAULT = new StorageSettings(64 * MIB, 32 * MIB, 160 * MIB, 256 * MIB, 65_536);
 
@@ -22,9 +24,11 @@ public record StorageSettings(
         this(cacheBytes, memtableBytes, logBytesMax, reserveBytes, queueMax, TABLES_MAX);
     }
 
-    /// Returns the part of the cache that the [ObjectCache] gets. It is capped, because large objects need the block
-    /// cache.
+    /// Returns the part of the cache that the [ObjectCache] gets. It is most of a small cache, but only a third of a
+    /// large one, because large objects need the block cache.
     long objectCacheBytes() {
-        return Math.clamp((cacheBytes - memtableBytes) / 4 * 3, 0, OBJECT_CACHE_BYTES_MAX);
+        long readBytes = cacheBytes - memtableBytes;
+        long bytesMax = Math.clamp(readBytes / 3, SMALL_OBJECT_CACHE_BYTES_MAX, OBJECT_CACHE_BYTES_MAX);
+        return Math.clamp(readBytes / 4 * 3, 0, bytesMax);
     }
 }

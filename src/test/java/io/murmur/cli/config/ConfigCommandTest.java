@@ -167,6 +167,19 @@ class ConfigCommandTest {
     }
 
     @Test
+    void showsWhatFollowsTheMemory() throws Exception {
+        String file = write("murmur.node.memory = 1 GiB");
+        assertEquals(ExitCode.OK, run(Map.of(), "print", file), err::toString);
+        assertEquals(ExitCode.OK, run(Map.of(), "check", file), err::toString);
+        for (String part : List.of(
+                "murmur.redis.total-bytes-max = 128 MiB  # default: it follows murmur.node.memory",
+                "# JVM options that follow murmur.node.memory: -Xms384m -Xmx384m",
+                "Memory and threads: 1 GiB in total; heap 384 MiB")) {
+            assertTrue(out.toString().contains(part), out::toString);
+        }
+    }
+
+    @Test
     void printsNoPasswords() throws Exception {
         String file = write("murmur.access.users.ann { password = hidden1, passwords = [hidden2],"
                 + " rules = \"~app:* >hidden3 +get\" }");
