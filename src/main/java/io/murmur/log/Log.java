@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The write-ahead log of the shard: a sequence of byte records, numbered from 1 and stored in preallocated segment
 /// files. A record is durable once [Listener#synced] has reported its number. Not thread-safe.
 ///
-/// [#append] writes a record and [#sync] makes it durable.
+/// [#append] writes a record and [#sync] makes it durable. [#beginWrite] lets another thread do both.
 /// Opening the log replays, in order, the records that were not released with [#release].
 ///
 /// State changes:
@@ -36,10 +36,8 @@ public final class Log implements AutoCloseable {
         void record(long number, ByteBuffer bytes);
     }
 
-    /// Receives the results of syncs.
-    ///
-    /// [Log#sync] reports its result before it returns, on the calling thread. This is part of the contract: the
-    /// shard relies on it.
+    /// Receives the results of syncs. [Log#sync] and [Log#endWrite] report them before they return, on the calling
+    /// thread.
     public interface Listener {
 
         /// Reports that all records up to `number` are on disk.
@@ -50,6 +48,38 @@ public final class Log implements AutoCloseable {
         void failed(IOException cause);
     }
 
+    /// The file operations that write a record and sync the log. They may run on any thread, while the log's own
+    /// thread goes on using the log. See [Log#beginWrite].
+    public final class Write implements Runnable {
+        private final @Nullable PlacedRecord record;
+        private final List<Segment> segmentsToSync = List.copyOf(unsyncedSegments);
+        private volatile boolean isDurable;
+        private volatile @Nullable IOException error;
+
+        /// @param record the record to write first, or null if all records have been written
+        private Write(@Nullable PlacedRecord record) {
+            this.record = record;
+        }
+
+        @Override
+        public void run() {
+            try {
+                if (record != null) {
+                    write(record);
+                }
+                syncSegments(segmentsToSync);
+                isDurable = true;
+            } catch (IOException cause) {
+                error = cause;
+            }
+        }
+    }
+
+    /// A record with its number and its place in the log.
+    ///
+    /// @param synced the last record that was on disk when this one was placed
+    private record PlacedRecord(ByteBuffer bytes, long number, Segment segment, int firstSector, long synced) {}
+
     private final LogSettings settings;
     private final Listener listener;
     private final LogFailure failure;
@@ -58,6 +88,7 @@ public final class Log implements AutoCloseable {
     private final Deque<Segment> segments = new ArrayDeque<>();
     /// The segments that were written to since the last sync.
     private final List<Segment> unsyncedSegments = new ArrayList<>();
+    // A running write uses `sector` and `buffer` on its thread.
     private final Sector sector = new Sector();
     private final ByteBuffer buffer;
     /// The number of this *opening*: each time the log is opened, it gets a higher number. This distinguishes the
@@ -66,6 +97,7 @@ public final class Log implements AutoCloseable {
     private Segment currentSegment;
     private long lastRecord;
     private long synced;
+    private boolean isWriting;
 
     private Log(LogSettings settings, Listener listener, LogFailure failure, LogOpener.InitialState start) {
         this.settings = settings;
@@ -127,6 +159,12 @@ public final class Log implements AutoCloseable {
         return supply.hasReadySegment();
     }
 
+    /// Returns whether there is certainly space for a record of this length. Unlike [#hasSpace], this also uses the
+    /// rest of the current segment while the next one is being prepared, unless the disk is known to be full.
+    public boolean hasSpaceFor(int recordBytes) {
+        return hasSpace() || (spaceError() == null && currentSegment.hasSpaceFor(Sector.sectorsFor(recordBytes)));
+    }
+
     /// Returns the error of the last attempt to create a segment, or null if there was enough space.
     public @Nullable IOException spaceError() {
         return supply.spaceError();
@@ -143,7 +181,56 @@ public final class Log implements AutoCloseable {
     ///
     /// @throws LogFull if the disk is full. Nothing was written, and the log stays usable
     public long append(ByteBuffer record) throws IOException {
+        PlacedRecord placed = place(record);
+        try {
+            write(placed);
+        } catch (IOException cause) {
+            failure.fail(cause);
+            throw cause;
+        }
+        return lastRecord;
+    }
+
+    /// Gives a record the next number, and returns the operations that write it and make it durable. The caller runs
+    /// them on any thread, and then calls [#endWrite]. Until then it must not change `record`, and must not append
+    /// to, sync or close the log.
+    ///
+    /// @throws LogFull if the disk is full. The log stays usable
+    public Write beginWrite(ByteBuffer record) throws IOException {
+        return begin(place(record));
+    }
+
+    private Write begin(@Nullable PlacedRecord record) {
+        Write write = new Write(record);
+        unsyncedSegments.clear();
+        isWriting = true;
+        return write;
+    }
+
+    /// Ends a write that has run. Calls [Listener#synced] on success and [Listener#failed] on failure.
+    ///
+    /// @return whether all records are durable
+    public boolean endWrite(Write write) {
+        Invariant.check(isWriting, "a write must end only once");
+        isWriting = false;
+        if (write.isDurable) {
+            synced = lastRecord;
+            listener.synced(synced);
+        } else {
+            // Without an error, an unchecked exception has ended the write.
+            IOException error = write.error;
+            failure.fail(error != null ? error : new IOException("a write did not complete"));
+        }
+        return write.isDurable;
+    }
+
+    private void checkWritable() throws IOException {
         failure.throwIfStopped();
+        Invariant.check(!isWriting, "a write must end before the next one begins");
+    }
+
+    private PlacedRecord place(ByteBuffer record) throws IOException {
+        checkWritable();
         Invariant.check(record.remaining() <= recordBytesMax(), "a record must fit into a segment of the log");
         int sectorCount = Sector.sectorsFor(record.remaining());
         if (!currentSegment.hasSpaceFor(sectorCount)) {
@@ -152,14 +239,9 @@ public final class Log implements AutoCloseable {
         if (unsyncedSegments.isEmpty() || unsyncedSegments.getLast() != currentSegment) {
             unsyncedSegments.add(currentSegment);
         }
-        lastRecord++;
-        try {
-            write(record, sectorCount);
-        } catch (IOException cause) {
-            failure.fail(cause);
-            throw cause;
-        }
-        return lastRecord;
+        PlacedRecord placed = new PlacedRecord(record, ++lastRecord, currentSegment, currentSegment.end(), synced);
+        currentSegment.advanceEnd(sectorCount);
+        return placed;
     }
 
     private void beginSegment() throws LogFull {
@@ -174,8 +256,11 @@ public final class Log implements AutoCloseable {
         supply.refill();
     }
 
-    /// Splits a record into sectors, and writes them at the end of the current segment, one buffer at a time.
-    private void write(ByteBuffer record, int sectorCount) throws IOException {
+    /// Splits a record into sectors, and writes them to its place, one buffer at a time.
+    private void write(PlacedRecord placed) throws IOException {
+        ByteBuffer record = placed.bytes();
+        Segment segment = placed.segment();
+        int sectorCount = Sector.sectorsFor(record.remaining());
         int recordOffset = record.position();
         for (int writtenSectors = 0; writtenSectors < sectorCount; writtenSectors += BUFFER_SECTORS) {
             int chunkSectors = Math.min(BUFFER_SECTORS, sectorCount - writtenSectors);
@@ -186,40 +271,32 @@ public final class Log implements AutoCloseable {
             }
             for (int i = 0; i < chunkSectors; i++) {
                 Sector.fill(buffer, i * Sector.BYTES, record, recordOffset);
-                long place = Sector.placeOf(currentSegment.number(), currentSegment.end() + writtenSectors + i);
-                sector.seal(buffer, i * Sector.BYTES, place, opening, lastRecord, synced);
+                long place = Sector.placeOf(segment.number(), placed.firstSector() + writtenSectors + i);
+                sector.seal(buffer, i * Sector.BYTES, place, opening, placed.number(), placed.synced());
                 recordOffset += Sector.PAYLOAD_BYTES;
             }
-            currentSegment.file().write(buffer, (long) (currentSegment.end() + writtenSectors) * Sector.BYTES);
+            segment.file().write(buffer, (long) (placed.firstSector() + writtenSectors) * Sector.BYTES);
         }
-        currentSegment.advanceEnd(sectorCount);
     }
 
     /// Makes all appended records durable. Calls [Listener#synced] on success and [Listener#failed] on failure.
     public void sync() throws IOException {
-        failure.throwIfStopped();
-        long lastToSync = lastRecord;
+        checkWritable();
         // Only tests disable this rule, to show that reporting before the sync loses records.
         if (!settings.safeguards().has(Safeguard.ANSWER_AFTER_SYNC)) {
-            listener.synced(lastToSync);
+            listener.synced(lastRecord);
         }
-        try {
-            syncSegments();
-        } catch (IOException cause) {
-            failure.fail(cause);
-            return;
-        }
-        synced = lastToSync;
-        listener.synced(lastToSync);
+        Write write = begin(null);
+        write.run();
+        endWrite(write);
     }
 
-    private void syncSegments() throws IOException {
+    private void syncSegments(List<Segment> written) throws IOException {
         // Only tests disable this rule. Then only the newest segment is synced.
         boolean syncAll = settings.safeguards().has(Safeguard.SYNC_EVERY_SEGMENT);
-        for (int i = syncAll ? 0 : Math.max(0, unsyncedSegments.size() - 1); i < unsyncedSegments.size(); i++) {
-            unsyncedSegments.get(i).file().sync();
+        for (int i = syncAll ? 0 : Math.max(0, written.size() - 1); i < written.size(); i++) {
+            written.get(i).file().sync();
         }
-        unsyncedSegments.clear();
     }
 
     /// Declares that the records before `record` are not needed any more. A segment is reused only when all of its

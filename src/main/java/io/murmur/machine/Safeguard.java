@@ -292,6 +292,9 @@ public enum Safeguard {
 
     /// The log is released only after the flush of the rows has ended, not when it begins.
     RELEASE_AFTER_FLUSH,
+    /// A checkpoint is written only when the log records that it covers are on disk. Otherwise a power failure would
+    /// leave rows that are ahead of the log.
+    CHECKPOINT_AFTER_SYNC,
 
     /// A row that was read in the background is not cached if its key has changed since the read began.
     DISCARD_OUTDATED_READ,

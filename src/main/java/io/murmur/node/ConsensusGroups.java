@@ -40,6 +40,7 @@ import io.murmur.shard.context.ShardLinks;
 import io.murmur.shard.context.ShardLoop;
 import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.context.ShardView;
+import io.murmur.shard.hosting.AdaptiveLogWriter;
 import io.murmur.shard.hosting.Audits;
 import io.murmur.shard.hosting.GroupProtocol;
 import io.murmur.shard.hosting.ShardDependencies;
@@ -121,6 +122,8 @@ final class ConsensusGroups implements AutoCloseable {
     private final ScheduledExecutorService loop;
     private final ExecutorService checkpointer = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("murmur-checkpointer").daemon(true).factory());
+    private final ExecutorService logSyncExecutor = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("murmur-log-sync").daemon(true).factory());
     private final ExecutorService logFileExecutor = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("murmur-log-files").daemon(true).factory());
     private final ExecutorService readers = Executors.newFixedThreadPool(
@@ -242,6 +245,7 @@ final class ConsensusGroups implements AutoCloseable {
                 ShardLoop.of(loop),
                 checkpointer,
                 readers,
+                new AdaptiveLogWriter(logSyncExecutor, System::nanoTime),
                 dependencies.wallMillis(),
                 (groups, bytes, nanos) -> {
                     raftStatistics.recordSync(nanos);
@@ -539,6 +543,7 @@ final class ConsensusGroups implements AutoCloseable {
             }
         }
         checkpointer.close();
+        logSyncExecutor.close();
         logFileExecutor.close();
         readers.close();
     }

@@ -21,14 +21,18 @@ import io.murmur.shard.hosting.ShardThread;
 /// The frames leave before the sync, so the followers write an entry while the leader does. Work that results from
 /// the sync, such as an acknowledgement, belongs to the next batch.
 ///
+/// On a slow disk, another thread writes and syncs the record (`LogWriter`). Batches go on meanwhile, so reads do not
+/// wait for the disk. These batches skip step 3, and their changes combine into one record. The end of the sync opens
+/// a batch, which appends that record.
+///
 /// | state | next state |
 /// |---|---|
 /// | `IDLE` | `OPEN`, when any work has run on the shard |
 /// | `OPEN` | `RUNNING`, when the tasks queued earlier are done; `WAITING_FOR_DISK` if the disk must catch up |
-/// | `RUNNING`, with a record | `READING_AGAIN` the first time, and `SYNCING` the second time |
-/// | `RUNNING`, without a record | `OPEN` if messages are left, otherwise `IDLE` |
+/// | `RUNNING`, with a record to append | `READING_AGAIN` the first time, and `SYNCING` the second time |
+/// | `RUNNING`, otherwise | `OPEN` if messages are left and the record has space, otherwise `IDLE` |
 /// | `READING_AGAIN` | the same as for `OPEN`, after the sockets have been read |
-/// | `SYNCING` | `OPEN` |
+/// | `SYNCING` | `OPEN`, when the sync has ended or has been passed to the other thread |
 /// | `WAITING_FOR_DISK` | the same as for `OPEN`, a few milliseconds later |
 ///
 /// In every state except `IDLE` and `RUNNING`, exactly one task of this class is queued on the thread.
@@ -50,6 +54,9 @@ final class BatchLoop {
     }
 
     private static final int DISK_WAIT_MILLIS = 5;
+
+    /// The time after which the shard stops working beside a sync, see [#awaitHangingSync].
+    private static final long HANGING_NANOS = 200_000_000;
 
     private final ShardLoop loop;
     private final ShardThread thread;
@@ -84,6 +91,21 @@ final class BatchLoop {
         return state == State.WAITING_FOR_DISK;
     }
 
+    /// Blocks the thread if a sync has been running for too long, until that sync ends. Must be called several times
+    /// a second.
+    ///
+    /// A node whose disk hangs must fall silent. Otherwise it would keep leading its groups although it can log
+    /// nothing, messages would pile up in its memory, and it would pass its liveness check.
+    void awaitHangingSync() {
+        if (files.syncingNanos() > HANGING_NANOS) {
+            if (state == State.IDLE) {
+                // Frames will have waited in their sockets, which must not count as network time.
+                runBatchAfterReading(State.OPEN);
+            }
+            files.awaitSync();
+        }
+    }
+
     private void runBatch() {
         State previousState = state;
         state = State.RUNNING;
@@ -112,9 +134,8 @@ final class BatchLoop {
         processMessages();
         batch.endWork();
         batch.sendAll();
-        if (!batch.hasRecord()) {
-            batch.dropRecord();
-            if (!batch.arrived.isEmpty()) {
+        if (!batch.hasRecord() || files.isSyncing()) {
+            if (!batch.arrived.isEmpty() && batch.hasRecordSpace()) {
                 runBatchAfterReading(State.OPEN);
             }
             finishBatch();
@@ -131,9 +152,7 @@ final class BatchLoop {
             Invariant.check(state == State.SYNCING, "no batch may run between a record and its sync");
             // Queue the next batch first, so that batches continue even if a replica fails on a corrupt row below.
             runBatchAfterReading(State.OPEN);
-            long startNanos = thread.nanos();
             files.append();
-            batch.endSync(thread.nanos() - startNanos);
             finishBatch();
         }
     }

@@ -134,6 +134,7 @@ public final class Shard implements AutoCloseable {
             peers.links.tick(thread.now());
             startupCatchUp.tick();
             peers.busy.tick();
+            batches.awaitHangingSync();
         });
         thread.runEvery(checkpointMillis, files::checkpoint);
         thread.runEvery(EXPIRY_INTERVAL_MILLIS, () -> groups.expire(EXPIRY_INTERVAL_MILLIS));

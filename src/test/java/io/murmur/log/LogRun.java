@@ -85,16 +85,31 @@ final class LogRun implements Log.Listener {
         switch (random.nextInt(8)) {
             case 0, 1, 2, 3 -> append(log);
             case 4, 5 -> sync(log);
-            case 6 -> {
-                // Sometimes all tasks are delayed for a long time, as on a slow disk.
-                List<Runnable> due = List.copyOf(tasks);
-                tasks.clear();
-                due.forEach(Runnable::run);
-            }
-            default -> {
-                released = Math.max(released, promised + 1 - random.nextInt(12));
-                log.release(released);
-            }
+            case 6 -> runTasks();
+            default -> release(log, random.nextInt(12));
+        }
+    }
+
+    /// Runs the background tasks. They are sometimes delayed for a long time, as on a slow disk.
+    private void runTasks() {
+        List<Runnable> due = List.copyOf(tasks);
+        tasks.clear();
+        due.forEach(Runnable::run);
+    }
+
+    private void release(Log log, int keptRecords) {
+        released = Math.max(released, promised + 1 - keptRecords);
+        log.release(released);
+    }
+
+    /// Writes and syncs a record as another thread would, while the log releases and prepares segments.
+    private void writeLater(Log log, ByteBuffer record) throws IOException {
+        Log.Write write = log.beginWrite(record);
+        release(log, random.nextInt(3));
+        runTasks();
+        write.run();
+        if (!log.endWrite(write)) {
+            tryAgain(log);
         }
     }
 
@@ -104,9 +119,13 @@ final class LogRun implements Log.Listener {
                 new byte[random.nextInt(10) == 0 ? random.nextInt(log.recordBytesMax() + 1) : 1000 * random.nextInt(8)];
         Arrays.fill(record, (byte) random.nextInt());
         written.add(record);
-        boolean hasRoom = log.hasSpace();
+        boolean hasRoom = log.hasSpaceFor(record.length);
         try {
-            log.append(ByteBuffer.wrap(record));
+            if (random.nextInt(4) == 0) {
+                writeLater(log, ByteBuffer.wrap(record));
+            } else {
+                log.append(ByteBuffer.wrap(record));
+            }
         } catch (LogFull full) {
             written.removeLast();
             if (hasRoom) {

@@ -26,6 +26,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.shard.context.LogWriter;
 import io.murmur.shard.context.NodeDisk;
 import io.murmur.shard.context.ShardClients;
 import io.murmur.shard.context.ShardContext;
@@ -34,6 +35,7 @@ import io.murmur.shard.context.ShardLinks;
 import io.murmur.shard.context.ShardLoop;
 import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.context.ShardView;
+import io.murmur.shard.hosting.AdaptiveLogWriter;
 import io.murmur.shard.hosting.GroupProtocol;
 import io.murmur.shard.hosting.ShardDependencies;
 import io.murmur.shard.hosting.ShardStatistics;
@@ -87,6 +89,7 @@ public final class ThreeShards implements AutoCloseable {
         private final NodeId id;
         private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
         private final ExecutorService background = Executors.newSingleThreadExecutor();
+        private final ExecutorService syncs = Executors.newSingleThreadExecutor();
         private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
         private final RowScrub scrub = new RowScrub(new ScrubSettings(50, 1L << 30, 1 << 16));
         private final RaftStatistics figures = new RaftStatistics();
@@ -139,6 +142,7 @@ public final class ThreeShards implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong skippedNanos = new AtomicLong();
+    private volatile long stoppedNanos = Long.MAX_VALUE;
     /// The checkpoint interval for later starts.
     public int checkpointMillis = 50;
     /// The incarnation for later starts. A changed value means that data was lost.
@@ -153,7 +157,13 @@ public final class ThreeShards implements AutoCloseable {
 
     /// The size of the write buffer for later starts.
     public long bufferBytes = 1 << 19;
-    /// Runs on the thread of a shard, as a part of each sync.
+    /// Whether the syncs of later starts block the shard's thread. Otherwise they run on another thread.
+    boolean syncsInline;
+
+    /// Runs on the thread of a shard before it waits for a sync on the other thread.
+    volatile Consumer<NodeId> beforeAwaitingSync = _ -> {};
+
+    /// Runs as a part of each sync.
     volatile Consumer<NodeId> whileSyncing = _ -> {};
     /// The times of the last reply that each node got.
     final Map<NodeId, Served> lastServed = new ConcurrentHashMap<>();
@@ -200,9 +210,9 @@ public final class ThreeShards implements AutoCloseable {
                 loopOf(node),
                 node.background,
                 node.background,
+                logWriterOf(node),
                 System::currentTimeMillis,
                 (groups, bytes, nanos) -> {
-                    whileSyncing.accept(node.id);
                     node.figures.recordSync(nanos);
                     node.commits.recordCommit(groups, bytes, true, nanos);
                 },
@@ -213,6 +223,31 @@ public final class ThreeShards implements AutoCloseable {
                 failures::add);
         node.figures.setLogDirectory(new ShardDirectory(folderOf(place)).log());
         on(node, () -> node.shard = new Shard(new ShardDirectory(folderOf(place)), settingsOf(node), supplies));
+    }
+
+    private LogWriter logWriterOf(Node node) {
+        // By this clock, every write takes a second.
+        AtomicLong clock = new AtomicLong();
+        LogWriter real = syncsInline
+                ? LogWriter.INLINE
+                : new AdaptiveLogWriter(node.syncs, () -> clock.addAndGet(TimeUnit.SECONDS.toNanos(1)));
+        return new LogWriter() {
+            @Override
+            public boolean start(Runnable write, Runnable onEnded) {
+                return real.start(
+                        () -> {
+                            whileSyncing.accept(node.id);
+                            write.run();
+                        },
+                        onEnded);
+            }
+
+            @Override
+            public void await() {
+                beforeAwaitingSync.accept(node.id);
+                real.await();
+            }
+        };
     }
 
     private ShardLoop loopOf(Node node) {
@@ -230,9 +265,14 @@ public final class ThreeShards implements AutoCloseable {
 
             @Override
             public long nanos() {
-                return real.nanos() + skippedNanos.get();
+                return Math.min(real.nanos(), stoppedNanos) + skippedNanos.get();
             }
         };
+    }
+
+    /// Stops the monotonic clocks of all nodes, so that no timeout ends. Only [#skip] advances them afterwards.
+    void stopClocks() {
+        stoppedNanos = System.nanoTime();
     }
 
     /// Advances the monotonic clocks of all nodes.
@@ -519,6 +559,7 @@ public final class ThreeShards implements AutoCloseable {
         }
         for (Node node : nodes) {
             node.background.close();
+            node.syncs.close();
             node.loop.shutdownNow();
         }
     }

@@ -322,6 +322,7 @@ class ActiveReplicationSimulationTest {
                     NOTICE_SHRUNK_LOG,
                     RELEASE_IDLE_LOG,
                     RELEASE_AFTER_FLUSH,
+                    CHECKPOINT_AFTER_SYNC,
                     DISCARD_OUTDATED_READ,
                     FETCH_FROM_REPLICAS,
                     WRITE_WAITS_FOR_LOCK,

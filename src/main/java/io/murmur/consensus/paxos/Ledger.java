@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +66,11 @@ public final class Ledger {
     private long newestMillis;
     private boolean hasGap;
 
-    /// A bit set of the keys that unsynced entries may concern. The lowest six bits of a key's hash select its bit.
-    private long unsyncedKeys;
+    /// The keys whose registers are not on disk yet, each with the number of its last entry, oldest first.
+    private final LinkedHashMap<Key, Long> unsyncedKeys = new LinkedHashMap<>();
+
+    /// The number of the last entry that changed the acceptor state, or 0 if that entry is on disk.
+    private long unsyncedStateEntry;
 
     /// Creates the ledger of an empty replica.
     ///
@@ -106,18 +110,18 @@ public final class Ledger {
 
     /// Returns whether the register of a key and the acceptor state are known to be on disk.
     boolean isSynced(Key key) {
-        return (unsyncedKeys & bitOf(key)) == 0;
+        return unsyncedStateEntry == 0 && !unsyncedKeys.containsKey(key);
     }
 
     /// Records that the first `entries` entries are on disk.
     void synced(long entries) {
-        if (entries == entryCount) {
-            unsyncedKeys = 0;
+        if (unsyncedStateEntry <= entries) {
+            unsyncedStateEntry = 0;
         }
-    }
-
-    private static long bitOf(Key key) {
-        return 1L << (int) (key.hash() & (Long.SIZE - 1));
+        Iterator<Long> oldestFirst = unsyncedKeys.values().iterator();
+        while (oldestFirst.hasNext() && oldestFirst.next() <= entries) {
+            oldestFirst.remove();
+        }
     }
 
     /// Returns the wall time at which a register was last stored, or 0 if none was.
@@ -156,7 +160,7 @@ public final class Ledger {
     /// @param proposal the new proposal, or [Proposal#NONE] if the register is removed
     Consumer<BytesWriter> store(Key key, Ballot previousBallot, Proposal proposal, long wallMillis) {
         long entryNumber = ++entryCount;
-        unsyncedKeys |= bitOf(key);
+        unsyncedKeys.putLast(key, entryNumber);
         // XOR removes the old ballot from the digest and adds the new one.
         long digestDelta = previousBallot.digestWith(key) ^ proposal.ballot().digestWith(key);
         digests[rangeOf(key)] ^= digestDelta;
@@ -176,7 +180,7 @@ public final class Ledger {
                 newState.purgeHistory().token() >= state.purgeHistory().token(),
                 "the last fencing token must never decrease");
         long entryNumber = ++entryCount;
-        unsyncedKeys = ~0L;
+        unsyncedStateEntry = entryNumber;
         state = newState;
         return out -> writeState(newState, out.varint(entryNumber).u8(STATE_CHANGED));
     }

@@ -65,6 +65,7 @@ public final class PaxosReplica {
         this.ledger = dependencies.ledger();
         this.commandTable = dependencies.node().commandTable;
         this.synced = ledger.entryCount();
+        ledger.synced(synced);
         this.registers = new Registers(dependencies.rows(), ledger, step);
         this.acceptor = new Acceptor(registers, ledger, context);
         this.execution = new Execution(dependencies, registers, step);
@@ -154,14 +155,19 @@ public final class PaxosReplica {
         } else if (answer instanceof PaxosMessage.Accepted) {
             commands.onKeyChanged(ask.key());
         }
-        sendWhenDurable(to, answer);
+        // A reply describes only one register and the acceptor state, so it need not wait for writes of other keys.
+        if (ledger.isSynced(ask.key())) {
+            context.step.send(to, answer);
+        } else {
+            sendWhenDurable(to, answer);
+        }
         return answer;
     }
 
     /// Sends an acceptor's reply as soon as all ledger entries written so far are on disk.
     private void sendWhenDurable(NodeId to, Message answer) {
         if (ledger.entryCount() <= synced || !context.safeguards.has(Safeguard.ANSWER_AFTER_SYNC)) {
-            Invariant.check(deferred.isEmpty(), "no reply may overtake a reply that waits for a sync");
+            Invariant.check(deferred.isEmpty(), "no reply may wait for a sync that has ended");
             context.step.send(to, answer);
         } else {
             deferred.add(new DeferredReply(to, answer, ledger.entryCount()));

@@ -733,6 +733,7 @@ public final class RaftReplica {
         if (leader != null) {
             next.leader = leader;
             next.matchIndex = commitIndex;
+            next.acknowledgedIndex = commitIndex;
         }
         role = next;
         step.roleChanged(RaftRole.FOLLOWER, state.term());
@@ -1206,8 +1207,9 @@ public final class RaftReplica {
         }
     }
 
-    /// Acknowledges the leader's entries once all of them are on disk. A confirmation round is acknowledged without
-    /// waiting for them.
+    /// Acknowledges the leader's entries as far as they are on disk. It must not wait until all of them are, because
+    /// under load new entries arrive during every sync. A confirmation round is acknowledged without waiting for a
+    /// sync.
     private void acknowledge(Role.Follower followerState, RaftStep step) {
         boolean requiresSync = settings.safeguards().has(Safeguard.APPEND_IS_SYNCED);
         if (followerState.leader == null || (requiresSync && !syncMarks.isBallotSynced())) {
@@ -1216,12 +1218,14 @@ public final class RaftReplica {
         long durableIndex =
                 requiresSync ? Math.min(followerState.matchIndex, syncMarks.durableIndex()) : followerState.matchIndex;
         boolean isAllSynced = durableIndex == followerState.matchIndex;
-        if ((followerState.owesAcknowledgement && isAllSynced) || followerState.round > followerState.confirmedRound) {
+        boolean hasNews = isAllSynced || durableIndex > followerState.acknowledgedIndex;
+        if ((followerState.owesAcknowledgement && hasNews) || followerState.round > followerState.confirmedRound) {
             sendTo(
                     step,
                     followerState.leader,
                     new RaftMessage.Appended(state.term(), true, durableIndex, followerState.round, commitIndex));
             followerState.confirmedRound = followerState.round;
+            followerState.acknowledgedIndex = durableIndex;
             followerState.owesAcknowledgement &= !isAllSynced;
         }
     }

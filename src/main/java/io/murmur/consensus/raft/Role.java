@@ -37,6 +37,8 @@ sealed interface Role permits Role.Follower, Role.Candidate, Leader {
         long round;
         /// The last confirmation round that this follower has acknowledged.
         long confirmedRound;
+        /// The index in the last acknowledgement, or the commit index before the first one.
+        long acknowledgedIndex;
         /// Whether the leader is waiting for an acknowledgement of its entries.
         boolean owesAcknowledgement;
         /// Whether the leader has discarded entries that this log lacks.

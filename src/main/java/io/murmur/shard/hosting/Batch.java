@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The shard's current batch. It holds the messages that have arrived, the groups that have work to finish, the
 /// outgoing messages, and the log record that the groups are writing. `BatchLoop` decides when the batch ends.
+/// While an earlier record is being synced, consecutive batches write to the same record.
 ///
 /// Used only on the shard's thread.
 public final class Batch {
@@ -30,7 +31,7 @@ public final class Batch {
     /// The groups that need a call of [HostedGroup#endBatch].
     public final GroupSet touched = new GroupSet();
 
-    /// The groups that have written to the log since the last sync.
+    /// The groups that have written to the record.
     public final GroupSet writing = new GroupSet();
 
     private final ShardThread thread;
@@ -108,6 +109,10 @@ public final class Batch {
         return record.size() > 0;
     }
 
+    int recordBytes() {
+        return record.size();
+    }
+
     /// Returns the log record of this batch, and starts an empty one.
     ByteBuffer takeRecord() {
         ByteBuffer bytes = ByteBuffer.wrap(record.toByteArray());
@@ -137,13 +142,15 @@ public final class Batch {
 
     /// Records that all messages of this batch have been handled.
     public void endWork() {
+        // All groups have ended their batches, so the record has its real size.
+        expectedBytes = record.size();
         workEndedNanos = thread.nanos();
         // The deadline minus the budget is the time at which the work began.
         lastWorkDurationNanos = workEndedNanos - (workDeadlineNanos - WORK_BUDGET_NANOS);
     }
 
-    /// Records how long the sync of the log blocked the thread.
-    public void endSync(long nanos) {
+    /// Records how long the sync of the log blocked the thread, which is 0 if the thread did not wait for it.
+    void endSync(long nanos) {
         lastSyncNanos = nanos;
     }
 

@@ -133,7 +133,6 @@ final class Checkpointer {
         isRunning = true;
         long bytes = dirtyBytes;
         long lastRecord = log.lastRecord();
-        Invariant.check(files.progress().isSynced(lastRecord), "a checkpoint must not be ahead of the synced log");
         List<StoredRows.Changes> changes = new ArrayList<>();
         included.forEach(host -> changes.add(host.beginCheckpoint()));
         if (files.decisions().needsCheckpoint()) {

@@ -3,7 +3,6 @@ package io.murmur.shard.hosting;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// A set of the shard's groups, in insertion order. Every message adds a group to such a set, so it uses one bit per
 /// group instead of a hash table.
@@ -20,14 +19,6 @@ public final class GroupSet {
 
     public boolean isEmpty() {
         return groups.isEmpty();
-    }
-
-    int size() {
-        return groups.size();
-    }
-
-    void forEach(Consumer<GroupHost> action) {
-        groups.forEach(action);
     }
 
     /// Empties the set, and returns the groups that it contained.

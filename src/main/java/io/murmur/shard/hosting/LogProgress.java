@@ -36,11 +36,6 @@ public final class LogProgress {
         onSynced(log.lastRecord());
     }
 
-    /// Returns whether a record of the current log is on disk.
-    boolean isSynced(long record) {
-        return earlierRecords + record <= synced;
-    }
-
     void onSynced(long record) {
         Invariant.check(earlierRecords + record >= synced, "the number of synced records must never decrease");
         synced = earlierRecords + record;

@@ -3,6 +3,7 @@ package io.murmur.shard.hosting;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.context.LogWriter;
 import io.murmur.shard.context.NodeDisk;
 import io.murmur.shard.context.ShardClients;
 import io.murmur.shard.context.ShardContext;
@@ -24,6 +25,7 @@ import java.util.function.LongSupplier;
 ///     rows
 /// @param background the executor that writes rows to disk
 /// @param readers the executor that reads rows from disk
+/// @param logWriter runs the writes and syncs of the log
 /// @param wallMillis the wall time that most clocks of the cluster agree on
 /// @param fatal stops the node with a message, because its disk is no longer reliable
 /// @param rolledBack stops the node with a message, because its disk lacks entries that the node has acknowledged
@@ -38,6 +40,7 @@ public record ShardDependencies(
         ShardLoop loop,
         Executor background,
         Executor readers,
+        LogWriter logWriter,
         LongSupplier wallMillis,
         SyncMeter syncs,
         Consumer<String> fatal,

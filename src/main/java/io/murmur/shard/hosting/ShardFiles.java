@@ -15,7 +15,6 @@ import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,14 +61,14 @@ public final class ShardFiles {
     private Decisions decisions;
     private Checkpointer checkpointer;
     private Hosting hosting;
+    private LogAppender appender;
 
     /// Whether replicas may use the files. It is false while files are being opened, and after the replicas were
     /// stopped because of corrupt rows.
     private boolean isInUse;
 
-    // The size of the record that is being synced, and the time at which its write began.
-    private long syncingBytes;
-    private long syncingSinceNanos;
+    /// Whether a checkpoint is to begin as soon as the record of the batch has been appended.
+    private boolean isCheckpointDue;
 
     /// Opens the files, and recovers everything that was synced to them.
     ///
@@ -104,7 +103,7 @@ public final class ShardFiles {
                 disk, shardSettings, protocols, dependencies.self(), groups, nodeDisk, new Log.Listener() {
                     @Override
                     public void synced(long number) {
-                        onLogSynced(number);
+                        // LogAppender notifies the replicas, and `switchTo` counts the syncs of the opening.
                     }
 
                     @Override
@@ -120,9 +119,10 @@ public final class ShardFiles {
         decisions = found.decisions;
         cache = new RowCache(settings.rowCacheBytes());
         progress.continueIn(stored, log);
-        checkpointer = new Checkpointer(thread, this, batch, owner, dependencies.background());
+        appender = new LogAppender(dependencies, thread, batch, this);
+        checkpointer = new Checkpointer(thread, this, batch, owner, appender::executeAfterSync);
         statistics = new ShardStatistics(stored, this::readInBackground, thread::nanos);
-        hosting = new Hosting(thread, this, owner, dependencies.background());
+        hosting = new Hosting(thread, this, owner, appender::executeAfterSync);
         isInUse = true;
     }
 
@@ -198,9 +198,13 @@ public final class ShardFiles {
         return currentFreeSpace.get();
     }
 
-    /// Returns whether the log has space for a record, and the checkpoints are keeping up with the changes.
+    /// Returns whether the log has space for the batch's record, and the checkpoints are keeping up with the changes.
     public boolean canAppend() {
-        return log.hasSpace() && !checkpointer.isFull();
+        return hasSpaceForRecord() && !checkpointer.isFull();
+    }
+
+    private boolean hasSpaceForRecord() {
+        return log.hasSpaceFor(batch.recordBytes());
     }
 
     /// Returns whether a replica may start a write of its own accord, for example to delete expired keys.
@@ -217,36 +221,33 @@ public final class ShardFiles {
 
     // Writing.
 
-    /// Appends the record of the batch to the log, and syncs the log.
+    /// Appends the record of the batch to the log, and syncs the log. The sync may go on after this method has
+    /// returned, see [#isSyncing]. The record stays in the batch if it has outgrown the space that the log has now.
     public void append() {
-        if (!isInUse) {
+        if (!isInUse || !hasSpaceForRecord()) {
             return;
         }
         try {
-            ByteBuffer record = batch.takeRecord();
-            batch.writing.forEach(host -> host.group().appended());
-            decisions.appended();
-            checkpointer.addLoggedBytes(record.remaining());
-            syncingBytes = record.remaining();
-            syncingSinceNanos = thread.nanos();
-            log.append(record);
-            log.sync();
+            checkpointer.addLoggedBytes(batch.recordBytes());
+            appender.append();
         } catch (IOException failed) {
             thread.fail("the log cannot be written: " + failed.getMessage());
         }
     }
 
-    /// Notifies the replicas and the commit decisions that their records are on disk. A sync while the files are
-    /// being opened is ignored here, and [#switchTo] counts its records.
-    private void onLogSynced(long number) {
-        if (isInUse) {
-            Invariant.check(
-                    number == log.lastRecord(), "replicas are notified only when all their records are on disk");
-            dependencies.syncs().synced(batch.writing.size(), syncingBytes, thread.nanos() - syncingSinceNanos);
-            progress.onSynced(number);
-            batch.writing.drain().forEach(host -> host.touch().synced());
-            decisions.onSynced();
-        }
+    /// Returns whether another thread is writing and syncing a record. The next record has to wait for it.
+    public boolean isSyncing() {
+        return appender.isSyncing();
+    }
+
+    /// Returns how long another thread has been writing and syncing a record, or 0 if none is.
+    public long syncingNanos() {
+        return appender.syncingNanos();
+    }
+
+    /// Blocks until the running sync has ended.
+    public void awaitSync() {
+        appender.await();
     }
 
     /// Records that rows of about this size are going to change without a log record.
@@ -254,15 +255,24 @@ public final class ShardFiles {
         checkpointer.addChangedBytes(bytes);
     }
 
-    /// Starts the background writes that are due. Must be called only when all records that the replicas have written
-    /// are in the log.
+    /// Starts the background writes that are due, if all records that the replicas have written are in the log.
     public void writeInBackground() {
-        hosting.write(stored, log.lastRecord() + 1);
-        checkpointer.beginIfLarge();
+        if (!batch.hasRecord()) {
+            hosting.write(stored, log.lastRecord() + 1);
+            if (isCheckpointDue) {
+                checkpoint();
+            }
+            checkpointer.beginIfLarge();
+        }
     }
 
+    /// Begins a checkpoint, either now or when the record of the batch has been appended. It does not wait for a
+    /// record that has no space, because the checkpoint may free that space.
     public void checkpoint() {
-        checkpointer.begin();
+        isCheckpointDue = batch.hasRecord() && hasSpaceForRecord();
+        if (!isCheckpointDue) {
+            checkpointer.begin();
+        }
     }
 
     // Reading.
@@ -309,6 +319,7 @@ public final class ShardFiles {
     /// Stops all further writes to these files.
     public void stop() {
         isInUse = false;
+        appender.abandon();
     }
 
     /// Moves the stopped files aside, and opens empty files. The replicas in the new files are learners.
@@ -345,6 +356,7 @@ public final class ShardFiles {
     }
 
     public void close() throws IOException {
+        appender.abandon();
         try {
             opened.join().close();
         } catch (CompletionException failed) {

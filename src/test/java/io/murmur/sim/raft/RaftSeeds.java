@@ -72,6 +72,8 @@ public record RaftSeeds(
                     Map.entry(RaftResult.MOVES, 14L),
                     Map.entry(ShardSimulation.LIVE_WRITES, 65L),
                     Map.entry(ShardSimulation.SHARED_SYNCS, 6_000L),
+                    Map.entry(ShardSimulation.BACKGROUND_SYNCS, 10_000L),
+                    Map.entry(ShardSimulation.AWAITED_SYNCS, 5L),
                     Map.entry(ShardSimulation.CUT_WRITES, 25L),
                     Map.entry(ShardSimulation.BLANK_DISKS, 1L),
                     Map.entry(ShardSimulation.RESTORED_DISKS, 3L),

@@ -137,11 +137,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 threads,
                 threads.thread(BACKGROUND_NANOS_MAX),
                 threads.thread(World.MILLI),
+                new SimLogWriter(simulation, threads, random.split()),
                 () -> world.wallMillis() + clockOffMillis,
-                (groups, _, _) -> {
-                    simulation.verdicts.add(ShardSimulation.SHARED_SYNCS, groups > 1 ? 1 : 0);
-                    threads.block(simulation.options.syncNanos(random));
-                },
+                (groups, _, _) -> simulation.verdicts.add(ShardSimulation.SHARED_SYNCS, groups > 1 ? 1 : 0),
                 this::stopped,
                 this::stopped);
         try {

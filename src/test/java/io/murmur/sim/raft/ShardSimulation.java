@@ -49,6 +49,8 @@ final class ShardSimulation {
 
     // The situations that a run counts.
     static final String SHARED_SYNCS = "syncs for several groups";
+    static final String BACKGROUND_SYNCS = "syncs on another thread";
+    static final String AWAITED_SYNCS = "hanging syncs";
     static final String CUT_WRITES = "power cuts during a write";
     static final String BLANK_DISKS = "blank disks";
     static final String RESTORED_DISKS = "restored disks";

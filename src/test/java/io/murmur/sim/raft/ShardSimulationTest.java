@@ -32,7 +32,7 @@ final class ShardSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"APPEND_IS_SYNCED", "REMEMBER_RESULTS", "RELEASE_AFTER_FLUSH"})
+    @EnumSource(names = {"APPEND_IS_SYNCED", "REMEMBER_RESULTS", "RELEASE_AFTER_FLUSH", "CHECKPOINT_AFTER_SYNC"})
     void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
                 .anyMatch(seed -> !ShardSimulation.run(seed, Safeguards.without(off))

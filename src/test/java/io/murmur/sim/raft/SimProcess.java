@@ -3,6 +3,7 @@ package io.murmur.sim.raft;
 import io.murmur.shard.context.ShardLoop;
 import io.murmur.sim.World;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -85,6 +86,11 @@ final class SimProcess implements ShardLoop {
             tasks.add(task);
             world.after(random.nextLong(nanosMax), () -> runFirstOf(tasks));
         };
+    }
+
+    /// Runs a task on another thread after `nanos`, unless the process ends before.
+    void runAfter(long nanos, Runnable task) {
+        world.after(nanos, () -> runFirstOf(new ArrayDeque<>(List.of(task))));
     }
 
     private void runFirstOf(ArrayDeque<Runnable> tasks) {

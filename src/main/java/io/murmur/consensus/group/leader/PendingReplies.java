@@ -79,6 +79,10 @@ final class PendingReplies {
     private final CommandEnvironment environment;
     private final ArrayDeque<Pending> writes = new ArrayDeque<>();
     private final ArrayDeque<Pending> reads = new ArrayDeque<>();
+
+    /// The reads of uncommitted changes. They have their own queue, so that other reads do not wait for their sync.
+    private final ArrayDeque<Pending> readsOfWrites = new ArrayDeque<>();
+
     private final ArrayDeque<Pending> witnessedReads = new ArrayDeque<>();
 
     /// The replies in `writes` and `witnessedReads` that will also be sent early.
@@ -158,7 +162,7 @@ final class PendingReplies {
         for (Pending pending : batchReads) {
             pending.sentNanos = nanos;
             pending.confirmationRound = confirmationRound;
-            reads.add(pending);
+            (pending.requiredIndex > raft.commitIndex() ? readsOfWrites : reads).add(pending);
         }
         batchWrites.clear();
         batchReads.clear();
@@ -168,7 +172,8 @@ final class PendingReplies {
     void sendDue(GroupStep step) {
         // For a write, the leader's own sync counts as waiting for the majority. For a read, it counts as queueing.
         sendDue(writes, true, step.lastSyncNanos(), step);
-        sendDue(reads, safeguards.has(Safeguard.ANSWER_AFTER_COMMIT), 0, step);
+        sendDue(reads, true, 0, step);
+        sendDue(readsOfWrites, safeguards.has(Safeguard.ANSWER_AFTER_COMMIT), 0, step);
         sendDue(witnessedReads, true, 0, step);
         sendEarlyReplies(step);
     }
@@ -242,7 +247,7 @@ final class PendingReplies {
     /// resends it.
     void declineAll(GroupStep step) {
         NodeId leader = raft.likelyLeader(step);
-        for (Collection<Pending> replies : List.of(writes, reads, witnessedReads, batchReads)) {
+        for (Collection<Pending> replies : List.of(writes, reads, readsOfWrites, witnessedReads, batchReads)) {
             replies.forEach(pending -> step.send(pending.callerNode(), new Declined(pending.attemptId, true, leader)));
             replies.clear();
         }
