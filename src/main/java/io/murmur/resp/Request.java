@@ -9,7 +9,6 @@ import java.util.Arrays;
 /// arrays without another copy.
 public final class Request {
 
-    private static final int LONG_CHARS_MAX = 20;
     /// The approximate memory that the JVM needs for an argument in addition to its bytes.
     private static final int ARGUMENT_OVERHEAD_BYTES = 24;
 
@@ -93,19 +92,24 @@ public final class Request {
     ///
     /// @param errorMessage the error message if the argument is not an integer
     public long number(int index, String errorMessage) {
-        if (arguments[index].length <= LONG_CHARS_MAX) {
-            String digits = text(index);
-            try {
-                long number = Long.parseLong(digits);
-                // Formatting the number again rejects "+1", "01" and "-0".
-                if (digits.equals(Long.toString(number))) {
-                    return number;
-                }
-            } catch (NumberFormatException _) {
-                // The error is thrown below.
-            }
+        byte[] text = arguments[index];
+        if (text.length == 1 && text[0] == '0') {
+            return 0;
         }
-        throw new CommandError(errorMessage);
+        int first = text.length > 0 && text[0] == '-' ? 1 : 0;
+        long limit = first == 1 ? Long.MIN_VALUE : -Long.MAX_VALUE;
+        boolean isValid = first < text.length && text[first] != '0';
+        // The digits are subtracted, because the smallest number has no positive counterpart.
+        long negated = 0;
+        for (int at = first; isValid && at < text.length; at++) {
+            int digit = text[at] - '0';
+            isValid = digit >= 0 && digit <= 9 && negated >= Long.MIN_VALUE / 10 && negated * 10 >= limit + digit;
+            negated = negated * 10 - digit;
+        }
+        if (!isValid) {
+            throw new CommandError(errorMessage);
+        }
+        return first == 1 ? negated : -negated;
     }
 
     /// Parses an argument as a decimal integer from `min` to `max`.

@@ -102,8 +102,14 @@ public record Invocation(Request request, Workspace workspace, Client client, in
 
     /// Replaces a string and publishes `event`. The key keeps its expiry time.
     public void replaceKeepingExpiry(Key key, byte[] text, String event) {
-        Item oldItem = workspace.find(key);
-        StoredString.put(workspace, key, text, oldItem == null ? Item.NEVER : oldItem.expiresAt());
+        replaceKeepingExpiry(key, workspace.find(key), text, event);
+    }
+
+    /// Like [#replaceKeepingExpiry(Key, byte[], String)], for a key that has just been looked up.
+    ///
+    /// @param oldItem the item of the key, or null if the key does not exist
+    public void replaceKeepingExpiry(Key key, @Nullable Item oldItem, byte[] text, String event) {
+        StoredString.replace(workspace, key, oldItem, text);
         workspace.emitEvent(Notice.TEXT, event, key);
     }
 

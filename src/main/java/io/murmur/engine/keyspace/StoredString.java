@@ -82,6 +82,17 @@ public final class StoredString {
         }
     }
 
+    /// Like [#put], for a key whose item has just been looked up. The key keeps its expiry time.
+    static void replace(Workspace workspace, Key key, @Nullable Item oldItem, byte[] text) {
+        long expiresAt = oldItem == null ? Item.NEVER : oldItem.expiresAt();
+        if (oldItem == null || oldItem.content().hasPages() || needsChunks(workspace, text)) {
+            put(workspace, key, text, expiresAt);
+        } else {
+            // The key is not new and has no pages to free, so it need not be looked up again.
+            workspace.write(key, Item.text(text).withExpiry(expiresAt));
+        }
+    }
+
     private static boolean needsChunks(Workspace workspace, byte[] text) {
         return text.length > WHOLE_ROW_BYTES_MAX && workspace.environment().maySplitStrings();
     }

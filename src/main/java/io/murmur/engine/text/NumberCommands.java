@@ -2,6 +2,7 @@ package io.murmur.engine.text;
 
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
@@ -35,10 +36,12 @@ public final class NumberCommands {
 
     private static Reply add(Invocation call, long amount) {
         Key key = call.key(1);
-        Value oldValue = call.text(key);
-        long number = oldValue == null ? 0 : Request.ofBytes(oldValue.bytes()).number(0);
+        Item oldItem = call.workspace().find(key);
+        long number = oldItem == null
+                ? 0
+                : Request.ofBytes(call.text(key, oldItem).bytes()).number(0);
         long sum = sumOf(number, amount);
-        call.replaceKeepingExpiry(key, Long.toString(sum).getBytes(StandardCharsets.US_ASCII), "incrby");
+        call.replaceKeepingExpiry(key, oldItem, Long.toString(sum).getBytes(StandardCharsets.US_ASCII), "incrby");
         return Reply.number(sum);
     }
 
