@@ -1,9 +1,10 @@
 package io.murmur.engine.hash;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.Varints;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Value;
+import java.nio.ByteBuffer;
 
 /// The stored form of one hash field, without its name.
 ///
@@ -21,11 +22,13 @@ public record Field(long number, long expiresAt, Value value) {
     }
 
     byte[] encode() {
-        BytesWriter out = new BytesWriter(Long.BYTES + value.length() + (expires() ? 1 + Long.BYTES : 0));
+        int numberOffset = expires() ? 1 + Long.BYTES : 0;
+        byte[] stored = new byte[numberOffset + Varints.sizeOf(number) + value.length()];
         if (expires()) {
-            out.u8(EXPIRY_MARKER).i64(expiresAt);
+            ByteBuffer.wrap(stored).put((byte) EXPIRY_MARKER).putLong(expiresAt);
         }
-        return out.varint(number).raw(value.bytes()).toByteArray();
+        System.arraycopy(value.bytes(), 0, stored, Varints.write(stored, numberOffset, number), value.length());
+        return stored;
     }
 
     public boolean expires() {

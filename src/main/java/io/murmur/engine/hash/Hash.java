@@ -1,7 +1,7 @@
 package io.murmur.engine.hash;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.Varints;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.keyspace.CollectionType;
@@ -116,7 +116,7 @@ public final class Hash {
     private long nextFieldNumber() {
         byte[] lastNumber = elements.attributes();
         long number = 1 + (lastNumber.length == 0 ? 0 : new BytesReader(lastNumber).varint());
-        elements.setAttributes(new BytesWriter(Long.BYTES).varint(number).toByteArray());
+        elements.setAttributes(Varints.encode(number));
         return number;
     }
 

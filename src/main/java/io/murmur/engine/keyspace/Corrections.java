@@ -1,9 +1,11 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.bytes.Varints;
 import java.util.Arrays;
-import java.util.function.IntPredicate;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable list of changes to the element counts of an inner page that have not been written to the page's row
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class Corrections {
 
     static final Corrections NONE = new Corrections(0, new byte[0]);
+
+    /// The new position of a child whose corrections are dropped; see [#renumbered].
+    static final int DROPPED = -1;
 
     /// The length of one correction in bytes, which is the height of the page plus one.
     private final int width;
@@ -40,11 +45,22 @@ final class Corrections {
     }
 
     static Corrections readFrom(BytesReader in, int height) {
-        return new Corrections(height + 1, in.bytes());
+        byte[] bytes = in.bytes();
+        if (bytes.length % (height + 1) != 0) {
+            throw new MalformedBytes("the last count correction of a page is incomplete");
+        }
+        return new Corrections(height + 1, bytes);
     }
 
-    void writeTo(BytesWriter out) {
-        out.bytes(bytes);
+    /// Returns the number of bytes that [#writeTo] writes, which is 0 if the list is empty.
+    int encodedLength() {
+        return isEmpty() ? 0 : Varints.sizeOf(bytes.length) + bytes.length;
+    }
+
+    void writeTo(byte[] row, int offset) {
+        if (!isEmpty()) {
+            Varints.writePrefixed(row, offset, bytes);
+        }
     }
 
     boolean isEmpty() {
@@ -64,6 +80,15 @@ final class Corrections {
         return bytes[(index + 1) * width - 1];
     }
 
+    /// Returns the sum of the changes to the count of one child.
+    int changeOf(int childIndex) {
+        int change = 0;
+        for (int from = 0; from < bytes.length; from += width) {
+            change += bytes[from] == childIndex ? bytes[from + width - 1] : 0;
+        }
+        return change;
+    }
+
     Corrections plus(Corrections other) {
         if (isEmpty() || other.isEmpty()) {
             return isEmpty() ? other : this;
@@ -74,34 +99,46 @@ final class Corrections {
     }
 
     /// Returns the corrections for the page of one child. A leaf needs no corrections.
-    Corrections ofChild(int childIndex) {
-        return width <= 2 ? NONE : select(child -> child == childIndex, 1);
-    }
-
-    /// Returns the corrections that apply to the selected children.
-    Corrections filterByChild(IntPredicate children) {
-        return select(children, 0);
-    }
-
-    /// Returns the corrections whose first position satisfies `children`, without their first `skippedLevels`
-    /// positions.
-    private Corrections select(IntPredicate children, int skippedLevels) {
-        int newWidth = width - skippedLevels;
+    ///
+    /// @param childSize the number of children of that page
+    Corrections ofChild(int childIndex, int childSize) {
         int count = 0;
-        for (int from = 0; from < bytes.length; from += width) {
-            count += children.test(bytes[from]) ? 1 : 0;
+        for (int from = 0; width > 2 && from < bytes.length; from += width) {
+            count += bytes[from] == childIndex ? 1 : 0;
         }
         if (count == 0) {
             return NONE;
         }
-        byte[] selected = new byte[count * newWidth];
+        byte[] selected = new byte[count * (width - 1)];
         for (int from = 0, to = 0; to < selected.length; from += width) {
-            if (children.test(bytes[from])) {
-                System.arraycopy(bytes, from + skippedLevels, selected, to, newWidth);
-                to += newWidth;
+            if (bytes[from] == childIndex) {
+                Objects.checkIndex(bytes[from + 1], childSize);
+                System.arraycopy(bytes, from + 1, selected, to, width - 1);
+                to += width - 1;
             }
         }
-        return new Corrections(newWidth, selected);
+        return new Corrections(width - 1, selected);
+    }
+
+    /// Returns these corrections after the children have moved. Their order is kept, so that few bytes of the row
+    /// change.
+    ///
+    /// @param newPosition maps the old position of a child to its new one, or to [#DROPPED]
+    Corrections renumbered(IntUnaryOperator newPosition) {
+        if (isEmpty()) {
+            return NONE;
+        }
+        byte[] kept = new byte[bytes.length];
+        int to = 0;
+        for (int from = 0; from < bytes.length; from += width) {
+            int position = newPosition.applyAsInt(bytes[from]);
+            if (position != DROPPED) {
+                System.arraycopy(bytes, from, kept, to, width);
+                kept[to] = (byte) position;
+                to += width;
+            }
+        }
+        return new Corrections(width, to == kept.length ? kept : Arrays.copyOf(kept, to));
     }
 
     /// Converts these corrections to the form that the parent page stores. `childIndex` is the position of this page

@@ -22,11 +22,7 @@ public final class Element {
 
     /// Returns the approximate encoded size of the element in a page.
     int sizeBytes() {
-        return sizeBytesOf(name.length, value.length);
-    }
-
-    static int sizeBytesOf(int nameLength, int valueLength) {
         // Each of the two length prefixes usually takes one byte.
-        return nameLength + valueLength + 2;
+        return name.length + value.length + 2;
     }
 }

@@ -1,10 +1,11 @@
 package io.murmur.engine.keyspace;
 
-import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /// by rank (the position, starting at 0) therefore reads one page per level. The root is stored in the row of the
 /// key, and every other page has [a row][Pages] of its own. Either all elements have names and are sorted by them as
 /// unsigned bytes, or no element has a name and they are inserted by rank.
+///
+/// A change of one element descends once, splices the bytes of the leaf, and then follows the same path up to adjust
+/// the counts. The descent of a lookup is remembered, because a command often changes the element that it has just
+/// looked up.
 ///
 /// Changes reach the [Workspace] only in [#save], so a command may safely fail at any time before that. Only one
 /// instance per key may be modified at a time.
@@ -32,29 +37,39 @@ public final class Elements {
     /// A page that is no longer part of the tree. Its row is freed in [#save].
     private record FreedPage(long number, boolean withChildren) {}
 
+    /// A place in a leaf. [Page#parent] leads from the leaf up to the root until the collection changes.
+    ///
+    /// @param index the index of the element. After a search for an absent name, it is the insertion point
+    /// @param name the name that was searched for, which is empty after a search by rank
+    private record Place(Page leaf, int index, boolean isFound, Value name) {}
+
     private final Workspace workspace;
     private final Key key;
     private final Pages pages;
     private final CollectionType type;
     private final List<FreedPage> freedPages = new ArrayList<>();
 
-    private Page root = new Page(0);
+    private Page root;
     private byte[] attributes = EMPTY_BYTES;
     private long expiresAt = Item.NEVER;
     private FieldExpiry fieldExpiry = FieldExpiry.NONE;
     private boolean exists;
-    /// The most recently read leaf. It is cached because a command often changes the element that it has just
-    /// looked up.
-    private Page.@Nullable Child lastReadLeaf;
+    /// The leaf that was read from its row most recently. Other leaves stay in memory only if they have changed.
+    /// Otherwise a full scan would load the whole collection.
+    private @Nullable Page lastReadLeaf;
+
+    /// The result of the last search by name, or null if the collection has changed since then.
+    private @Nullable Place lastSearch;
 
     /// The approximate size of the changed leaves, which stay in memory until they are saved.
     private long unsavedBytes;
 
-    private Elements(Workspace workspace, Key key, CollectionType type) {
+    private Elements(Workspace workspace, Key key, CollectionType type, Page root) {
         this.workspace = workspace;
         this.key = key;
         this.pages = new Pages(workspace, key);
         this.type = type;
+        this.root = root;
     }
 
     /// Opens the collection of a key. The collection is empty if the key does not exist.
@@ -66,24 +81,23 @@ public final class Elements {
 
     /// Opens the collection of a key whose item has already been looked up.
     static Elements of(Workspace workspace, Key key, CollectionType type, @Nullable Item item) {
-        Elements elements = new Elements(workspace, key, type);
-        if (item != null) {
-            if (!(item.content() instanceof Content.Head(var found, var head)) || found != type) {
-                throw CommandError.wrongType();
-            }
-            BytesReader in = new BytesReader(head.bytes());
-            elements.root = Page.readFrom(in, head.bytes());
-            elements.attributes = in.raw(in.remaining());
-            elements.expiresAt = item.expiresAt();
-            elements.fieldExpiry = item.fieldExpiry();
-            elements.exists = true;
+        if (item == null) {
+            return replacing(workspace, key, type);
         }
+        if (!(item.content() instanceof Content.Head(var found, var head)) || found != type) {
+            throw CommandError.wrongType();
+        }
+        Elements elements = new Elements(workspace, key, type, Page.of(head));
+        elements.attributes = elements.root.suffix();
+        elements.expiresAt = item.expiresAt();
+        elements.fieldExpiry = item.fieldExpiry();
+        elements.exists = true;
         return elements;
     }
 
     /// Creates an empty collection. When it is saved, it replaces the current value of the key.
     public static Elements replacing(Workspace workspace, Key key, CollectionType type) {
-        return new Elements(workspace, key, type);
+        return new Elements(workspace, key, type, new Page(0));
     }
 
     public Key key() {
@@ -96,7 +110,7 @@ public final class Elements {
     }
 
     public long size() {
-        return root.count();
+        return root.count;
     }
 
     /// Returns the metadata that the data type stores with its elements, such as the last id of a stream. It is
@@ -125,27 +139,45 @@ public final class Elements {
     /// Returns the value of the element with this name, or null if there is none.
     public byte @Nullable [] get(byte[] name) {
         workspace.spendSteps(LOOKUP_STEPS);
-        Page page = root;
-        while (!page.isLeaf()) {
-            page = read(page.children.get(page.childIndexFor(name)));
-        }
-        int at = page.indexOf(name);
-        return at < 0 ? null : page.elements.get(at).value();
+        Place place = search(name);
+        return place.isFound() ? place.leaf().entries.valueAt(place.index()) : null;
     }
 
     /// Returns the number of elements whose names are smaller than `name`.
     public long rankOf(byte[] name) {
-        long rank = 0;
-        Page page = root;
-        while (!page.isLeaf()) {
-            int at = page.childIndexFor(name);
-            for (int i = 0; i < at; i++) {
-                rank += page.children.countAt(i);
-            }
-            page = read(page.children.get(at));
+        return rankOf(search(name));
+    }
+
+    private static long rankOf(Place place) {
+        long rank = place.index();
+        for (Page page = place.leaf(); page.parent != null; page = page.parent) {
+            rank += page.parent.countBefore(page.position);
         }
-        int at = page.indexOf(name);
-        return rank + (at < 0 ? -1 - at : at);
+        return rank;
+    }
+
+    private Place search(byte[] name) {
+        if (lastSearch == null || !Arrays.equals(lastSearch.name().bytes(), name)) {
+            Page page = root;
+            while (!page.isLeaf()) {
+                page = read(page, page.childIndexFor(name));
+            }
+            int at = page.entries.indexOf(name, 0);
+            lastSearch = new Place(page, at < 0 ? -1 - at : at, at >= 0, Value.ofOwned(name));
+        }
+        return lastSearch;
+    }
+
+    /// Finds the element with this rank, which must exist.
+    private Place search(long rank) {
+        Page page = root;
+        long remainingRank = rank;
+        while (!page.isLeaf()) {
+            int at = page.childIndexAt(remainingRank);
+            remainingRank -= page.countBefore(at);
+            page = read(page, at);
+        }
+        return new Place(page, (int) remainingRank, true, Value.EMPTY);
     }
 
     public Element at(long rank) {
@@ -175,34 +207,41 @@ public final class Elements {
     ///
     /// @return false if the visitor stopped the iteration
     public boolean visit(long from, long to, boolean isBackward, Visitor visitor) {
-        return from >= to || visit(root, 0, from, to, isBackward, visitor);
-    }
-
-    /// Visits the part of a range that lies in the subtree of `page`.
-    ///
-    /// @param first the rank of the first element of the subtree
-    private boolean visit(Page page, long first, long from, long to, boolean isBackward, Visitor visitor) {
-        // The rank at which the next child or element begins or, when going backward, ends.
-        long boundaryRank = isBackward ? first + page.count() : first;
-        int entryCount = page.elements.size() + page.children.size();
-        boolean shouldContinue = true;
-        for (int i = 0; shouldContinue && i < entryCount; i++) {
-            int at = isBackward ? entryCount - 1 - i : i;
-            long count = page.isLeaf() ? 1 : page.children.countAt(at);
-            long start = isBackward ? boundaryRank - count : boundaryRank;
-            boundaryRank += isBackward ? -count : count;
-            if (start < to && start + count > from) {
-                shouldContinue = page.isLeaf()
-                        ? visitElement(start, page.elements.get(at), visitor)
-                        : visit(read(page.children.get(at)), start, from, to, isBackward, visitor);
+        long first = Math.max(0, from);
+        long end = Math.min(to, size());
+        if (first >= end) {
+            return true;
+        }
+        int direction = isBackward ? -1 : 1;
+        long rank = isBackward ? end - 1 : first;
+        Place start = search(rank);
+        Page leaf = start.leaf();
+        for (int at = start.index(); rank >= first && rank < end; at += direction, rank += direction) {
+            if (at < 0 || at == leaf.size()) {
+                leaf = neighbourOf(leaf, direction);
+                at = isBackward ? leaf.size() - 1 : 0;
+            }
+            Element element = leaf.elementAt(at);
+            workspace.spendSteps(VISIT_STEPS + element.sizeBytes() / VISITED_BYTES_PER_STEP);
+            if (!visitor.visit(rank, element)) {
+                return false;
             }
         }
-        return shouldContinue;
+        return true;
     }
 
-    private boolean visitElement(long rank, Element element, Visitor visitor) {
-        workspace.spendSteps(VISIT_STEPS + element.sizeBytes() / VISITED_BYTES_PER_STEP);
-        return visitor.visit(rank, element);
+    /// Returns the next page of the same height if `direction` is 1, and the previous one if it is -1.
+    private Page neighbourOf(Page page, int direction) {
+        Page parent = page.parent;
+        if (parent == null) {
+            throw new MalformedBytes("a collection has fewer elements than its pages count");
+        }
+        int at = page.position + direction;
+        if (at < 0 || at == parent.size()) {
+            parent = neighbourOf(parent, direction);
+            at = direction < 0 ? parent.size() - 1 : 0;
+        }
+        return read(parent, at);
     }
 
     /// Estimates the size of the elements that are stored outside the row of the key, by reading about `samples`
@@ -212,164 +251,150 @@ public final class Elements {
     }
 
     private double bytesBelow(Page page, long samples) {
-        int sampled = (int) Math.min(samples, page.children.size());
-        double bytes = (double) page.bytes();
-        long count = page.elements.size();
+        int sampled = (int) Math.min(samples, page.childCount());
+        double bytes = page.bytes();
+        long count = page.isLeaf() ? page.count : 0;
         for (int i = 0; i < sampled; i++) {
-            Page.Child child = page.children.get(i * page.children.size() / sampled);
-            bytes += bytesBelow(read(child), samples / sampled);
+            Page child = read(page, i * page.childCount() / sampled);
+            bytes += bytesBelow(child, samples / sampled);
             count += child.count;
         }
         // Extrapolate from the sampled elements to all elements of the subtree.
-        return bytes * page.count() / count;
+        return bytes * page.count / count;
     }
 
-    /// Loads the page of a child. Of the unchanged leaves, only the last one read stays cached. Otherwise a full
-    /// scan would load the whole collection into memory.
-    private Page read(Page.Child child) {
-        if (child.page != null) {
-            return child.page;
-        }
-        Page page = pages.read(child.number);
-        page.children.applyCorrections(child.corrections);
-        child.page = page;
-        if (page.isLeaf()) {
-            if (lastReadLeaf != null && !lastReadLeaf.isChanged) {
-                lastReadLeaf.page = null;
+    /// Returns a child, and records the way back from it.
+    private Page read(Page parent, int at) {
+        Page child = parent.attachedAt(at);
+        if (child == null && parent.height > 1) {
+            child = pages.read(parent, at);
+            parent.attach(at, child);
+        } else if (child == null) {
+            if (lastReadLeaf == null || lastReadLeaf.number != parent.numberAt(at)) {
+                lastReadLeaf = pages.read(parent, at);
             }
-            lastReadLeaf = child;
+            child = lastReadLeaf;
         }
-        return page;
+        child.parent = parent;
+        child.position = at;
+        return child;
     }
 
-    /// Loads the page of a child, and marks it as changed so that it is written in [#save].
-    private Page markChanged(Page.Child child) {
-        return markChanged(child, read(child));
-    }
-
-    private Page markChanged(Page.Child child, Page page) {
-        if (!child.isChanged) {
+    /// Marks a page that [#read] has just returned as changed, so that it is written in [#save]. The root is always
+    /// written.
+    private Page markChanged(Page page) {
+        if (!page.isChanged && page.parent != null) {
             unsavedBytes += page.bytes();
+            page.isChanged = true;
+            page.parent.attach(page.position, page);
         }
-        child.page = page;
-        child.isChanged = true;
         return page;
     }
 
     /// Adds an element, or replaces the value of the element with this name.
     public void put(byte[] name, byte[] value) {
-        Element element = new Element(name, value);
-        unsavedBytes += element.sizeBytes();
-        put(root, element);
-        finishChange();
-    }
-
-    private void put(Page page, Element element) {
-        if (!page.isLeaf()) {
-            int at = page.childIndexFor(element.name());
-            Page childPage = read(page.children.get(at));
-            // A leaf with one oversized element is not rewritten for a new name. The new element gets a leaf of its
-            // own: before that leaf if the search result is -1, and otherwise after it.
-            int searchResult = childPage.hasLongElement() ? childPage.indexOf(element.name()) : 0;
-            if (searchResult < 0) {
-                page.addLeafBeside(at, childPage, element, searchResult == -1);
-            } else {
-                put(markChanged(page.children.get(at), childPage), element);
-                splitIfOverfull(page, at);
-            }
-            return;
-        }
-        int at = page.indexOf(element.name());
-        if (at < 0) {
-            page.elements.add(-1 - at, element);
-        } else {
-            long oldBytes = page.bytes();
-            page.elements.replace(at, element);
-            unsavedBytes += page.bytes() - oldBytes - element.sizeBytes();
-        }
+        Place place = search(name);
+        put(place.leaf(), place.index(), place.isFound(), name, value);
     }
 
     /// Inserts an unnamed element before the element at `rank`. If `rank` equals the size, the element is appended.
     public void insert(long rank, byte[] value) {
-        Element element = new Element(EMPTY_BYTES, value);
-        unsavedBytes += element.sizeBytes();
-        insert(root, rank, element);
+        // Between two leaves, the element goes to the end of the first one.
+        Place previous = search(Math.max(0, rank - 1));
+        put(previous.leaf(), rank == 0 ? 0 : previous.index() + 1, false, EMPTY_BYTES, value);
+    }
+
+    private void put(Page leaf, int at, boolean replaces, byte[] name, byte[] value) {
+        Page page = leaf;
+        if (!replaces && leaf.hasLongElement() && leaf.parent != null) {
+            // A leaf with one oversized element is not rewritten. The new element gets a leaf of its own.
+            page = leaf.parent;
+            unsavedBytes += page.addLeafBeside(leaf.position, leaf, name, value, at == 0)
+                    .bytes();
+        } else {
+            int oldBytes = markChanged(leaf).bytes();
+            leaf.entries.putElement(at, replaces ? at + 1 : at, name, value);
+            unsavedBytes += leaf.bytes() - oldBytes;
+        }
+        int added = replaces ? 0 : 1;
+        for (; page.parent != null; page = page.parent) {
+            markChanged(page).count += added;
+            splitIfOverfull(page.parent, page.position);
+        }
+        root.count += added;
         finishChange();
     }
 
-    private void insert(Page page, long rank, Element element) {
-        if (page.isLeaf()) {
-            page.elements.add((int) rank, element);
-            return;
-        }
-        int at = 0;
-        long remainingRank = rank;
-        while (remainingRank > page.children.countAt(at)) {
-            remainingRank -= page.children.countAt(at++);
-        }
-        Page childPage = read(page.children.get(at));
-        if (childPage.hasLongElement()) {
-            page.addLeafBeside(at, childPage, element, remainingRank == 0);
-        } else {
-            insert(markChanged(page.children.get(at), childPage), remainingRank, element);
-            splitIfOverfull(page, at);
-        }
-    }
-
     private void splitIfOverfull(Page parent, int at) {
-        Page.Child child = parent.children.get(at);
-        Page page = markChanged(child);
+        Page page = read(parent, at);
         while (page.isOverfull()) {
-            parent.children.add(at + 1, page.split());
+            parent.splitChild(at);
             splitIfOverfull(parent, at + 1);
         }
-        child.count = page.count();
     }
 
     /// Removes the element with this name.
     ///
     /// @return whether the element existed
     public boolean remove(byte[] name) {
-        if (get(name) == null) {
+        workspace.spendSteps(LOOKUP_STEPS);
+        Place place = search(name);
+        if (!place.isFound()) {
             return false;
         }
-        long rank = rankOf(name);
-        remove(rank, rank + 1);
+        if (place.leaf().size() == 1) {
+            // The leaf is freed, and so are the ancestors that have no other leaf.
+            long rank = rankOf(place);
+            remove(rank, rank + 1);
+            return true;
+        }
+        removeFromLeaf(markChanged(place.leaf()), place.index(), place.index() + 1);
+        Page page = place.leaf();
+        for (Page parent = page.parent; parent != null; page = parent, parent = page.parent) {
+            markChanged(parent).count--;
+            if (page.isSparse()) {
+                mergeSparseChildren(parent);
+            }
+        }
+        finishChange();
         return true;
+    }
+
+    private void removeFromLeaf(Page leaf, int from, int to) {
+        int oldBytes = leaf.bytes();
+        leaf.entries.remove(from, to);
+        leaf.count = leaf.size();
+        unsavedBytes -= oldBytes - leaf.bytes();
     }
 
     /// Removes the elements from rank `from` (inclusive) to `to` (exclusive). Only the pages at the two ends of the
     /// range are read.
     public void remove(long from, long to) {
-        if (from < to) {
-            remove(root, from, to);
+        if (Math.max(0, from) < Math.min(to, size())) {
+            remove(root, Math.max(0, from), Math.min(to, size()));
             finishChange();
         }
     }
 
+    /// Removes a range that is not empty and lies within the subtree of `page`.
     private void remove(Page page, long from, long to) {
         if (page.isLeaf()) {
-            long oldBytes = page.bytes();
-            page.elements.removeRange((int) Math.max(0, from), (int) Math.min(to, page.elements.size()));
-            unsavedBytes -= oldBytes - page.bytes();
+            removeFromLeaf(page, (int) from, (int) to);
             return;
         }
-        long end = page.count();
+        int at = page.childIndexAt(to - 1);
         // Go from right to left, so that a removal does not shift the children that are still to be visited.
-        for (int at = page.children.size() - 1; at >= 0 && end > from; at--) {
-            long start = end - page.children.countAt(at);
+        for (long end = page.countBefore(at + 1); end > from; at--) {
+            long start = end - page.countAt(at);
             if (from <= start && end <= to) {
-                free(page.children.remove(at), page.height - 1);
-            } else if (start < to) {
-                Page.Child child = page.children.get(at);
-                remove(markChanged(child), from - start, to - start);
-                child.count = markChanged(child).count();
+                removeChild(page, at);
+            } else {
+                remove(markChanged(read(page, at)), Math.max(from, start) - start, Math.min(to, end) - start);
             }
             end = start;
         }
-        for (int at = page.children.size() - 1; at > 0; at--) {
-            mergeIfSparse(page, at);
-        }
+        page.count -= to - from;
+        mergeSparseChildren(page);
     }
 
     /// Removes the matching elements whose rank is `from` or higher. This method reads each of their leaves once,
@@ -381,81 +406,94 @@ public final class Elements {
 
     /// Returns whether the page has changed.
     private boolean removeMatching(Page page, long from, Predicate<Element> matches) {
+        long oldCount = page.count;
         if (page.isLeaf()) {
-            workspace.spendSteps((long) VISIT_STEPS * page.elements.size());
-            return page.elements
-                    .subList((int) Math.max(0, from), page.elements.size())
-                    .removeIf(matches);
+            workspace.spendSteps((long) VISIT_STEPS * page.size());
+            for (int at = page.size() - 1; at >= Math.max(0, from); at--) {
+                if (matches.test(page.elementAt(at))) {
+                    removeFromLeaf(markChanged(page), at, at + 1);
+                }
+            }
+            return page.count < oldCount;
         }
-        boolean hasChanged = false;
-        long end = page.count();
-        for (int at = page.children.size() - 1; at >= 0 && end > from; at--) {
-            Page.Child child = page.children.get(at);
-            end -= child.count;
-            Page childPage = read(child);
-            long accountedBytes = child.isChanged ? childPage.bytes() : 0;
-            if (removeMatching(childPage, from - end, matches)) {
-                hasChanged = true;
-                unsavedBytes += childPage.bytes() - accountedBytes;
-                child.page = childPage;
-                child.isChanged = true;
-                child.count = childPage.count();
+        long end = oldCount;
+        for (int at = page.size() - 1; at >= 0 && end > from; at--) {
+            Page child = read(page, at);
+            long childCount = child.count;
+            end -= childCount;
+            if (removeMatching(child, from - end, matches)) {
+                markChanged(page).count -= childCount - child.count;
                 if (child.count == 0) {
-                    free(page.children.remove(at), page.height - 1);
+                    removeChild(page, at);
                 }
                 workspace.checkChangeLimit(unsavedBytes);
             }
         }
-        for (int at = page.children.size() - 1; hasChanged && at > 0; at--) {
-            mergeIfSparse(page, at);
+        if (page.count < oldCount) {
+            mergeSparseChildren(page);
         }
-        return hasChanged;
+        return page.count < oldCount;
     }
 
-    /// Merges a child into its left neighbour if one of the two has changed and is sparse, and both fit into one
+    /// Merges each child into its left neighbour if one of the two has changed and is sparse, and both fit into one
     /// page.
-    private void mergeIfSparse(Page parent, int at) {
-        if (!parent.children.isChanged(at - 1) && !parent.children.isChanged(at)) {
-            return;
-        }
-        Page.Child first = parent.children.get(at - 1);
-        Page.Child second = parent.children.get(at);
-        boolean isSparse = (first.isChanged && read(first).isSparse())
-                || (second.isChanged && read(second).isSparse());
-        if (isSparse && read(first).canMergeWith(read(second))) {
-            markChanged(first).mergeWith(second.from, markChanged(second));
-            first.count += second.count;
-            freedPages.add(new FreedPage(parent.children.remove(at).number, false));
+    private void mergeSparseChildren(Page parent) {
+        for (int at = parent.size() - 1; at > 0; at--) {
+            if (isChangedAndSparse(parent, at - 1) || isChangedAndSparse(parent, at)) {
+                Page first = read(parent, at - 1);
+                Page second = read(parent, at);
+                if (first.canMergeWith(second)) {
+                    markChanged(first).mergeWith(parent.entries.nameAt(at), markChanged(second));
+                    freedPages.add(new FreedPage(second.number, false));
+                    parent.removeChild(at);
+                }
+            }
         }
     }
 
-    /// Frees a page and its subtree. The stored row of a changed page lists outdated children, so its current
+    private static boolean isChangedAndSparse(Page parent, int at) {
+        Page child = parent.changedAt(at);
+        return child != null && child.isSparse();
+    }
+
+    private void removeChild(Page parent, int at) {
+        free(parent, at);
+        parent.removeChild(at);
+    }
+
+    /// Frees a child and its subtree. The stored row of a changed page lists outdated children, so its current
     /// children are freed one by one.
-    private void free(Page.Child child, int height) {
-        freedPages.add(new FreedPage(child.number, height > 0 && !child.isChanged));
-        if (child.isChanged) {
-            unsavedBytes -= read(child).bytes();
-            read(child).children.all().forEach(childPage -> free(childPage, height - 1));
+    private void free(Page parent, int at) {
+        Page changed = parent.changedAt(at);
+        freedPages.add(new FreedPage(parent.numberAt(at), parent.height > 1 && changed == null));
+        if (changed != null) {
+            unsavedBytes -= changed.bytes();
+            for (int index = 0; index < changed.childCount(); index++) {
+                free(changed, index);
+            }
         }
     }
 
     /// Accounts for a change and rebalances the root: the tree gains a level if the root is overfull, and loses one
     /// if the root has a single child.
     private void finishChange() {
+        lastSearch = null;
         workspace.spendSteps(CHANGE_STEPS);
         workspace.checkChangeLimit(unsavedBytes);
         while (root.isOverfullRoot()) {
             Page newRoot = new Page(root.height + 1);
-            newRoot.children.add(0, new Page.Child(EMPTY_BYTES, root));
+            newRoot.addChild(0, EMPTY_BYTES, root);
+            newRoot.count = root.count;
             root = newRoot;
             splitIfOverfull(newRoot, 0);
         }
-        while (root.children.size() == 1) {
-            Page.Child onlyChild = root.children.get(0);
-            root = read(onlyChild);
-            freedPages.add(new FreedPage(onlyChild.number, false));
+        while (root.childCount() == 1) {
+            root = read(root, 0);
+            freedPages.add(new FreedPage(root.number, false));
+            root.number = 0;
+            root.parent = null;
         }
-        if (!root.isLeaf() && root.children.size() == 0) {
+        if (!root.isLeaf() && root.size() == 0) {
             root = new Page(0);
         }
     }
@@ -477,8 +515,7 @@ public final class Elements {
         // not free the old pages again.
         if (keepsKey || exists) {
             pages.writeDescendants(root);
-            Item item =
-                    new Item(new Content.Head(type, Value.ofOwned(root.encoded(attributes))), expiresAt, fieldExpiry);
+            Item item = new Item(new Content.Head(type, Value.ofOwned(root.toRow(attributes))), expiresAt, fieldExpiry);
             if (exists) {
                 workspace.write(key, item);
             } else {

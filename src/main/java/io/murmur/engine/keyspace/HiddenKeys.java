@@ -2,6 +2,7 @@ package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.Varints;
 import io.murmur.machine.Key;
 
 /// Builds the keys of the internal rows that a partition stores in addition to client keys. These rows are in
@@ -130,7 +131,6 @@ public final class HiddenKeys {
     }
 
     private static Key numberedKey(int database, long number) {
-        return Key.inDatabase(
-                database, new BytesWriter(Long.BYTES).varint(number).toByteArray());
+        return Key.inDatabase(database, Varints.encode(number));
     }
 }

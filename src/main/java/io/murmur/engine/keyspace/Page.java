@@ -1,14 +1,23 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A mutable, in-memory node of the B+ tree of a collection (see [Elements]). A leaf contains elements, and an inner
-/// page contains children.
+/// A mutable, in-memory node of the B+ tree of a collection (see [Elements]). The [Entries] of a leaf are elements,
+/// and those of an inner page are children.
+///
+/// The name of a child is the lower bound of the names in its subtree. All names in earlier children are smaller. The
+/// name of the first child is not used.
+///
+/// The entry of a child can be out of date in two ways, so use [#countAt] and [#numberAt]:
+///
+/// - An ancestor page stores [Corrections] for the counts in the row of this page.
+/// - The child is *attached*: it is in memory, and has its own count and number. They are copied to the entry only
+///   when this page is written, however many elements a command changes.
 ///
 /// Pages are small, because each change writes at least one leaf and the root to the log.
 final class Page {
@@ -17,8 +26,6 @@ final class Page {
     /// A collection stays in the row of its key until it exceeds the limits of a leaf by this factor.
     private static final int ROOT_SIZE_FACTOR = 2;
     private static final int CHILDREN_MAX = 32;
-    /// The extra buffer capacity for the bytes that a change usually adds to a page.
-    private static final int GROWTH_BYTES = 64;
 
     /// A page is merged with a neighbour when it falls below its limits divided by this number.
     private static final int SPARSE_DIVISOR = 4;
@@ -26,68 +33,77 @@ final class Page {
     /// The flag in the height byte of a row that says that [Corrections] follow the children.
     private static final int HAS_CORRECTIONS = 0x80;
 
-    /// The entry for a child page in its parent.
-    static final class Child {
-        /// The lower bound of the names in this subtree. All names in earlier children are smaller. The bound
-        /// of the first child is not used.
-        byte[] from;
-
-        /// The number of elements in this subtree.
-        long count;
-
-        /// The page number, which identifies the row of the page. It is 0 until the page is first written.
-        long number;
-
-        /// The decoded page, or null if it is not in memory.
-        @Nullable
-        Page page;
-
-        boolean isChanged;
-
-        /// The corrections that must be applied to the counts in the row of this page.
-        Corrections corrections = Corrections.NONE;
-
-        Child(byte[] from, long count, long number) {
-            this.from = from;
-            this.count = count;
-            this.number = number;
-        }
-
-        /// Creates the entry for a new page that has no row yet.
-        Child(byte[] from, Page page) {
-            this(from, page.count(), 0);
-            this.page = page;
-            this.isChanged = true;
-        }
-    }
+    private static final Page[] NO_PAGES = {};
 
     /// The number of levels below this page. A leaf has height 0.
     final int height;
 
-    final LeafElements elements = new LeafElements();
-    final Children children = new Children();
-    /// The bytes of the row that this page was read from or last written to, or null for a new page.
-    byte @Nullable [] stored;
+    final Entries entries;
 
+    /// The number of elements in the subtree of this page.
+    long count;
+
+    /// The page number, which identifies the row of the page. It is 0 for the root, and until the page is first
+    /// written.
+    long number;
+
+    /// Whether this page or one below it has unsaved changes. A changed page is always attached to its parent.
+    boolean isChanged;
+
+    /// The page through which the last descent reached this page, or null for the root.
+    @Nullable
+    Page parent;
+
+    /// The index of this page in [#parent] during that descent.
+    int position;
+
+    /// The row that this page was read from or last written to. It is empty for a new page.
+    byte[] stored = Value.EMPTY.bytes();
+
+    /// The number of bytes after the page in the row that it was read from.
+    private int suffixBytes;
+
+    /// The attached children by position. The array is empty until the first child is attached.
+    private @Nullable Page[] attached = NO_PAGES;
+
+    /// The corrections that the ancestors store for the counts in [#entries].
+    private Corrections inherited = Corrections.NONE;
+
+    /// The corrections that the rows of the children need, whether this page stores them or an ancestor.
+    private Corrections pending = Corrections.NONE;
+
+    /// Whether the children have the positions that they have in the row. Corrections refer to those positions.
+    private boolean hasStoredOrder;
+
+    /// Creates an empty page.
     Page(int height) {
+        this(height, new Entries());
+    }
+
+    private Page(int height, Entries entries) {
         this.height = height;
+        this.entries = entries;
     }
 
     boolean isLeaf() {
         return height == 0;
     }
 
-    long count() {
-        long count = elements.size();
-        for (int index = 0; index < children.size(); index++) {
-            count += children.countAt(index);
-        }
-        return count;
+    /// Returns the number of elements of a leaf, or the number of children of an inner page.
+    int size() {
+        return entries.size();
     }
 
-    long bytes() {
-        return elements.bytes();
+    int childCount() {
+        return isLeaf() ? 0 : size();
     }
+
+    /// Returns the size of the elements in this page, which is 0 for an inner page.
+    int bytes() {
+        return isLeaf() ? entries.byteCount() : 0;
+    }
+
+    // Limits.
 
     /// Returns whether the page must be split. A leaf with a single element is never split, however long the
     /// element is.
@@ -96,125 +112,265 @@ final class Page {
     }
 
     boolean isOverfullRoot() {
-        return exceedsLimits(ROOT_SIZE_FACTOR);
+        return exceedsLimits(isLeaf() ? ROOT_SIZE_FACTOR : 1);
     }
 
     private boolean exceedsLimits(int sizeFactor) {
-        return children.size() > CHILDREN_MAX
-                || elements.size() > sizeFactor * LEAF_ELEMENTS_MAX
-                || (elements.size() > 1 && bytes() > (long) sizeFactor * LEAF_BYTES_MAX);
+        return size() > sizeFactor * sizeMax() || (size() > 1 && bytes() > sizeFactor * LEAF_BYTES_MAX);
+    }
+
+    private int sizeMax() {
+        return isLeaf() ? LEAF_ELEMENTS_MAX : CHILDREN_MAX;
     }
 
     boolean isSparse() {
-        return children.size() < CHILDREN_MAX / SPARSE_DIVISOR
-                && elements.size() < LEAF_ELEMENTS_MAX / SPARSE_DIVISOR
-                && bytes() < LEAF_BYTES_MAX / SPARSE_DIVISOR;
+        return size() < sizeMax() / SPARSE_DIVISOR && bytes() < LEAF_BYTES_MAX / SPARSE_DIVISOR;
     }
 
     boolean canMergeWith(Page other) {
-        return children.size() + other.children.size() <= CHILDREN_MAX
-                && elements.size() + other.elements.size() <= LEAF_ELEMENTS_MAX
-                && bytes() + other.bytes() <= LEAF_BYTES_MAX;
+        return size() + other.size() <= sizeMax() && (long) bytes() + other.bytes() <= LEAF_BYTES_MAX;
     }
 
-    /// Searches a leaf for a name. Returns its index, or `-1 - insertionPoint` if the name is absent.
-    int indexOf(byte[] name) {
-        int from = 0;
-        int to = elements.size();
-        while (from < to) {
-            int middle = (from + to) >>> 1;
-            int order = elements.compare(middle, name);
-            if (order == 0) {
-                return middle;
-            }
-            from = order < 0 ? middle + 1 : from;
-            to = order < 0 ? to : middle;
+    boolean hasLongElement() {
+        return size() == 1 && bytes() > LEAF_BYTES_MAX;
+    }
+
+    // Searching.
+
+    Element elementAt(int index) {
+        return new Element(entries.nameAt(index), entries.valueAt(index));
+    }
+
+    /// Returns a child if it is attached, and otherwise null.
+    @Nullable
+    Page attachedAt(int index) {
+        return index < attached.length ? attached[index] : null;
+    }
+
+    /// Returns a child if it has unsaved changes, and otherwise null.
+    @Nullable
+    Page changedAt(int index) {
+        Page child = attachedAt(index);
+        return child != null && child.isChanged ? child : null;
+    }
+
+    /// Keeps a child in memory.
+    void attach(int index, Page child) {
+        makeRoomForChildren();
+        attached[index] = child;
+    }
+
+    private void makeRoomForChildren() {
+        if (attached.length < size()) {
+            attached = Arrays.copyOf(attached, size() + 1);
         }
-        return -1 - from;
+    }
+
+    /// Returns the number of elements in the subtree of a child.
+    long countAt(int index) {
+        Page child = attachedAt(index);
+        return child == null ? savedCountAt(index) : child.count;
+    }
+
+    /// Returns the number of elements that the subtree of a child had at the last save. Requires [#hasStoredOrder] if
+    /// the child is attached.
+    long savedCountAt(int index) {
+        return entries.countAt(index) + inherited.changeOf(index);
+    }
+
+    long numberAt(int index) {
+        Page child = attachedAt(index);
+        return child == null ? entries.numberAt(index) : child.number;
+    }
+
+    private long countBetween(int from, int to) {
+        long sum = 0;
+        for (int index = from; index < to; index++) {
+            sum += countAt(index);
+        }
+        return sum;
+    }
+
+    private void recount() {
+        count = isLeaf() ? size() : countBetween(0, size());
+    }
+
+    /// Returns the number of elements in the children before `index`.
+    long countBefore(int index) {
+        return index <= size() / 2 ? countBetween(0, index) : count - countBetween(index, size());
     }
 
     /// Returns the index of the child whose subtree contains the name, or would contain it.
     int childIndexFor(byte[] name) {
-        int first = 0;
-        int last = children.size() - 1;
-        while (first < last) {
-            // Round up, so that `first = middle` always makes progress.
-            int middle = (first + last + 1) >>> 1;
-            if (children.beginsAfter(middle, name)) {
-                last = middle - 1;
-            } else {
-                first = middle;
-            }
-        }
-        return first;
+        int found = entries.indexOf(name, 1);
+        return found < 0 ? -2 - found : found;
     }
 
-    /// Moves the second half of this page to a new page, and returns the entry for the new page.
-    Child split() {
-        Page second = new Page(height);
-        if (!isLeaf()) {
-            List<Child> all = children.all();
-            children.set(all.subList(0, all.size() / 2));
-            second.children.set(all.subList(all.size() / 2, all.size()));
-            return new Child(second.children.get(0).from, second);
+    /// Returns the index of the child whose subtree contains the element with this rank. The search starts at the
+    /// nearer end, because most commands on lists and streams use an end.
+    int childIndexAt(long rank) {
+        boolean isBackward = rank > count / 2;
+        int index = isBackward ? size() - 1 : 0;
+        long remaining = (isBackward ? count - 1 - rank : rank) - countAt(index);
+        while (remaining >= 0) {
+            index += isBackward ? -1 : 1;
+            remaining -= countAt(index);
         }
-        List<Element> secondHalf = elements.subList(elements.size() / 2, elements.size());
-        second.elements.addAll(secondHalf);
-        secondHalf.clear();
-        return new Child(boundBetween(elements.getLast(), second.elements.getFirst()), second);
+        return index;
+    }
+
+    // Changing the structure. The caller keeps the counts of the ancestors exact, and marks this page as changed.
+
+    /// Prepares for a change of the children's positions, after which the row of this page has to be written.
+    private void leaveStoredOrder() {
+        applyInherited();
+        hasStoredOrder = false;
+    }
+
+    private void applyInherited() {
+        for (int i = 0; i < inherited.size(); i++) {
+            int index = inherited.childAt(i);
+            entries.updateChild(index, entries.countAt(index) + inherited.changeAt(i), entries.numberAt(index));
+        }
+        inherited = Corrections.NONE;
+    }
+
+    /// Inserts a page that has no row yet.
+    ///
+    /// @param from the lower bound of the names in that page
+    void addChild(int index, byte[] from, Page child) {
+        leaveStoredOrder();
+        entries.putChild(index, index, from, child.count, 0);
+        makeRoomForChildren();
+        System.arraycopy(attached, index, attached, index + 1, size() - 1 - index);
+        attached[index] = child;
+        child.isChanged = true;
+        pending = pending.renumbered(at -> at < index ? at : at + 1);
+    }
+
+    void removeChild(int index) {
+        leaveStoredOrder();
+        makeRoomForChildren();
+        entries.remove(index, index + 1);
+        System.arraycopy(attached, index + 1, attached, index, size() - index);
+        attached[size()] = null;
+        pending = pending.renumbered(at -> at < index ? at : at == index ? Corrections.DROPPED : at - 1);
+    }
+
+    /// Moves the second half of a changed child to a new page, which becomes the next child.
+    void splitChild(int index) {
+        Page first = Objects.requireNonNull(changedAt(index));
+        Page second = first.splitOff(first.size() / 2);
+        byte[] name = second.entries.nameAt(0);
+        addChild(index + 1, first.isLeaf() ? boundBetween(first.entries.nameAt(first.size() - 1), name) : name, second);
+    }
+
+    private Page splitOff(int index) {
+        leaveStoredOrder();
+        Page second = new Page(height, entries.splitOff(index));
+        if (attached.length > 0) {
+            second.attached = Arrays.copyOfRange(attached, index, attached.length);
+            Arrays.fill(attached, index, attached.length, null);
+        }
+        second.pending = pending.renumbered(at -> at < index ? Corrections.DROPPED : at - index);
+        pending = pending.renumbered(at -> at < index ? at : Corrections.DROPPED);
+        second.recount();
+        count -= second.count;
+        return second;
     }
 
     /// Returns the shortest prefix of the second name that is greater than the first name.
-    private static byte[] boundBetween(Element first, Element second) {
-        return Arrays.copyOf(second.name(), Arrays.mismatch(first.name(), second.name()) + 1);
-    }
-
-    boolean hasLongElement() {
-        return elements.size() == 1 && bytes() > LEAF_BYTES_MAX;
+    private static byte[] boundBetween(byte[] first, byte[] second) {
+        return Arrays.copyOf(second, Arrays.mismatch(first, second) + 1);
     }
 
     /// Puts an element into a new leaf next to a leaf that contains one long element. This avoids rewriting the
     /// long element.
     ///
     /// @param longLeaf the leaf with the long element, which is child `index`
-    void addLeafBeside(int index, Page longLeaf, Element element, boolean isBefore) {
+    /// @return the new leaf
+    Page addLeafBeside(int index, Page longLeaf, byte[] name, byte[] value, boolean isBefore) {
         Page leaf = new Page(0);
-        leaf.elements.add(element);
+        leaf.entries.putElement(0, 0, name, value);
+        leaf.count = 1;
         if (isBefore) {
-            children.add(index, new Child(children.get(index).from, leaf));
-            children.get(index + 1).from = boundBetween(element, longLeaf.elements.getFirst());
+            addChild(index, entries.nameAt(index), leaf);
+            entries.renameChild(index + 1, boundBetween(name, longLeaf.entries.nameAt(0)));
         } else {
-            children.add(index + 1, new Child(boundBetween(longLeaf.elements.getFirst(), element), leaf));
+            addChild(index + 1, boundBetween(longLeaf.entries.nameAt(0), name), leaf);
         }
+        return leaf;
     }
 
     /// Appends all elements or children of the next page to this page.
     ///
     /// @param from the lower bound of the names in the next page
     void mergeWith(byte[] from, Page next) {
+        int first = size();
+        leaveStoredOrder();
+        next.leaveStoredOrder();
+        entries.addAll(next.entries);
+        count += next.count;
         if (!isLeaf()) {
             // The bound of a first child is not kept up to date. It is needed once other children precede that child.
-            next.children.get(0).from = from;
-            List<Child> all = children.all();
-            all.addAll(next.children.all());
-            children.set(all);
+            entries.renameChild(first, from);
+            makeRoomForChildren();
+            System.arraycopy(next.attached, 0, attached, first, Math.min(next.size(), next.attached.length));
+            pending = pending.plus(next.pending.renumbered(at -> first + at));
         }
-        elements.addAll(next.elements);
     }
 
-    /// Encodes this page, and appends `suffix`.
-    byte[] encoded(byte[] suffix) {
-        Corrections pending = children.pending();
-        BytesWriter out = new BytesWriter(
-                        stored == null ? LEAF_BYTES_MAX : Math.min(stored.length, 2 * LEAF_BYTES_MAX) + GROWTH_BYTES)
-                .u8(pending.isEmpty() ? height : height | HAS_CORRECTIONS)
-                .varint(elements.size() + children.size());
-        elements.writeTo(out);
-        children.writeTo(out);
-        if (!pending.isEmpty()) {
-            pending.writeTo(out);
+    // Corrections.
+
+    boolean hasStoredOrder() {
+        return hasStoredOrder;
+    }
+
+    /// Returns the number of corrections that the row of this page needs.
+    int correctionCount() {
+        return inherited.size();
+    }
+
+    /// Records that the row of an attached child is not written, and needs more corrections instead.
+    ///
+    /// @return the same corrections in the form that this page stores
+    Corrections correctChild(int index, Corrections added) {
+        Page child = Objects.requireNonNull(attachedAt(index));
+        child.inherited = child.inherited.plus(added);
+        Corrections own = added.inParent(index);
+        pending = pending.plus(own);
+        return own;
+    }
+
+    /// Records that the row of a child was written. Readers would otherwise apply its corrections a second time.
+    void dropCorrectionsOf(int index) {
+        pending = pending.renumbered(at -> at == index ? Corrections.DROPPED : at);
+    }
+
+    // The stored form.
+
+    /// Encodes this page for its row, and appends `suffix`. All attached children must have their numbers.
+    byte[] toRow(byte[] suffix) {
+        applyInherited();
+        for (int index = 0; index < attached.length; index++) {
+            Page child = attached[index];
+            if (child != null) {
+                entries.updateChild(index, child.count, child.number);
+            }
         }
-        return out.raw(suffix).toByteArray();
+        hasStoredOrder = true;
+        int spareBytes = pending.encodedLength() + suffix.length;
+        byte[] row = entries.toRow(pending.isEmpty() ? height : height | HAS_CORRECTIONS, spareBytes);
+        pending.writeTo(row, row.length - spareBytes);
+        System.arraycopy(suffix, 0, row, row.length - suffix.length, suffix.length);
+        return row;
+    }
+
+    /// Returns the bytes after the page in the row that it has just been read from.
+    byte[] suffix() {
+        return suffixBytes == 0
+                ? Value.EMPTY.bytes()
+                : Arrays.copyOfRange(stored, stored.length - suffixBytes, stored.length);
     }
 
     /// Returns whether the encoded page is a leaf.
@@ -222,26 +378,38 @@ final class Page {
         return encoded.bytes()[0] == 0;
     }
 
-    /// Decodes the page at the start of a row.
-    ///
-    /// @param in a reader of the row. Afterwards it is positioned at the first byte after the page
-    static Page readFrom(BytesReader in, byte[] row) {
-        int heightAndFlags = in.u8();
-        Page page = new Page(heightAndFlags & ~HAS_CORRECTIONS);
-        page.stored = row;
-        int count = in.count(in.remaining());
-        if (!page.isLeaf()) {
-            page.children.readFrom(in, row, count);
-            if ((heightAndFlags & HAS_CORRECTIONS) != 0) {
-                page.children.setPending(Corrections.readFrom(in, page.height));
-            }
-            return page;
-        }
-        page.elements.readFrom(in, row, count);
+    /// Reads the page at the start of a row, without corrections from any ancestor.
+    static Page of(Value row) {
+        Page page = read(row.bytes());
+        page.recount();
         return page;
     }
 
-    static Page of(Value row) {
-        return readFrom(new BytesReader(row.bytes()), row.bytes());
+    /// Reads the row of a child, and gives it its share of the corrections. The child is not attached.
+    Page readChild(int index, Value row) {
+        Page child = read(row.bytes());
+        // The test of the height also ends a descent through pages whose damaged numbers form a cycle.
+        if (child.height != height - 1 || child.suffixBytes != 0) {
+            throw new MalformedBytes("page " + numberAt(index) + " of a collection is damaged");
+        }
+        child.number = numberAt(index);
+        child.count = child.isLeaf() ? child.size() : countAt(index);
+        child.inherited = pending.ofChild(index, child.size());
+        child.pending = child.height > 1 ? child.pending.plus(child.inherited) : Corrections.NONE;
+        return child;
+    }
+
+    private static Page read(byte[] row) {
+        BytesReader in = new BytesReader(row);
+        int heightAndFlags = in.u8();
+        int height = heightAndFlags & ~HAS_CORRECTIONS;
+        Page page = new Page(height, Entries.readFrom(in, row, height == 0));
+        if (height > 0 && height != heightAndFlags) {
+            page.pending = Corrections.readFrom(in, height);
+        }
+        page.stored = row;
+        page.suffixBytes = in.remaining();
+        page.hasStoredOrder = true;
+        return page;
     }
 }

@@ -1,14 +1,13 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.Varints;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,13 @@ public record Pages(Workspace workspace, Key owner) {
         return workspace.inGroupOf(owner, HiddenKeys.page(number));
     }
 
-    Page read(long number) {
+    /// Reads a child of `parent` from its row.
+    Page read(Page parent, int index) {
+        return parent.readChild(index, itemOf(parent.numberAt(index)).content().value());
+    }
+
+    /// Reads a page as it is stored, without the corrections from its ancestors.
+    private Page read(long number) {
         return Page.of(itemOf(number).content().value());
     }
 
@@ -49,46 +54,42 @@ public record Pages(Workspace workspace, Key owner) {
     /// @return the additional corrections that the row of `parent` needs, or null if that row must be rewritten
     @Nullable
     Corrections writeDescendants(Page parent) {
-        Corrections parentCorrections = parent.children.hasStoredOrder() ? Corrections.NONE : null;
-        for (int index = 0; index < parent.children.size(); index++) {
-            if (parent.children.isChanged(index)) {
-                Corrections added =
-                        parent.height == 1 ? writeLeaf(parent.children, index) : writeInner(parent.children, index);
+        Corrections parentCorrections = parent.hasStoredOrder() ? Corrections.NONE : null;
+        for (int index = 0; index < parent.childCount(); index++) {
+            Page child = parent.changedAt(index);
+            if (child != null) {
+                Corrections added = child.isLeaf() ? writeLeaf(parent, index, child) : writeInner(parent, index, child);
                 // Null means that the row of the parent must be rewritten. One child that requires this decides for
                 // all.
                 parentCorrections = parentCorrections == null || added == null ? null : parentCorrections.plus(added);
-                parent.children.get(index).isChanged = false;
+                child.isChanged = false;
             }
         }
         return parentCorrections;
     }
 
-    private @Nullable Corrections writeLeaf(Children siblings, int index) {
-        write(siblings.get(index));
-        return siblings.hasStoredOrder() ? Corrections.ofLeaf(index, siblings.takeCountChange(index)) : null;
+    private @Nullable Corrections writeLeaf(Page parent, int index, Page leaf) {
+        write(leaf);
+        return parent.hasStoredOrder() ? Corrections.ofLeaf(index, leaf.count - parent.savedCountAt(index)) : null;
     }
 
-    private @Nullable Corrections writeInner(Children siblings, int index) {
-        Page.Child child = siblings.get(index);
-        Corrections added = writeDescendants(Objects.requireNonNull(child.page));
+    private @Nullable Corrections writeInner(Page parent, int index, Page child) {
+        Corrections added = writeDescendants(child);
         int limit = workspace.environment().mayCorrectCounts() ? CORRECTIONS_MAX : 0;
-        if (added != null && child.corrections.size() + added.size() <= limit) {
-            child.corrections = child.corrections.plus(added);
-            return added.inParent(index);
+        if (added != null && child.correctionCount() + added.size() <= limit) {
+            return parent.correctChild(index, added);
         }
         write(child);
-        // The parent's row must drop the corrections. Otherwise readers would apply them a second time.
-        child.corrections = Corrections.NONE;
+        parent.dropCorrectionsOf(index);
         return null;
     }
 
-    private void write(Page.Child child) {
-        Page page = Objects.requireNonNull(child.page);
-        byte[] bytes = page.encoded(Value.EMPTY.bytes());
+    private void write(Page page) {
+        byte[] bytes = page.toRow(Value.EMPTY.bytes());
         // A page whose bytes have not changed is not written again.
-        if (child.number == 0 || !Arrays.equals(bytes, page.stored)) {
-            child.number = child.number == 0 ? allocateNumbers(1) + 1 : child.number;
-            workspace.write(rowOf(child.number), Item.text(bytes));
+        if (page.number == 0 || !Arrays.equals(bytes, page.stored)) {
+            page.number = page.number == 0 ? allocateNumbers(1) + 1 : page.number;
+            workspace.write(rowOf(page.number), Item.text(bytes));
             page.stored = bytes;
         }
     }
@@ -108,7 +109,7 @@ public record Pages(Workspace workspace, Key owner) {
 
     /// Encodes a number as a counter row. This is the inverse of [#decodeCounter].
     public static Item encodeCounter(long number) {
-        return Item.text(new BytesWriter(Long.BYTES).varint(number).toByteArray());
+        return Item.text(Varints.encode(number));
     }
 
     /// Frees the pages of an item that has been deleted or replaced.
@@ -135,7 +136,9 @@ public record Pages(Workspace workspace, Key owner) {
     }
 
     private void freeChildren(Page parent) {
-        parent.children.all().forEach(child -> free(child.number, parent.height > 1));
+        for (int index = 0; index < parent.childCount(); index++) {
+            free(parent.numberAt(index), parent.height > 1);
+        }
     }
 
     /// Deletes a garbage page and frees its children. Does nothing unless `owner` is a row of [HiddenKeys#garbage].
@@ -157,21 +160,21 @@ public record Pages(Workspace workspace, Key owner) {
         if (!(item.content() instanceof Content.Head(var type, var head))) {
             return item;
         }
-        BytesReader in = new BytesReader(head.bytes());
-        Page root = Page.readFrom(in, head.bytes());
+        Page root = Page.of(head);
         copyBelow(root, target);
         return new Item(
-                new Content.Head(type, Value.ofOwned(root.encoded(in.raw(in.remaining())))),
-                item.expiresAt(),
-                item.fieldExpiry());
+                new Content.Head(type, Value.ofOwned(root.toRow(root.suffix()))), item.expiresAt(), item.fieldExpiry());
     }
 
     private void copyBelow(Page parent, Pages target) {
-        for (Page.Child child : parent.children.all()) {
-            Page page = read(child.number);
+        for (int index = 0; index < parent.childCount(); index++) {
+            Page page = read(parent, index);
             copyBelow(page, target);
-            child.number = target.allocateNumbers(1) + 1;
-            workspace.write(target.rowOf(child.number), Item.text(page.encoded(Value.EMPTY.bytes())));
+            long number = target.allocateNumbers(1) + 1;
+            parent.entries.updateChild(index, parent.entries.countAt(index), number);
+            // The copy is written with exact counts.
+            parent.dropCorrectionsOf(index);
+            workspace.write(target.rowOf(number), Item.text(page.toRow(Value.EMPTY.bytes())));
         }
     }
 
@@ -198,8 +201,8 @@ public record Pages(Workspace workspace, Key owner) {
     /// an inner page.
     public static List<Key> rowsBelow(Item parent) {
         Page page = Page.of(parent.content().value());
-        return IntStream.range(0, page.children.size())
-                .mapToObj(index -> HiddenKeys.page(page.children.get(index).number))
+        return IntStream.range(0, page.childCount())
+                .mapToObj(index -> HiddenKeys.page(page.numberAt(index)))
                 .toList();
     }
 
@@ -207,13 +210,13 @@ public record Pages(Workspace workspace, Key owner) {
     /// did not fit.
     private long collectRowsBelow(Page parent, long budgetBytes, Map<Key, Item> rows) {
         long remainingBytes = budgetBytes;
-        for (int index = 0; index < parent.children.size() && remainingBytes >= 0; index++) {
-            long number = parent.children.get(index).number;
+        for (int index = 0; index < parent.childCount() && remainingBytes >= 0; index++) {
+            long number = parent.numberAt(index);
             Item row = itemOf(number);
             rows.put(rowOf(number), row);
             remainingBytes -= row.weight();
             remainingBytes = parent.height > 1
-                    ? collectRowsBelow(Page.of(row.content().value()), remainingBytes, rows)
+                    ? collectRowsBelow(parent.readChild(index, row.content().value()), remainingBytes, rows)
                     : remainingBytes;
         }
         return remainingBytes;

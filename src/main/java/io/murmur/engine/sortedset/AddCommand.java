@@ -23,6 +23,8 @@ public final class AddCommand {
         INCR
     }
 
+    private static final List<Option> OPTIONS = List.of(Option.values());
+
     private final EnumSet<Option> options = EnumSet.noneOf(Option.class);
     private final List<Scored> members = new ArrayList<>();
 
@@ -43,7 +45,7 @@ public final class AddCommand {
     }
 
     private boolean parseOption(Request request, int index) {
-        for (Option option : Option.values()) {
+        for (Option option : OPTIONS) {
             if (request.is(index, option.name())) {
                 options.add(option);
                 return true;
@@ -82,7 +84,7 @@ public final class AddCommand {
             if (allows(oldScore, score)) {
                 lastScoreReply = new Reply.Real(score);
                 if (oldScore == null || oldScore != score) {
-                    set.put(entry.member().bytes(), score);
+                    set.put(entry.member().bytes(), oldScore, score);
                     changedCount++;
                 }
             }

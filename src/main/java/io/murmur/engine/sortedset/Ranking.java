@@ -1,7 +1,6 @@
 package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.BytesWriter;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.CollectionType;
@@ -11,6 +10,7 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +49,15 @@ public record Ranking(Elements elements) {
 
     /// Adds a member, or changes its score.
     public void put(byte[] member, double score) {
-        Double oldScore = scoreOf(member);
-        // Update the hashed element first, because the lookup above has just cached its leaf.
+        put(member, scoreOf(member), score);
+    }
+
+    /// Like [#put(byte[], double)], for a member whose score has already been looked up.
+    void put(byte[] member, @Nullable Double oldScore, double score) {
+        // Update the hashed element first, because the lookup has just found its place.
         elements.put(
                 HashedNames.of(member),
-                new BytesWriter(Long.BYTES).i64(toSortableBits(score)).toByteArray());
+                ByteBuffer.allocate(Long.BYTES).putLong(toSortableBits(score)).array());
         if (oldScore != null) {
             elements.remove(nameOf(toSortableBits(oldScore), member));
         }
@@ -63,8 +67,8 @@ public record Ranking(Elements elements) {
     boolean remove(byte[] member) {
         Double score = scoreOf(member);
         return score != null
-                && elements.remove(nameOf(toSortableBits(score), member))
-                && elements.remove(HashedNames.of(member));
+                && elements.remove(HashedNames.of(member))
+                && elements.remove(nameOf(toSortableBits(score), member));
     }
 
     void remove(Ranks ranks) {
@@ -157,11 +161,11 @@ public record Ranking(Elements elements) {
     }
 
     private static byte[] nameOf(long scoreBits, byte[] member) {
-        return new BytesWriter(1 + Long.BYTES + member.length)
-                .u8(0)
-                .i64(scoreBits)
-                .raw(member)
-                .toByteArray();
+        return ByteBuffer.allocate(1 + Long.BYTES + member.length)
+                .put((byte) 0)
+                .putLong(scoreBits)
+                .put(member)
+                .array();
     }
 
     /// Encodes a score so that the unsigned order of the bits matches the numeric order. Negative zero is encoded
