@@ -65,10 +65,13 @@ public enum Feature {
     LEADER_PLACEMENT(11),
 
     /// Replies name their log index, and sessions and stale reads can use the replica on the client's node.
-    LOCAL_READS(11);
+    LOCAL_READS(11),
+
+    /// Raft log entries can hold patches of rows instead of whole rows.
+    ROW_PATCHES(12);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 11;
+    static final int OWN_LEVEL = 12;
 
     private final int level;
 
