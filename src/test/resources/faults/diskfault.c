@@ -1,9 +1,9 @@
 // Disk faults for one process: LD_PRELOAD this, with the environment variable DISK_FAULT naming a control file.
 //
 // The file holds words: path=TEXT (only files whose path contains it), sync_fail=ERRNO (fsync and fdatasync fail),
-// sync_hang=1 (they do not return until it is taken away), write_fail=ERRNO (writes fail), write_short=1 (writes take
-// half of what they are given). No path, no faults. It is read again whenever another file is put in its place. Writes
-// through mmap and io_uring are not seen.
+// sync_hang=1 (they do not return until it is taken away), sync_ms=N (they take N milliseconds longer),
+// write_fail=ERRNO (writes fail), write_short=1 (writes take half of what they are given). No path, no faults. It is
+// read again whenever another file is put in its place. Writes through mmap and io_uring are not seen.
 //
 // Build: gcc -O2 -fPIC -shared -o diskfault.so diskfault.c -ldl -lpthread
 #define _GNU_SOURCE
@@ -18,7 +18,7 @@
 #include <unistd.h>
 
 struct faults {
-  int sync_fail, sync_hang, write_fail, write_short;
+  int sync_fail, sync_hang, sync_ms, write_fail, write_short;
   char path[256];
 };
 
@@ -35,6 +35,7 @@ static void read_control(const char *control) {
   while (fscanf(file, "%299s", word) == 1) {
     sscanf(word, "sync_fail=%d", &fresh.sync_fail);
     sscanf(word, "sync_hang=%d", &fresh.sync_hang);
+    sscanf(word, "sync_ms=%d", &fresh.sync_ms);
     sscanf(word, "write_fail=%d", &fresh.write_fail);
     sscanf(word, "write_short=%d", &fresh.write_short);
     sscanf(word, "path=%255s", fresh.path);
@@ -81,6 +82,7 @@ static struct faults faults_of(int fd) {
     REAL(name); \
     struct faults faults = faults_of(fd); \
     while (faults.sync_hang != 0) { usleep(10000); faults = faults_of(fd); } \
+    if (faults.sync_ms != 0) usleep(faults.sync_ms * 1000); \
     if (faults.sync_fail != 0) { errno = faults.sync_fail; return -1; } \
     return real(fd); \
   }

@@ -9,6 +9,8 @@
 /// | `bench`, `large`, `transfers` | compare stores, also with data larger than the caches and with transactions |
 /// | `cost` | compares the cost of commands at two sizes |
 /// | `crowd`, `background` | measure how thousands of clients, or background repair, affect regular clients |
+/// | `latency` | measures small requests beside bulk work, and beside writes to a slow disk |
+/// | `machine` | measures starts and restarts under load, and checks the setting for a node's memory |
 /// | `storage`, `backup`, `delay` | measure one data directory, backups, and the latency breakdown |
 /// | `report` | runs many load tests and writes an HTML page |
 /// | `kill`, `fault`, `raft` | inject faults and check the guarantees for clients |

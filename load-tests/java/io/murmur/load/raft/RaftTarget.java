@@ -23,8 +23,17 @@ public final class RaftTarget implements Target {
     ///
     /// @param program the start script
     public RaftTarget(String name, Path program, Path folder) throws IOException {
+        this(name, program, folder, Map.of(), "");
+    }
+
+    /// Starts the nodes with more environment variables and settings.
+    public RaftTarget(String name, Path program, Path folder, Map<String, String> environment, String settings)
+            throws IOException {
         fleet = new MurmurFleet(
-                program.toAbsolutePath(), folder, Map.of(), "murmur.namespaces.default.protocol = raft\n");
+                program.toAbsolutePath(),
+                folder,
+                environment,
+                "murmur.namespaces.default.protocol = raft\n" + settings);
         plainPorts = Ports.free(fleet.size());
         for (int node = 0; node < fleet.size(); node++) {
             fleet.configure(node, "murmur.ports.single = " + plainPorts.get(node) + "\n");
@@ -50,7 +59,24 @@ public final class RaftTarget implements Target {
     /// Returns the address of the leader's plain port.
     @Override
     public InetSocketAddress primary() throws IOException {
-        return Ports.loopback(plainPorts.get(Leader.of(fleet)));
+        return plainAddress(leader());
+    }
+
+    public InetSocketAddress plainAddress(int node) {
+        return Ports.loopback(plainPorts.get(node));
+    }
+
+    public int leader() throws IOException {
+        return Leader.of(fleet);
+    }
+
+    /// Returns one of the other nodes.
+    public int follower() throws IOException {
+        return (leader() + 1) % fleet.size();
+    }
+
+    public MurmurFleet fleet() {
+        return fleet;
     }
 
     @Override
