@@ -73,6 +73,9 @@ public final class CarelessOperator implements Callable<Integer> {
     @Option(names = "--transactions", description = "Adds bank transfers across partitions, and locks with fencing.")
     private boolean hasTransactions;
 
+    @Option(names = "--elements", description = "Elements of each large collection (default: ${DEFAULT-VALUE}).")
+    private int elements = OperatorPlan.DEFAULT_ELEMENTS;
+
     @Option(
             names = BACKUP_TO,
             split = ",",
@@ -182,6 +185,7 @@ public final class CarelessOperator implements Callable<Integer> {
                 Objects.requireNonNullElse(steps, Integer.MAX_VALUE),
                 minutes == null ? unlimited : Duration.ofMillis((long) (minutes * 60_000)),
                 hasTransactions,
+                elements,
                 backupTarget);
     }
 

@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 /// Holds the [Ledger] of each kind of namespace, the [Application]s, and the errors that clients got. Thread-safe.
 final class Ledgers {
 
-    /// One point in time, given as the logical time of each ledger.
-    record Moment(Map<Kind, Long> times) {
+    /// One point in time, given as the logical time of each ledger, and as a time of [System#nanoTime].
+    record Moment(Map<Kind, Long> times, long nanos) {
         long of(Kind kind) {
             return times.getOrDefault(kind, 0L);
         }
     }
 
     /// The time before all writes.
-    static final Moment BEGINNING = new Moment(Map.of());
+    static final Moment BEGINNING = new Moment(Map.of(), Long.MIN_VALUE);
 
     private final Map<Kind, Ledger> ledgers = new EnumMap<>(Kind.class);
     private final List<Application> applications;
@@ -46,7 +46,8 @@ final class Ledgers {
     }
 
     Moment now() {
-        return new Moment(Kind.all().stream().collect(Collectors.toMap(kind -> kind, kind -> of(kind).now())));
+        return new Moment(
+                Kind.all().stream().collect(Collectors.toMap(kind -> kind, kind -> of(kind).now())), System.nanoTime());
     }
 
     /// Records that one disk has lost the writes after `since`. Only asynchronous namespaces may lose writes as a

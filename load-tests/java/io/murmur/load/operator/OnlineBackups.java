@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.random.RandomGenerator;
@@ -26,7 +27,10 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
     private static final int DOWN_MILLIS = 8_000;
 
     /// A rate limit that makes the backup of a few keys take several seconds.
-    private static final String MIB_PER_SECOND = "0.002";
+    private static final double MIB_PER_SECOND = 0.002;
+
+    /// The rate limit is raised, so that the [LargeCollections] take this long.
+    private static final double COLLECTIONS_SECONDS = 10;
 
     /// A rate limit that makes the backup of the [Samples] take longer than [#INTERRUPT_MILLIS_MAX].
     private static final String SAMPLES_MIB_PER_SECOND = "0.4";
@@ -43,9 +47,11 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
         List<Integer> nodes = cluster.shuffled(random);
         int victim = nodes.get(random.nextInt(2));
+        long bytes = collections().stream().mapToLong(LargeCollections::bytes).sum();
+        String rate = String.format(Locale.ROOT, "%.4f", MIB_PER_SECOND + bytes / COLLECTIONS_SECONDS / (1 << 20));
         Ledgers.Moment began = ledgers.now();
-        FutureTask<String> backup = new FutureTask<>(() -> cluster.questions()
-                .succeed(nodes.getFirst(), withTarget("backup", "--max-rate", MIB_PER_SECOND, "--to")));
+        FutureTask<String> backup = new FutureTask<>(
+                () -> cluster.questions().succeed(nodes.getFirst(), withTarget("backup", "--max-rate", rate, "--to")));
         Thread.ofPlatform().daemon().start(backup);
         // The command must have learned the other nodes before the node that it asks first may fail.
         cluster.await("the backup has begun", () -> backup.isDone() || isReadAt(nodes.getFirst()) ? "" : "it has not");
@@ -216,6 +222,19 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         for (Application bank : banks) {
             retryUntilSuccess(restored, "the restored cluster serves " + bank.name(), bank::check);
         }
+        for (LargeCollections large : collections()) {
+            retryUntilSuccess(
+                    restored,
+                    "the restored cluster serves " + large.name(),
+                    caller -> large.checkCopy(caller, began.nanos()));
+        }
         cluster.supervise();
+    }
+
+    private List<LargeCollections> collections() {
+        return ledgers.applications().stream()
+                .filter(LargeCollections.class::isInstance)
+                .map(LargeCollections.class::cast)
+                .toList();
     }
 }

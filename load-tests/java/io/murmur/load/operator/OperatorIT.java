@@ -36,6 +36,7 @@ final class OperatorIT {
                 "--from=1",
                 "--actions=wipe-founder,roll-back,idle",
                 "--steps=3",
+                "--elements=1000",
                 "--data=" + folder.resolve("data"),
                 "--report=" + folder.resolve("report.txt")));
         reporter.publishEntry(ended.output());

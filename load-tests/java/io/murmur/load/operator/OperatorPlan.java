@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 /// @param steps the maximum number of steps
 /// @param duration the time after which no further step starts
 /// @param hasTransactions whether the bank and lock applications run too
+/// @param elements the usual number of elements in each of the [LargeCollections]
 /// @param backupTarget the target of online backups, followed by its options; empty to use a directory
 record OperatorPlan(
         long seed,
@@ -19,7 +20,12 @@ record OperatorPlan(
         int steps,
         Duration duration,
         boolean hasTransactions,
+        int elements,
         List<String> backupTarget) {
+
+    static final int DEFAULT_ELEMENTS = 3_000;
+
+    private static final int ELEMENTS_MIN = 100;
 
     OperatorPlan {
         if (firstNodes != 1 && firstNodes != 3) {
@@ -31,6 +37,9 @@ record OperatorPlan(
         if (steps < 1 || !duration.isPositive()) {
             throw new IllegalArgumentException("--steps and --minutes must be greater than 0");
         }
+        if (elements < ELEMENTS_MIN) {
+            throw new IllegalArgumentException("--elements must be at least " + ELEMENTS_MIN);
+        }
         actions = List.copyOf(actions);
         backupTarget = List.copyOf(backupTarget);
     }
@@ -41,12 +50,14 @@ record OperatorPlan(
         return "--seed " + seed + " --from " + firstNodes + " --steps " + Math.max(1, done)
                 + (actions.equals(List.of(Action.values())) ? "" : " --actions " + names)
                 + (hasTransactions ? " --transactions" : "")
+                + (elements == DEFAULT_ELEMENTS ? "" : " --elements " + elements)
                 + (backupTarget.isEmpty() ? "" : " --backup-to '" + String.join(",", backupTarget) + "'");
     }
 
     /// Creates the applications of a run.
     List<Application> newApplications() {
         List<Application> applications = new ArrayList<>();
+        LargeCollections.KINDS.forEach(kind -> applications.add(new LargeCollections(kind, elements)));
         if (hasTransactions) {
             Bank.PROTOCOLS.forEach(protocol -> applications.add(new Bank(protocol)));
             Kind.where(Kind::hasLog).forEach(kind -> applications.add(new Locks(kind)));

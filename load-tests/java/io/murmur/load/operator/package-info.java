@@ -5,7 +5,8 @@
 /// [Writers] use every [Kind] of namespace.
 ///
 /// [Ledger] checks the replies that clients got, and [Claims] checks command output and disks. [Inspection] runs both
-/// between steps. With `--transactions`, each [Application] adds its own clients and checks.
+/// between steps. Each [Application] adds its own clients and checks: [LargeCollections] always, and the others with
+/// `--transactions`.
 @NullMarked
 package io.murmur.load.operator;
 
