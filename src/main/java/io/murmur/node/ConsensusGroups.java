@@ -101,8 +101,6 @@ final class ConsensusGroups implements AutoCloseable {
     /// Log entries that followers still lack may use the heap size divided by this number, for all groups together.
     private static final int LAG_HEAP_DIVISOR = 32;
     private static final int READER_THREADS = 8;
-    private static final long EXTRA_CACHE_BYTES = 32L << 20;
-    private static final long ROW_BUFFER_BYTES = 32L << 20;
     /// The space that a message reserves for everything other than the changes of a command.
     private static final long MESSAGE_OVERHEAD_BYTES = 4L << 20;
     private static final int IN_FLIGHT_MAX = 65_536;
@@ -336,16 +334,9 @@ final class ConsensusGroups implements AutoCloseable {
                 settings.commands().millis(),
                 CHECKPOINT_MILLIS,
                 Runtime.getRuntime().maxMemory() / DIRTY_HEAP_DIVISOR,
-                cacheBytesOf(settings.storage().cacheBytes()),
-                ROW_BUFFER_BYTES,
+                settings.resources().consensusCacheBytes(),
+                settings.resources().consensusBufferBytes(),
                 settings.exchange().bytesPerSecond());
-    }
-
-    /// Returns the size of the row cache for the configured size of the leaderless cache. A small size is used as it
-    /// is. A large size is reduced, because it was chosen for a machine that has no memory for a second cache of
-    /// that size.
-    private static long cacheBytesOf(long configuredBytes) {
-        return Math.min(configuredBytes, configuredBytes / 2 + EXTRA_CACHE_BYTES);
     }
 
     /// Creates the shard's connection to other nodes. The shard neither sends nor receives until another node has

@@ -44,8 +44,11 @@ final class MemoryDefaults {
     private static final long CACHE_BYTES_MIN = 64 * MIB;
     private static final long WRITE_BUFFER_BYTES_MIN = 32 * MIB;
 
-    /// Larger write buffers would make a restart slow, because it replays their content from the log.
-    private static final long WRITE_BUFFER_BYTES_MAX = 128 * MIB;
+    /// A larger write buffer would never fill, because the shard flushes it early to keep a restart short.
+    private static final long WRITE_BUFFER_BYTES_MAX = 64 * MIB;
+
+    /// The most by which a larger cache of rows enlarges the batch of a checkpoint and its copy in the write buffer.
+    private static final long CHECKPOINT_BYTES_MAX = 96 * MIB;
 
     private static final long MEMTABLE_BYTES_MAX = 256 * MIB;
     private static final long REPLY_BYTES_MAX = 512 * MIB;
@@ -174,9 +177,10 @@ final class MemoryDefaults {
         long freeBytes = Math.max(0, plannedBytes() - neededBytes());
         if (hasConsensus && !values.isChosen(CONSENSUS_CACHE)) {
             long shareBytes = hasLeaderless ? freeBytes / 2 : freeBytes;
+            long checkpointBytes = Math.min(shareBytes / 4, CHECKPOINT_BYTES_MAX);
             long neededBefore = neededBytes();
             raise(WRITE_BUFFER, Math.min(shareBytes / 16, WRITE_BUFFER_BYTES_MAX));
-            raise(CONSENSUS_CACHE, CACHE_BYTES_MIN + shareBytes - (neededBytes() - neededBefore));
+            raise(CONSENSUS_CACHE, CACHE_BYTES_MIN + shareBytes - checkpointBytes - (neededBytes() - neededBefore));
             freeBytes -= shareBytes;
         }
         if (hasLeaderless) {
@@ -216,13 +220,12 @@ final class MemoryDefaults {
 
     /// Returns the memory that the node takes with the current values, once its heap and its caches are full.
     private long neededBytes() {
-        // One write buffer fills while another is flushed.
         return FIXED_BYTES
                 + heapBytes
                 + Math.max(0, heapBytes - HEAP_BYTES_MIN) / 3
                 + values.size(STORAGE_CACHE)
                 + (hasConsensus ? consensusCacheBytes() : Math.min(consensusCacheBytes(), CACHE_BYTES_MIN))
-                + 2 * Math.max(0, values.size(WRITE_BUFFER) - WRITE_BUFFER_BYTES_MIN);
+                + Math.max(0, values.size(WRITE_BUFFER) - WRITE_BUFFER_BYTES_MIN);
     }
 
     private long consensusCacheBytes() {
