@@ -66,7 +66,7 @@ final class BatchLoop {
     private final GroupTable groups;
     private State state = State.IDLE;
 
-    /// Whether commands have used up the time budget of this batch.
+    /// Whether this batch takes no more commands, see [Batch#endCommand].
     private boolean isOutOfTime;
 
     BatchLoop(ShardLoop loop, ShardThread thread, Peers peers, Batch batch, ShardFiles files, GroupTable groups) {
@@ -135,7 +135,7 @@ final class BatchLoop {
         batch.endWork();
         batch.sendAll();
         if (!batch.hasRecord() || files.isSyncing()) {
-            if (!batch.arrived.isEmpty() && batch.hasRecordSpace()) {
+            if (batch.hasWorkLeft() && batch.hasRecordSpace()) {
                 runBatchAfterReading(State.OPEN);
             }
             finishBatch();
@@ -207,9 +207,11 @@ final class BatchLoop {
             batch.setCurrentMessage(item);
             groups.deliver(item);
             batch.setCurrentMessage(null);
-            if (item.isCommand() && batch.isOverTimeBudget()) {
+            if (item.isCommand() && batch.endCommand(item)) {
                 isOutOfTime = true;
-                peers.busy.onBatchOverBudget();
+                if (batch.isLate(item)) {
+                    peers.busy.onBatchOverBudget();
+                }
             }
         }
     }
@@ -217,6 +219,7 @@ final class BatchLoop {
     /// Runs a batch while this node's replicas are paused or stopped. Replicas on other nodes still serve this node's
     /// clients, so replies and reports are delivered. Messages for the local replicas are dropped.
     private void runWithoutReplicas() {
+        batch.dropWaitingCommands();
         // `true` includes commands, so that the whole queue is drained.
         for (Arrivals.AddressedMessage item = batch.arrived.poll(true); item != null; item = batch.arrived.poll(true)) {
             if (item.message() instanceof GroupMessage.ToCaller

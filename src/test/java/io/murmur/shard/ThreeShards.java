@@ -165,6 +165,9 @@ public final class ThreeShards implements AutoCloseable {
 
     /// Runs as a part of each sync.
     volatile Consumer<NodeId> whileSyncing = _ -> {};
+
+    /// Runs on the thread of a leader, as a part of each command.
+    volatile Consumer<Request> whileExecuting = _ -> {};
     /// The times of the last reply that each node got.
     final Map<NodeId, Served> lastServed = new ConcurrentHashMap<>();
 
@@ -565,7 +568,7 @@ public final class ThreeShards implements AutoCloseable {
     }
 
     /// A context without scripts or subscribers.
-    private static final class Plain implements ShardContext {
+    private final class Plain implements ShardContext {
         @Override
         public Engine.Extension extension() {
             return (_, _) -> {};
@@ -574,6 +577,12 @@ public final class ThreeShards implements AutoCloseable {
         @Override
         public CommandEnvironment environmentOf(GroupId group) {
             return new CommandEnvironment() {
+                @Override
+                public boolean countsLookups(Request command) {
+                    whileExecuting.accept(command);
+                    return false;
+                }
+
                 @Override
                 public boolean reportsQueueTime() {
                     return true;

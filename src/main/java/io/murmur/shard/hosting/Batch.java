@@ -34,6 +34,10 @@ public final class Batch {
     /// The groups that have written to the record.
     public final GroupSet writing = new GroupSet();
 
+    /// The groups whose held commands wait for their next turn.
+    private final GroupSet awaitingTurn = new GroupSet();
+
+    private final Turns turns;
     private final ShardThread thread;
     private final NodeId self;
     private final Outgoing outgoing;
@@ -56,6 +60,10 @@ public final class Batch {
 
     public Batch(ShardThread thread, Peers peers, LogSettings log) {
         this.thread = thread;
+        this.turns = new Turns(
+                arrived,
+                millis -> thread.runAfter(millis, () -> {}),
+                thread.now().nanos());
         this.self = peers.self();
         this.outgoing = new Outgoing(peers.links);
         this.bytesMax = log.recordBytesMax() / RECORD_SIZE_DIVISOR;
@@ -138,6 +146,10 @@ public final class Batch {
     /// Starts the time budget for the commands of this batch.
     public void beginWork() {
         workDeadlineNanos = thread.now().nanos() + WORK_BUDGET_NANOS;
+        turns.beginBatch(thread.now().nanos());
+        if (!awaitingTurn.isEmpty() && turns.mayResumeHeldCommands()) {
+            awaitingTurn.drain().forEach(GroupHost::touch);
+        }
     }
 
     /// Records that all messages of this batch have been handled.
@@ -179,6 +191,9 @@ public final class Batch {
     /// Sets the message that is being handled, or null between messages.
     public void setCurrentMessage(Arrivals.@Nullable AddressedMessage message) {
         currentMessage = message;
+        if (message != null && message.isCommand() && !turns.continuesTurn(message)) {
+            turns.beginTurn(thread.nanos());
+        }
     }
 
     /// Returns the time at which the message that is being handled reached this node. Between messages, it returns
@@ -187,9 +202,39 @@ public final class Batch {
         return currentMessage == null ? thread.nanos() : currentMessage.nanos();
     }
 
-    /// Returns whether the commands of this batch have used up their time budget.
-    public boolean isOverTimeBudget() {
-        return thread.nanos() - workDeadlineNanos > 0;
+    /// Records that a command has been handled. Returns whether it was the last command of this batch, because it has
+    /// ended a long turn (see [Turns]) or used up the time budget.
+    public boolean endCommand(Arrivals.AddressedMessage command) {
+        long nanos = thread.nanos();
+        return turns.endCommand(command, nanos) || nanos - workDeadlineNanos > 0;
+    }
+
+    /// Returns whether a command has been on this node for longer than the time budget of a batch.
+    public boolean isLate(Arrivals.AddressedMessage command) {
+        return thread.nanos() - command.nanos() > WORK_BUDGET_NANOS;
+    }
+
+    /// Returns whether messages or commands are left that the next batch can handle at once.
+    public boolean hasWorkLeft() {
+        return turns.needsBatch(thread.nanos());
+    }
+
+    /// Drops the commands that wait for their turn, because this node's replicas are paused or stopped.
+    public void dropWaitingCommands() {
+        arrived.dropDeferred();
+        awaitingTurn.drain();
+    }
+
+    /// Returns whether a leader may execute held commands now. If not, it is touched when it may.
+    boolean mayResumeHeldCommands(GroupHost host) {
+        if (!turns.mayResumeHeldCommands()) {
+            awaitingTurn.add(host);
+        }
+        return turns.mayResumeHeldCommands();
+    }
+
+    void recordHeldTurn(long nanos) {
+        turns.recordHeldTurn(nanos);
     }
 
     /// Returns whether a command that has waited for the disk may run in this batch. Such commands get a second time

@@ -155,6 +155,16 @@ public final class GroupHost {
         return shared.batch().hasCapacity();
     }
 
+    /// Returns whether it is the turn of the commands that a leader holds. If not, the replica is touched when it is.
+    public boolean mayResumeHeldCommands() {
+        return shared.batch().mayResumeHeldCommands(this);
+    }
+
+    /// Records for how long a leader has been executing the held commands of one connection.
+    public void recordHeldTurn(long nanos) {
+        shared.batch().recordHeldTurn(nanos);
+    }
+
     /// Returns whether the replica may start a write of its own accord, for example to delete expired keys.
     public boolean mayWrite() {
         return shared.files().mayWrite();

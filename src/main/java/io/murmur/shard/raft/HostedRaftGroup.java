@@ -391,7 +391,12 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public boolean hasBatchCapacity() {
-        return host.hasBatchCapacity();
+        return host.mayResumeHeldCommands() && host.hasBatchCapacity();
+    }
+
+    @Override
+    public void recordHeldTurn(long nanos) {
+        host.recordHeldTurn(nanos);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /// The tests identify each message by its size.
@@ -20,21 +21,24 @@ final class ArrivalsTest {
 
     private final Arrivals arrivals = new Arrivals();
 
-    private void command(long node, long name) {
+    /// Returns a command whose number is also its size.
+    ///
+    /// @param after the number of the previous command of its connection, or 0
+    static Arrivals.AddressedMessage command(long node, long number, long after) {
         NodeId from = new NodeId(node);
         var submit = new GroupMessage.Submit(
-                new GroupMessage.AttemptId(new Caller(from, 1), name, 1),
+                new GroupMessage.AttemptId(new Caller(from, 1), number, 1),
                 1,
-                0,
+                after,
                 false,
                 Client.forDatabase(0),
                 null,
                 new GroupOperation.Command(Request.of("PING")));
-        arrivals.add(new Arrivals.AddressedMessage(from, new GroupId(0), submit, name, 0));
+        return new Arrivals.AddressedMessage(from, new GroupId(0), submit, number, 0);
     }
 
-    private void reply(long name) {
-        arrivals.add(new Arrivals.AddressedMessage(new NodeId(1), new GroupId(0), new GroupMessage.Woken(1), name, 0));
+    static Arrivals.AddressedMessage reply(long name) {
+        return new Arrivals.AddressedMessage(new NodeId(1), new GroupId(0), new GroupMessage.Woken(1), name, 0);
     }
 
     private List<Long> takeAll(boolean takesCommands) {
@@ -47,23 +51,40 @@ final class ArrivalsTest {
 
     @Test
     void keepsTheOrderWhileThereIsTime() {
-        command(1, 1);
-        reply(2);
-        command(2, 3);
+        arrivals.add(command(1, 1, 0));
+        arrivals.add(reply(2));
+        arrivals.add(command(2, 3, 0));
         assertEquals(List.of(1L, 2L, 3L), takeAll(true));
     }
 
     @Test
-    void repliesAndOtherNodesPassALongPipeline() {
-        command(1, 11);
-        command(1, 12);
-        reply(1);
+    void repliesAndOtherConnectionsPassALongPipeline() {
+        arrivals.add(command(1, 11, 0));
+        arrivals.add(command(1, 12, 11));
+        arrivals.add(reply(1));
         assertEquals(List.of(1L), takeAll(false));
-        assertFalse(arrivals.isEmpty());
-        command(1, 13);
-        command(2, 21);
-        reply(2);
-        assertEquals(List.of(2L, 11L, 21L, 12L, 13L), takeAll(true));
-        assertTrue(arrivals.isEmpty());
+        assertTrue(arrivals.hasMessages());
+        arrivals.add(command(1, 13, 12));
+        arrivals.add(command(2, 21, 0));
+        arrivals.add(command(1, 14, 0));
+        arrivals.add(reply(2));
+        assertEquals(2, Objects.requireNonNull(arrivals.poll(true)).bytes());
+        assertEquals(11, Objects.requireNonNull(arrivals.poll(true)).bytes());
+        arrivals.beginBatch(true);
+        assertEquals(List.of(21L, 14L, 12L, 13L), takeAll(true));
+        assertFalse(arrivals.hasMessages());
+    }
+
+    @Test
+    void dropsDeferredCommands() {
+        arrivals.add(command(1, 11, 0));
+        arrivals.add(command(1, 12, 11));
+        arrivals.markSlow(Objects.requireNonNull(arrivals.poll(true)));
+        assertEquals(List.of(), takeAll(true));
+        assertTrue(arrivals.hasSlowPipelines());
+        arrivals.dropDeferred();
+        assertFalse(arrivals.hasSlowPipelines());
+        arrivals.add(command(1, 13, 12));
+        assertEquals(List.of(13L), takeAll(true));
     }
 }

@@ -126,8 +126,10 @@ final class HeldCommands {
     }
 
     private void resume(ConnectionQueue queue, GroupStep step, Runner runner) {
+        long startNanos = step.runningNanos();
         while (!queue.commands.isEmpty() && step.hasBatchCapacity()) {
             Obstacle nextObstacle = runner.run(queue.commands.getFirst(), queue.waitCount);
+            step.recordHeldTurn(step.runningNanos() - startNanos);
             if (nextObstacle != null) {
                 queue.waitCount += nextObstacle.equals(queue.obstacle) ? 0 : 1;
                 queue.obstacle = nextObstacle;

@@ -48,6 +48,10 @@ public interface GroupStep extends RaftStep {
         return true;
     }
 
+    /// Reports for how long the leader has been executing the held commands of one connection. After a long time,
+    /// [#hasBatchCapacity] returns false until other connections have had their turn.
+    default void recordHeldTurn(long nanos) {}
+
     /// Delivers a reply to the caller on this node, as if it had come from `leader`.
     default void deliverAs(NodeId leader, GroupMessage.Answered answered) {
         send(answered.attemptId().caller().node(), answered);

@@ -1,0 +1,147 @@
+package io.murmur.shard.hosting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Runs batches as the shard does, with a clock that only commands advance. A command is identified by its number.
+final class TurnsTest {
+    private static final long MILLI = 1_000_000;
+
+    /// The commands with a number from this one on take 20 ms, and all others 10 microseconds.
+    private static final long BULK = 100;
+
+    private final Arrivals arrivals = new Arrivals();
+    private final List<Long> timers = new ArrayList<>();
+    private final Turns turns = new Turns(arrivals, timers::add, 0);
+    private long nanos;
+
+    private void pipeline(long node, long first, int count) {
+        for (long number = first; number < first + count; number++) {
+            arrivals.add(ArrivalsTest.command(node, number, number == first ? 0 : number - 1));
+        }
+    }
+
+    private List<Long> batch() {
+        List<Long> handled = new ArrayList<>();
+        turns.beginBatch(nanos);
+        boolean hasTime = true;
+        for (var message = arrivals.poll(true); message != null; message = arrivals.poll(hasTime)) {
+            handled.add(message.bytes());
+            if (message.isCommand()) {
+                if (!turns.continuesTurn(message)) {
+                    turns.beginTurn(nanos);
+                }
+                nanos += message.bytes() >= BULK ? 20 * MILLI : 10_000;
+                hasTime = !turns.endCommand(message, nanos);
+            }
+        }
+        return handled;
+    }
+
+    @Test
+    void smallPipelinesShareOneBatch() {
+        pipeline(1, 1, 3);
+        pipeline(1, 4, 2);
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L), batch());
+        assertFalse(turns.needsBatch(nanos));
+        assertEquals(List.of(), timers);
+    }
+
+    @Test
+    void smallCommandAndItsAcknowledgementWaitForOneCommandOfALoadOnTheSameNode() {
+        pipeline(1, BULK, 10);
+        pipeline(1, 1, 1);
+        assertEquals(List.of(BULK), batch());
+        assertEquals(List.of(1L), batch());
+        assertFalse(turns.needsBatch(nanos), "the load pauses");
+        assertEquals(List.of(5L), timers);
+
+        nanos += MILLI;
+        arrivals.add(ArrivalsTest.reply(50));
+        pipeline(2, 2, 1);
+        assertEquals(List.of(50L, 2L), batch());
+
+        nanos += 4 * MILLI;
+        assertTrue(turns.needsBatch(nanos));
+        pipeline(2, 3, 1);
+        assertEquals(List.of(BULK + 1), batch(), "small commands do not starve the load");
+        assertEquals(List.of(3L), batch());
+    }
+
+    @Test
+    void loadDoesNotPauseWhenItIsAlone() {
+        pipeline(1, BULK, 3);
+        assertEquals(List.of(BULK), batch());
+        assertTrue(turns.needsBatch(nanos));
+        assertEquals(List.of(BULK + 1), batch());
+        arrivals.add(ArrivalsTest.reply(50));
+        assertEquals(List.of(50L), batch());
+        assertTrue(turns.needsBatch(nanos));
+        assertEquals(List.of(BULK + 2), batch());
+        assertFalse(turns.needsBatch(nanos));
+    }
+
+    @Test
+    void commandThatArrivesAfterTheLongTurnOfItsPredecessorIsSlowToo() {
+        pipeline(1, BULK, 1);
+        assertEquals(List.of(BULK), batch());
+        arrivals.add(ArrivalsTest.command(1, BULK + 1, BULK));
+        pipeline(1, 1, 1);
+        assertEquals(List.of(1L), batch());
+        nanos += 5 * MILLI;
+        assertEquals(List.of(BULK + 1), batch());
+    }
+
+    @Test
+    void loadsAlternate() {
+        pipeline(1, BULK, 3);
+        pipeline(1, 2 * BULK, 3);
+        List<Long> order = new ArrayList<>();
+        while (turns.needsBatch(nanos)) {
+            order.addAll(batch());
+        }
+        assertEquals(List.of(100L, 200L, 101L, 201L, 102L, 202L), order);
+    }
+
+    @Test
+    void longCommandsWithoutPipelineDoNotStarveALoad() {
+        pipeline(1, BULK, 2);
+        assertEquals(List.of(BULK), batch());
+        pipeline(2, 2 * BULK, 1);
+        pipeline(2, 3 * BULK, 1);
+        assertEquals(List.of(2 * BULK), batch());
+        assertEquals(List.of(BULK + 1), batch());
+        assertEquals(List.of(3 * BULK), batch());
+    }
+
+    @Test
+    void manySmallCommandsOfOneConnectionAreALongTurn() {
+        for (int number = 1; number <= 300; number++) {
+            var command = ArrivalsTest.command(1, number, number - 1);
+            arrivals.add(new Arrivals.AddressedMessage(command.from(), command.group(), command.message(), 1, 0));
+        }
+        pipeline(2, 2, 1);
+        assertEquals(201, batch().size());
+        assertEquals(List.of(2L), batch());
+    }
+
+    @Test
+    void heldCommandsWaitAfterALongTurn() {
+        turns.recordHeldTurn(Turns.TURN_NANOS);
+        assertTrue(turns.mayResumeHeldCommands());
+        turns.recordHeldTurn(20 * MILLI);
+        assertFalse(turns.mayResumeHeldCommands());
+        pipeline(1, 1, 1);
+        assertEquals(List.of(1L), batch());
+        assertFalse(turns.mayResumeHeldCommands());
+        nanos += 5 * MILLI;
+        assertTrue(turns.needsBatch(nanos));
+        assertEquals(List.of(), batch());
+        assertTrue(turns.mayResumeHeldCommands());
+    }
+}
