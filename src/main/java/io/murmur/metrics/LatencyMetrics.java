@@ -2,18 +2,18 @@ package io.murmur.metrics;
 
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.machine.trace.TimeKind;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Records where operations spend their time. Thread-safe; recording allocates almost no memory.
 ///
@@ -24,45 +24,58 @@ public final class LatencyMetrics {
     /// The number of times that operations passed through one stage on one node, and the total time that they spent
     /// there.
     private static final class StageTotals {
-        private final LongAdder count = new LongAdder();
-        private final LongAdder nanos = new LongAdder();
+        private final NodeId node;
+
+        // Only the holder of the lock writes, but a scrape reads without the lock.
+        private final AtomicLong count = new AtomicLong();
+        private final AtomicLong nanos = new AtomicLong();
+
+        StageTotals(NodeId node) {
+            this.node = node;
+        }
 
         void add(long durationNanos) {
-            count.increment();
-            nanos.add(durationNanos);
+            count.setOpaque(count.getPlain() + 1);
+            nanos.setOpaque(nanos.getPlain() + durationNanos);
         }
     }
 
     private final MeterRegistry registry;
-    private final EnumMap<TimeKind, Timer> reads;
-    private final EnumMap<TimeKind, Timer> writes;
-    private final EnumMap<Stage, Map<NodeId, StageTotals>> stages = new EnumMap<>(Stage.class);
+
+    // The histograms and the totals of the stages are guarded by `this`.
+    private final EnumMap<TimeKind, Histogram> reads = newHistograms();
+    private final EnumMap<TimeKind, Histogram> writes = newHistograms();
+
+    /// The totals of each stage, one for each node.
+    private final EnumMap<Stage, List<StageTotals>> stages = new EnumMap<>(Stage.class);
+
     private final Map<NodeId, String> nodeNames = new ConcurrentHashMap<>();
 
     LatencyMetrics(MeterRegistry registry) {
         this.registry = registry;
-        this.reads = timers("read");
-        this.writes = timers("write");
         for (Stage stage : Stage.values()) {
-            stages.put(stage, new ConcurrentHashMap<>());
+            stages.put(stage, new ArrayList<>());
         }
     }
 
-    private EnumMap<TimeKind, Timer> timers(String kind) {
-        EnumMap<TimeKind, Timer> timers = new EnumMap<>(TimeKind.class);
+    private static EnumMap<TimeKind, Histogram> newHistograms() {
+        EnumMap<TimeKind, Histogram> histograms = new EnumMap<>(TimeKind.class);
         for (TimeKind part : TimeKind.values()) {
-            timers.put(part, newTimer(kind, part));
+            histograms.put(part, new Histogram(System::nanoTime));
         }
-        return timers;
+        return histograms;
     }
 
-    private Timer newTimer(String kind, TimeKind part) {
-        return Timer.builder("murmur.delay")
-                .description("Time of operations by part, from reading the command to delivering the outcome")
-                .tag("kind", kind)
-                .tag("part", part.text())
-                .serviceLevelObjectives(OperationMetrics.BUCKET_BOUNDS)
-                .register(registry);
+    /// Returns the histograms in the Prometheus text format. The registry has the totals of the stages.
+    String histogramText() {
+        HistogramText text = new HistogramText();
+        synchronized (this) {
+            reads.forEach((part, times) -> times.addTo(text, "kind=\"read\",part=\"" + part.text() + "\""));
+            writes.forEach((part, times) -> times.addTo(text, "kind=\"write\",part=\"" + part.text() + "\""));
+        }
+        return text.format(
+                "murmur_delay_seconds",
+                "Time of operations by part, from reading the command to delivering the outcome");
     }
 
     /// Sets the name that the label `node` has for a node. A node without a name is labelled with its id.
@@ -72,8 +85,8 @@ public final class LatencyMetrics {
 
     /// Records the critical path of an operation whose outcome has been delivered. The critical path is the
     /// sequence of spans that the client has actually waited for.
-    void record(OperationKind kind, List<Span> path) {
-        EnumMap<TimeKind, Timer> timers = kind.isWrite() ? writes : reads;
+    synchronized void record(OperationKind kind, List<Span> path) {
+        EnumMap<TimeKind, Histogram> histograms = kind.isWrite() ? writes : reads;
         long networkNanos = 0;
         long waitingNanos = 0;
         long processingNanos = 0;
@@ -86,29 +99,33 @@ public final class LatencyMetrics {
                 case PROCESSING -> processingNanos += nanos;
             }
         }
-        record(timers, TimeKind.NETWORK, networkNanos);
-        record(timers, TimeKind.WAITING, waitingNanos);
-        record(timers, TimeKind.PROCESSING, processingNanos);
+        record(histograms, TimeKind.NETWORK, networkNanos);
+        record(histograms, TimeKind.WAITING, waitingNanos);
+        record(histograms, TimeKind.PROCESSING, processingNanos);
     }
 
-    private static void record(EnumMap<TimeKind, Timer> timers, TimeKind part, long nanos) {
-        Objects.requireNonNull(timers.get(part)).record(nanos, TimeUnit.NANOSECONDS);
+    private static void record(EnumMap<TimeKind, Histogram> histograms, TimeKind part, long nanos) {
+        Objects.requireNonNull(histograms.get(part)).record(nanos);
     }
 
     private StageTotals totals(Span span) {
-        Map<NodeId, StageTotals> nodes = Objects.requireNonNull(stages.get(span.stage()));
-        // Try a plain lookup first, because the capturing lambda would be allocated on every call.
-        StageTotals existing = nodes.get(span.node());
-        return existing != null ? existing : nodes.computeIfAbsent(span.node(), node -> newTotals(span.stage(), node));
+        List<StageTotals> nodes = Objects.requireNonNull(stages.get(span.stage()));
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i).node.equals(span.node())) {
+                return nodes.get(i);
+            }
+        }
+        nodes.add(newTotals(span.stage(), span.node()));
+        return nodes.getLast();
     }
 
     private StageTotals newTotals(Stage stage, NodeId node) {
-        StageTotals totals = new StageTotals();
+        StageTotals totals = new StageTotals(node);
         FunctionTimer.builder(
                         "murmur.delay.stage",
                         totals,
-                        stageTotals -> stageTotals.count.sum(),
-                        stageTotals -> stageTotals.nanos.sum(),
+                        stageTotals -> stageTotals.count.get(),
+                        stageTotals -> stageTotals.nanos.get(),
                         TimeUnit.NANOSECONDS)
                 .description("Time on the critical path of operations, by stage and node")
                 .tag("stage", stage.text())

@@ -453,7 +453,7 @@ public final class NodeMetrics implements AutoCloseable {
         if (raftMetrics != null) {
             raftMetrics.refresh();
         }
-        return registry.scrape();
+        return registry.scrape() + operations.histogramText() + latencies.histogramText();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.murmur.metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import java.time.Duration;
@@ -11,15 +10,14 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Records the durations of client operations by kind and result. Thread-safe; recording allocates no memory.
 ///
-/// The timers for successful operations are registered at startup. The timer for a kind of failure is registered when
-/// that failure first occurs, because most kinds never occur and would only make `/metrics` longer. The failure
-/// counters are registered at startup, so that Prometheus's `rate` detects the first failure.
+/// The histograms for successful operations exist from the start. The histogram for a kind of failure appears when that
+/// failure first occurs, because most kinds never occur and would only make `/metrics` longer. The failure counters
+/// are registered at startup, so that Prometheus's `rate` detects the first failure.
 public final class OperationMetrics {
 
     /// The upper bounds of the buckets of all histograms. There are three for each power of ten, up to the longest
@@ -42,17 +40,17 @@ public final class OperationMetrics {
         Duration.ofSeconds(5)
     };
 
-    private final MeterRegistry registry;
-    private final EnumMap<OperationKind, Timer> successTimers = new EnumMap<>(OperationKind.class);
-    private final EnumMap<OperationKind, Map<String, Timer>> failureTimers = new EnumMap<>(OperationKind.class);
+    // The histograms are guarded by `this`.
+    private final EnumMap<OperationKind, Histogram> successTimes = new EnumMap<>(OperationKind.class);
+    private final EnumMap<OperationKind, Map<String, Histogram>> failureTimes = new EnumMap<>(OperationKind.class);
+
     private final EnumMap<Failure, Counter> failureCounters = new EnumMap<>(Failure.class);
     private final LongAdder inFlight = new LongAdder();
 
     OperationMetrics(MeterRegistry registry) {
-        this.registry = registry;
         for (OperationKind kind : OperationKind.values()) {
-            successTimers.put(kind, newTimer(kind, "ok"));
-            failureTimers.put(kind, new ConcurrentHashMap<>());
+            successTimes.put(kind, new Histogram(System::nanoTime));
+            failureTimes.put(kind, new TreeMap<>());
         }
         for (Failure failure : Failure.values()) {
             Counter counter = Counter.builder("murmur.operations.failed")
@@ -66,13 +64,19 @@ public final class OperationMetrics {
                 .register(registry);
     }
 
-    private Timer newTimer(OperationKind kind, String result) {
-        return Timer.builder("murmur.operation")
-                .description("Duration of client operations, from submission to the reply")
-                .tag("kind", kind.label())
-                .tag("result", result)
-                .serviceLevelObjectives(BUCKET_BOUNDS)
-                .register(registry);
+    /// Returns the histograms in the Prometheus text format. The registry has the other metrics.
+    String histogramText() {
+        HistogramText text = new HistogramText();
+        synchronized (this) {
+            successTimes.forEach((kind, times) -> times.addTo(text, labelsOf(kind, "ok")));
+            failureTimes.forEach(
+                    (kind, byResult) -> byResult.forEach((result, times) -> times.addTo(text, labelsOf(kind, result))));
+        }
+        return text.format("murmur_operation_seconds", "Duration of client operations, from submission to the reply");
+    }
+
+    private static String labelsOf(OperationKind kind, String result) {
+        return "kind=\"" + kind.label() + "\",result=\"" + result + "\"";
     }
 
     private static String nameOf(Failure failure) {
@@ -85,21 +89,16 @@ public final class OperationMetrics {
     }
 
     /// Records that an operation has finished.
-    public void recordEnd(OperationKind kind, Outcome outcome, long durationNanos) {
+    public synchronized void recordEnd(OperationKind kind, Outcome outcome, long durationNanos) {
         inFlight.decrement();
         if (outcome instanceof Outcome.Failed(Failure failure)) {
             getRequired(failureCounters, failure).increment();
-            failureTimerOf(kind, resultOf(failure)).record(durationNanos, TimeUnit.NANOSECONDS);
+            getRequired(failureTimes, kind)
+                    .computeIfAbsent(resultOf(failure), _ -> new Histogram(System::nanoTime))
+                    .record(durationNanos);
         } else {
-            getRequired(successTimers, kind).record(durationNanos, TimeUnit.NANOSECONDS);
+            getRequired(successTimes, kind).record(durationNanos);
         }
-    }
-
-    private Timer failureTimerOf(OperationKind kind, String result) {
-        Map<String, Timer> timers = getRequired(failureTimers, kind);
-        // Try a plain lookup first, because the capturing lambda would be allocated on every call.
-        Timer existing = timers.get(result);
-        return existing != null ? existing : timers.computeIfAbsent(result, label -> newTimer(kind, label));
     }
 
     /// Returns the label `result` for a failure. All failures in which the command does not fit the key's value share
@@ -131,9 +130,9 @@ public final class OperationMetrics {
         return countSuccesses(true);
     }
 
-    private long countSuccesses(boolean isWrite) {
+    private synchronized long countSuccesses(boolean isWrite) {
         long count = 0;
-        for (Map.Entry<OperationKind, Timer> entry : successTimers.entrySet()) {
+        for (Map.Entry<OperationKind, Histogram> entry : successTimes.entrySet()) {
             count += entry.getKey().isWrite() == isWrite ? entry.getValue().count() : 0;
         }
         return count;

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 /// The metadata of one command, from its row in `commands.txt`. Unsupported commands have a row too.
 ///
 /// @param name the name in upper case. The name of a subcommand includes its container, as in `CLIENT LIST`.
+/// @param displayName the name as `COMMAND` reports it, see [#displayNameOf]
 /// @param arity the number of arguments, including the name; a negative number `-n` means at least `n`
 /// @param flags the flags that `COMMAND` reports
 /// @param categories the ACL categories of the command, without `@`
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 ///     says why, and what to use instead.
 public record CommandFacts(
         String name,
+        String displayName,
         int arity,
         List<String> flags,
         List<String> categories,
@@ -109,7 +111,7 @@ public record CommandFacts(
     }
 
     /// Returns the name as `COMMAND` reports it: in lower case, with a `|` before a subcommand.
-    public String displayName() {
+    static String displayNameOf(String name) {
         return name.toLowerCase(Locale.ROOT).replace(' ', '|');
     }
 

@@ -74,6 +74,7 @@ public final class CommandTable {
         try {
             return new CommandFacts(
                     cells.get(0),
+                    CommandFacts.displayNameOf(cells.get(0)),
                     Integer.parseInt(cells.get(1)),
                     flags,
                     CommandFacts.categoriesOf(flags, explicitCategories, cells.get(4)),

@@ -33,7 +33,11 @@ public final class RequestDecoder {
     /// waits for a call of [#accept] or [#refuse].
     public static final int LARGE_BYTES = 1 << 20;
 
+    /// The most digits of a length that [#readWholeArguments] handles. Such an argument is never large.
+    private static final int SHORT_LENGTH_DIGITS = 4;
+
     private static final byte[] NO_BYTES = new byte[0];
+    private static final byte[][] NO_ARGUMENTS = new byte[0][];
 
     /// What the decoder reads next. For `*1\r\n$4\r\nPING\r\n`, `COUNT` reads `1`, `LENGTH` reads `$4`, `BYTES`
     /// reads `PING`, and `BYTES_END` reads the line end. `LINE` reads an inline command. `ANNOUNCED` waits for the
@@ -55,7 +59,7 @@ public final class RequestDecoder {
     private byte[] line = new byte[64];
     private int lineLength;
     private boolean lineIsTooLong;
-    private byte[][] arguments = new byte[0][];
+    private byte[][] arguments = NO_ARGUMENTS;
     private int argumentCount;
     private int completeArguments;
     private byte[] argument = NO_BYTES;
@@ -106,7 +110,8 @@ public final class RequestDecoder {
             case BETWEEN_REQUESTS -> startRequest(chunk);
             case LINE ->
                 readLine(chunk, limits.inlineBytesMax()) ? parseInline() : lineNotComplete("too big inline request");
-            case COUNT -> readLine(chunk, HEADER_BYTES_MAX) ? count() : lineNotComplete("invalid multibulk length");
+            case COUNT ->
+                readLine(chunk, HEADER_BYTES_MAX) ? count(chunk) : lineNotComplete("invalid multibulk length");
             case LENGTH -> readLine(chunk, HEADER_BYTES_MAX) ? length() : lineNotComplete("invalid bulk length");
             case ANNOUNCED -> Decoded.Incomplete.INSTANCE;
             case BYTES -> bytes(chunk);
@@ -181,7 +186,7 @@ public final class RequestDecoder {
                 && !NameTable.matches(words[0], "POST");
     }
 
-    private @Nullable Decoded count() {
+    private @Nullable Decoded count(ByteBuffer chunk) {
         long count = parseNumber(0);
         if (count < -1 || count > RequestLimits.PROTOCOL_ARGUMENTS_MAX) {
             return protocolError("invalid multibulk length");
@@ -201,9 +206,48 @@ public final class RequestDecoder {
             startSkipping(error("a request of " + count + " arguments is too large, at most " + limits.argumentsMax()
                     + " are allowed: send it in parts"));
         }
-        arguments = isSkipping ? new byte[0][] : new byte[Math.min(argumentCount, INITIAL_ARGUMENTS)][];
+        arguments = isSkipping ? NO_ARGUMENTS : new byte[Math.min(argumentCount, INITIAL_ARGUMENTS)][];
         state = State.LENGTH;
+        return isSkipping ? null : readWholeArguments(chunk);
+    }
+
+    /// Reads arguments for as long as each is short, well-formed, within all limits and completely in `chunk`. This is
+    /// only a shortcut for the usual case. The state machine continues with the first argument that is different.
+    private @Nullable Decoded readWholeArguments(ByteBuffer chunk) {
+        int end = chunk.limit();
+        while (chunk.hasRemaining() && chunk.get(chunk.position()) == '$') {
+            int firstDigit = chunk.position() + 1;
+            int position = firstDigit;
+            int length = 0;
+            for (; position < Math.min(end, firstDigit + SHORT_LENGTH_DIGITS); position++) {
+                int digit = chunk.get(position) - '0';
+                if (digit < 0 || digit > 9) {
+                    break;
+                }
+                length = 10 * length + digit;
+            }
+            int start = position + 2;
+            if (position == firstDigit
+                    || end - start < length + 2
+                    || !isLineEnd(chunk, position)
+                    || !isLineEnd(chunk, start + length)
+                    || length > Math.min(limits.argumentBytesMax(), RequestLimits.UNAUTHENTICATED_ARGUMENT_BYTES_MAX)
+                    || requestBytes + length > limits.requestBytesMax()) {
+                return null;
+            }
+            argument = new byte[length];
+            chunk.get(start, argument).position(start + length + 2);
+            requestBytes += length;
+            Decoded decoded = finishArgument();
+            if (decoded != null) {
+                return decoded;
+            }
+        }
         return null;
+    }
+
+    private static boolean isLineEnd(ByteBuffer chunk, int position) {
+        return chunk.get(position) == CR && chunk.get(position + 1) == LF;
     }
 
     private @Nullable Decoded length() {
@@ -302,7 +346,7 @@ public final class RequestDecoder {
         if (!isSkipping) {
             isSkipping = true;
             pendingError = failure;
-            arguments = new byte[0][];
+            arguments = NO_ARGUMENTS;
         }
     }
 
@@ -330,7 +374,7 @@ public final class RequestDecoder {
     }
 
     private void clearRequest() {
-        arguments = new byte[0][];
+        arguments = NO_ARGUMENTS;
         argument = NO_BYTES;
         argumentBytesRead = 0;
         requestBytes = 0;

@@ -4,21 +4,24 @@ import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.machine.LookupTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.shard.context.ShardClients;
 import java.util.ArrayDeque;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the commands of clients from their connections to the shard's thread, and passes the replies back.
 /// Thread-safe.
 ///
-/// The shard's thread is woken only once for all commands that arrive before it runs.
+/// The shard's thread is woken only once for all commands that arrive before it runs. It gets consecutive commands for
+/// one group as a *run*, so that it reads the clock and checks the group's replicas only once for all of them.
 ///
 /// This class also limits the commands in flight. Until a command has its reply, each replica holds several copies of
 /// the command's values in memory. A large command therefore waits in a queue while too many bytes are in flight.
@@ -46,10 +49,10 @@ public final class ClientCommands implements ShardClients {
         }
     }
 
-    /// Sends a command to the leader or proposer of its group. In a node, this is [Shard#call].
+    /// Sends a run of commands to the leader or proposer of their group. In a node, this is [Shard#call].
     @FunctionalInterface
     public interface Sender {
-        void call(GroupId group, GroupRequest call, ReadMode mode, int timeoutMillis);
+        void call(GroupId group, List<GroupRequest> run, ReadMode mode, int timeoutMillis);
     }
 
     /// The limits for commands in flight.
@@ -73,18 +76,31 @@ public final class ClientCommands implements ShardClients {
             long deadlineNanos,
             Receiver receiver) {}
 
-    private record StartedCommand(Receiver receiver, long weight) {}
+    /// The length of `started`, a power of two.
+    private static final int RECENT_COMMANDS = 4_096;
 
     private final Executor loop;
     private final Limits limits;
-    private final ConcurrentLinkedQueue<QueuedCommand> incoming = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean isWakePending = new AtomicBoolean();
     private final AtomicInteger inFlight = new AtomicInteger();
+
+    // The following two fields are guarded by `this`.
+    private List<QueuedCommand> incoming = new ArrayList<>();
+    private boolean isWakePending;
 
     // The following fields are used only on the shard's thread.
     private final ArrayDeque<QueuedCommand> queue = new ArrayDeque<>();
     private final LookupTable<Long, Integer> queuedByConnection = new LookupTable<>();
-    private final LookupTable<Long, StartedCommand> startedById = new LookupTable<>();
+
+    /// The commands without a reply among those with the most recent ids, at the index that the id's low bits give.
+    private final @Nullable QueuedCommand[] started = new QueuedCommand[RECENT_COMMANDS];
+
+    /// The older commands without a reply, such as blocked ones.
+    private final LookupTable<Long, QueuedCommand> startedEarlier = new LookupTable<>();
+
+    /// The commands that have their ids, but have not been passed to the sender yet.
+    private List<GroupRequest> run = new ArrayList<>();
+
+    private @Nullable QueuedCommand firstOfRun;
     private long bytes;
     private long lastId;
     private @Nullable Sender sender;
@@ -107,31 +123,54 @@ public final class ClientCommands implements ShardClients {
     /// @param call the request. Its id is ignored, because this class assigns a new one
     /// @param timeoutMillis the longest time that the request may wait in the queue, and then again for its reply
     public void submit(GroupId group, GroupRequest call, int timeoutMillis, Receiver receiver) {
-        submit(group, call, ReadMode.LINEARIZABLE, timeoutMillis, receiver);
+        submit(group, call, ReadMode.LINEARIZABLE, timeoutMillis, System.nanoTime(), receiver);
     }
 
     /// Queues a request that belongs to a local session, or that the local replica may answer.
-    public void submit(GroupId group, GroupRequest call, ReadMode mode, int timeoutMillis, Receiver receiver) {
+    ///
+    /// @param nowNanos the current value of [System#nanoTime]
+    public void submit(
+            GroupId group, GroupRequest call, ReadMode mode, int timeoutMillis, long nowNanos, Receiver receiver) {
         if (inFlight.incrementAndGet() > limits.commands()) {
             inFlight.decrementAndGet();
             receiver.onOverloaded();
             return;
         }
-        long weight = 0;
-        for (Request command : call.commands()) {
-            // Blocking commands do not count against the byte limit. Otherwise they could starve the writes that
-            // would wake them.
-            weight += call.mayBlock() ? 0 : command.weight();
-        }
-        long deadlineNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
-        incoming.add(new QueuedCommand(group, call, mode, weight, timeoutMillis, deadlineNanos, receiver));
-        wake();
+        long deadlineNanos = nowNanos + timeoutMillis * NANOS_PER_MILLI;
+        wake(new QueuedCommand(group, call, mode, weightOf(call), timeoutMillis, deadlineNanos, receiver));
     }
 
-    private void wake() {
-        if (isWakePending.compareAndSet(false, true)) {
-            loop.execute(this::drain);
+    private static long weightOf(GroupRequest call) {
+        if (call.mayBlock()) {
+            // Blocking commands do not count against the byte limit. Otherwise they could starve the writes that
+            // would wake them.
+            return 0;
         }
+        return call.operation() instanceof GroupOperation.Command(var command)
+                ? command.weight()
+                : call.commands().stream().mapToLong(Request::weight).sum();
+    }
+
+    /// Makes sure that [#drain] runs, and passes it a new command if there is one.
+    private void wake(@Nullable QueuedCommand command) {
+        synchronized (this) {
+            if (command != null) {
+                incoming.add(command);
+            }
+            if (isWakePending) {
+                return;
+            }
+            isWakePending = true;
+        }
+        loop.execute(this::drain);
+    }
+
+    /// Returns the commands that have arrived. A command that arrives later wakes the thread again.
+    private synchronized List<QueuedCommand> takeIncoming() {
+        List<QueuedCommand> commands = incoming;
+        incoming = new ArrayList<>(commands.size());
+        isWakePending = false;
+        return commands;
     }
 
     /// Returns the number of commands that are waiting for a reply.
@@ -141,23 +180,24 @@ public final class ClientCommands implements ShardClients {
 
     /// Starts the queued and the newly arrived commands, as far as the byte limit allows. Runs on the shard's thread.
     private void drain() {
-        // Clear the flag first, so that a command that arrives during this call wakes the thread again.
-        isWakePending.set(false);
+        List<QueuedCommand> arrived = takeIncoming();
         long nowNanos = System.nanoTime();
         for (QueuedCommand head = queue.peek(); head != null && fitsByteLimit(head); head = queue.peek()) {
             queue.remove();
             adjustQueuedCount(head, -1);
             start(head, nowNanos);
         }
-        for (QueuedCommand command = incoming.poll(); command != null; command = incoming.poll()) {
+        for (QueuedCommand command : arrived) {
             // A command must not overtake a queued command of the same connection.
-            if (queuedByConnection.contains(command.call().connection()) || !fitsByteLimit(command)) {
+            if ((!queue.isEmpty() && queuedByConnection.contains(command.call().connection()))
+                    || !fitsByteLimit(command)) {
                 queue.add(command);
                 adjustQueuedCount(command, 1);
             } else {
                 start(command, nowNanos);
             }
         }
+        sendRun();
     }
 
     private void adjustQueuedCount(QueuedCommand command, int delta) {
@@ -175,8 +215,7 @@ public final class ClientCommands implements ShardClients {
     }
 
     private void start(QueuedCommand command, long nowNanos) {
-        Sender activeSender = sender;
-        if (activeSender == null) {
+        if (sender == null) {
             inFlight.decrementAndGet();
             // The shard has not opened yet. The command has certainly not run.
             command.receiver().onNoReply(false);
@@ -186,9 +225,43 @@ public final class ClientCommands implements ShardClients {
             command.receiver().onOverloaded();
         } else {
             bytes += command.weight();
-            startedById.put(++lastId, new StartedCommand(command.receiver(), command.weight()));
-            activeSender.call(command.group(), command.call().withId(lastId), command.mode(), command.timeoutMillis());
+            addToRun(command);
         }
+    }
+
+    private void addToRun(QueuedCommand command) {
+        if (firstOfRun != null
+                && (firstOfRun.group().number() != command.group().number()
+                        || firstOfRun.timeoutMillis() != command.timeoutMillis()
+                        || !firstOfRun.mode().equals(command.mode()))) {
+            sendRun();
+        }
+        firstOfRun = firstOfRun == null ? command : firstOfRun;
+        lastId++;
+        QueuedCommand displaced = started[indexOf(lastId)];
+        if (displaced != null) {
+            startedEarlier.put(lastId - RECENT_COMMANDS, displaced);
+        }
+        started[indexOf(lastId)] = command;
+        run.add(command.call().withId(lastId));
+    }
+
+    private void sendRun() {
+        QueuedCommand first = firstOfRun;
+        if (first != null) {
+            List<GroupRequest> requests = run;
+            run = new ArrayList<>();
+            firstOfRun = null;
+            Objects.requireNonNull(sender).call(first.group(), requests, first.mode(), first.timeoutMillis());
+        }
+    }
+
+    private static int indexOf(long id) {
+        return (int) id & (RECENT_COMMANDS - 1);
+    }
+
+    private boolean isRecent(long id) {
+        return id <= lastId && id > lastId - RECENT_COMMANDS;
     }
 
     @Override
@@ -209,20 +282,22 @@ public final class ClientCommands implements ShardClients {
 
     @Override
     public boolean isAwaited(long id) {
-        StartedCommand command = startedById.get(id);
+        QueuedCommand command = isRecent(id) ? started[indexOf(id)] : startedEarlier.get(id);
         return command != null && command.receiver().isAwaited();
     }
 
     private @Nullable Receiver complete(long id) {
-        StartedCommand started = startedById.remove(id);
-        if (started == null) {
+        QueuedCommand command = isRecent(id) ? started[indexOf(id)] : startedEarlier.remove(id);
+        if (command == null) {
             return null;
+        } else if (isRecent(id)) {
+            started[indexOf(id)] = null;
         }
         inFlight.decrementAndGet();
-        bytes -= started.weight();
+        bytes -= command.weight();
         if (!queue.isEmpty()) {
-            wake();
+            wake(null);
         }
-        return started.receiver();
+        return command.receiver();
     }
 }

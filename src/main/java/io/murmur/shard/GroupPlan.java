@@ -10,6 +10,7 @@ import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -34,7 +35,13 @@ public final class GroupPlan {
     private static final Namespace DROPPED = Namespace.raft("(dropped)", 1, true);
 
     private final Namespaces namespaces;
-    private final SortedMap<Integer, Namespace> namespacesByGroupRange = new TreeMap<>();
+
+    /// The namespace of each range of group numbers.
+    private final List<Namespace> namespacesByGroupRange = new ArrayList<>();
+
+    /// The groups of each namespace, ordered by their home partitions.
+    private final List<List<GroupId>> groupsByNamespace = new ArrayList<>();
+
     private final Partitions partitions;
     private final List<NodeId> nodes;
     private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
@@ -62,8 +69,13 @@ public final class GroupPlan {
         for (int namespaceIndex = 0; namespaceIndex < namespaces.all().size(); namespaceIndex++) {
             Namespace namespace = namespaces.all().get(namespaceIndex);
             UnaryOperator<List<NodeId>> leaderOrder = leaderOrders.apply(namespace);
+            groupsByNamespace.add(groupsAt(namespaceIndex));
             for (int home : homesOf(namespaceIndex)) {
-                namespacesByGroupRange.put(namespaces.groupRangeAt(namespaceIndex), namespace);
+                int range = namespaces.groupRangeAt(namespaceIndex);
+                while (namespacesByGroupRange.size() <= range) {
+                    namespacesByGroupRange.add(DROPPED);
+                }
+                namespacesByGroupRange.set(range, namespace);
                 replicas.put(
                         idOf(namespaceIndex, home),
                         Replicas.of(map.replicaSets().get(home), leaderOrder.apply(contacts.get(home))));
@@ -118,10 +130,8 @@ public final class GroupPlan {
 
     /// Returns the group of a key, or null if the key's namespace is leaderless.
     public @Nullable GroupId groupOf(Key key) {
-        int namespaceIndex = namespaces.indexOf(key);
-        return namespaces.all().get(namespaceIndex).isLeaderless()
-                ? null
-                : idOf(namespaceIndex, homeOf(key, namespaces, partitions));
+        List<GroupId> groups = groupsByNamespace.get(namespaces.indexOf(key));
+        return groups.isEmpty() ? null : groups.get(groups.size() == 1 ? 0 : partitions.of(key));
     }
 
     /// Returns the partition whose nodes store a key. This works for every kind of namespace.
@@ -146,7 +156,8 @@ public final class GroupPlan {
 
     /// Returns the namespace that a group belongs to.
     public Namespace namespaceOf(GroupId group) {
-        return namespacesByGroupRange.getOrDefault(group.range(partitions), DROPPED);
+        int range = group.range(partitions);
+        return range < namespacesByGroupRange.size() ? namespacesByGroupRange.get(range) : DROPPED;
     }
 
     /// Returns the namespace of a key.

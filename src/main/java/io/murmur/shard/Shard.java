@@ -167,6 +167,30 @@ public final class Shard implements AutoCloseable {
         groups.localReads.submit(group, request, mode, timeoutMillis);
     }
 
+    /// Sends several requests to a group, in order. The result is the same as that of a [#call] for each, but they
+    /// share one clock reading and one check of the group's replicas.
+    public void call(GroupId group, List<GroupRequest> run, ReadMode mode, int timeoutMillis) {
+        CalledGroup calledGroup = groups.called(group);
+        if (calledGroup == null
+                || thread.isClosed()
+                || !groups.localReads.ignores(mode)
+                || !peers.reachesMajority(calledGroup.voters())) {
+            run.forEach(request -> call(group, request, mode, timeoutMillis));
+            return;
+        }
+        thread.run(() -> {
+            groups.keepTicking(calledGroup);
+            for (GroupRequest request : run) {
+                if (request.operation() instanceof CrossGroup
+                        || disk.refuses(request.operation(), calledGroup.voters())) {
+                    forward(group, request, timeoutMillis);
+                } else {
+                    thread.guard(() -> calledGroup.call(request, timeoutMillis));
+                }
+            }
+        });
+    }
+
     /// Returns the number of local and stale reads that have had this outcome. May be called from any thread.
     public long countOf(ReadOutcome outcome) {
         return groups.localReads.countOf(outcome);

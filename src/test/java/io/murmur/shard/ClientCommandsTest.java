@@ -1,6 +1,7 @@
 package io.murmur.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
@@ -30,16 +31,20 @@ class ClientCommandsTest {
 
     @BeforeEach
     void open() {
-        commands.open((_, call, _, _) -> {
-            sent.add(call.connection());
-            lastId = call.id();
+        commands.open((_, run, _, _) -> {
+            run.forEach(call -> sent.add(call.connection()));
+            lastId = run.getLast().id();
         });
     }
 
     private void submit(long connection, int bytes, int timeoutMillis) {
+        submit(commands, 0, connection, bytes, timeoutMillis);
+    }
+
+    private void submit(ClientCommands target, int group, long connection, int bytes, int timeoutMillis) {
         Request request = Request.of("SET", "k", "x".repeat(bytes));
         var call = new GroupRequest(0, connection, 0, GroupOperation.of(false, List.of(), List.of(request)));
-        commands.submit(new GroupId(0), call, timeoutMillis, new ClientCommands.Receiver() {
+        target.submit(new GroupId(group), call, timeoutMillis, new ClientCommands.Receiver() {
             @Override
             public void onReply(Reply reply, Served served) {
                 answers.add("answered " + connection);
@@ -94,5 +99,35 @@ class ClientCommandsTest {
         }
         assertEquals(List.of("overloaded 6"), answers);
         assertEquals(5, commands.inFlight());
+    }
+
+    @Test
+    void sendsConsecutiveCommandsForOneGroupAsARun() {
+        List<Runnable> tasks = new ArrayList<>();
+        List<String> runs = new ArrayList<>();
+        var queued = new ClientCommands(tasks::add, new ClientCommands.Limits(5, BYTES_MAX));
+        queued.open((group, run, _, _) ->
+                runs.add(group + ": " + run.stream().map(GroupRequest::id).toList()));
+        for (int group : new int[] {7, 7, 8, 7}) {
+            submit(queued, group, 1, 1, MINUTE_MILLIS);
+        }
+        assertEquals(1, tasks.size());
+        tasks.getFirst().run();
+        assertEquals(List.of("7: [1, 2]", "8: [3]", "7: [4]"), runs);
+    }
+
+    @Test
+    void findsACommandThatManyOthersHaveOvertaken() {
+        submit(1, 1, MINUTE_MILLIS);
+        long waitingId = lastId;
+        for (int i = 0; i < 10_000; i++) {
+            submit(2, 1, MINUTE_MILLIS);
+            assertTrue(commands.isAwaited(waitingId));
+            commands.onReply(lastId, Replies.OK, SERVED);
+        }
+        commands.onNoReply(waitingId, true);
+        commands.onNoReply(waitingId, true);
+        assertEquals(List.of("answered 2", "gave up 1"), answers.subList(9_999, answers.size()));
+        assertEquals(0, commands.inFlight());
     }
 }

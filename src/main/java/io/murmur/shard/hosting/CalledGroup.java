@@ -63,7 +63,7 @@ public final class CalledGroup implements CallerStep, Ticking {
         return voters;
     }
 
-    void call(GroupRequest call, int timeoutMillis) {
+    public void call(GroupRequest call, int timeoutMillis) {
         caller.submit(call, timeoutMillis, this);
     }
 

@@ -51,6 +51,11 @@ public final class HostedLocalReads implements LocalReadHost, ShardClients, Tick
         this.reads = new LocalReads(this, shared.files().settings().safeguards());
     }
 
+    /// Returns whether [#submit] would only forward a request in this mode.
+    public boolean ignores(ReadMode mode) {
+        return reads.ignores(mode);
+    }
+
     /// Handles a client's request in the given mode.
     public void submit(GroupId group, GroupRequest request, ReadMode mode, int timeoutMillis) {
         if (reads.ignores(mode)) {

@@ -9,13 +9,13 @@ import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.NumberedQueue;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -117,8 +117,8 @@ public final class GroupCaller implements Requester {
     private Caller self;
 
     private final CallerSettings settings;
-    /// The open commands by number, in ascending order.
-    private final LinkedHashMap<Long, OpenCommand> openCommands = new LinkedHashMap<>();
+    /// The open commands by number. Timeouts bound the range of their numbers.
+    private final NumberedQueue<OpenCommand> openCommands = new NumberedQueue<>();
 
     private final LookupTable<Long, OpenCommand> lastOfConnection = new LookupTable<>();
     private final BlockedCalls blockedCalls;
@@ -132,8 +132,6 @@ public final class GroupCaller implements Requester {
     private NodeId target;
     /// The last leader that was adopted from the replica on this node, or null if there has been none.
     private @Nullable NodeId adoptedLeader;
-
-    private long lastNumber;
 
     /// The number of the last command whose large reply the replicas may still keep, or 0 if there is none.
     private long lastLargeReplyNumber;
@@ -206,8 +204,8 @@ public final class GroupCaller implements Requester {
             recordProgress(step);
             adoptKnownLeader(step);
         }
-        OpenCommand command =
-                new OpenCommand(request, waiter, ++lastNumber, step.now().nanos(), timeoutMillis);
+        OpenCommand command = new OpenCommand(
+                request, waiter, openCommands.nextNumber(), step.now().nanos(), timeoutMillis);
         // The leader logs a command that may have run even if it changes nothing. RELEASE relies on this.
         command.mayHaveRun = request.id() == RELEASE.id();
         OpenCommand previous = lastOfConnection.put(request.connection(), command);
@@ -215,7 +213,7 @@ public final class GroupCaller implements Requester {
             previous.next = command;
             command.previous = previous;
         }
-        openCommands.put(command.number, command);
+        openCommands.add(command);
         if (!step.isReachable(target)) {
             switchTarget(firstReachable(step), step);
         }
@@ -245,7 +243,7 @@ public final class GroupCaller implements Requester {
                         new AttemptId(self, command.number, command.attempt),
                         // The next two arguments are the floor, and the number of the connection's previous command
                         // (0 if none).
-                        oldestOpenCommand().number,
+                        openCommands.firstNumber(),
                         command.previous == null ? 0 : command.previous.number,
                         mustBeLogged(command),
                         request.client(),
@@ -266,7 +264,7 @@ public final class GroupCaller implements Requester {
     }
 
     private OpenCommand oldestOpenCommand() {
-        return openCommands.values().iterator().next();
+        return openCommands.first();
     }
 
     private void recordProgress(CallerStep step) {
@@ -305,7 +303,7 @@ public final class GroupCaller implements Requester {
         if (command.number > mustLogThrough) {
             mustLogThrough = 0;
         }
-        if (command.number == oldestOpenCommand().number) {
+        if (command.number == openCommands.firstNumber()) {
             recordProgress(step);
         }
         answerInOrder(command, step);
@@ -351,7 +349,7 @@ public final class GroupCaller implements Requester {
     private void raiseStartNumber(long start, OpenCommand refused, CallerStep step) {
         refused.isSent = false;
         boolean canResendRefused = !refused.mayHaveRun && refused.previous == null;
-        for (OpenCommand command : List.copyOf(openCommands.values())) {
+        for (OpenCommand command : openCommands.toList()) {
             if (!canResendRefused || command.number != refused.number) {
                 abandon(command, step);
             }
@@ -411,8 +409,12 @@ public final class GroupCaller implements Requester {
     /// Returns the open command that a message refers to. Returns null if the command is no longer open, or if the
     /// message refers to an attempt that no longer counts.
     private @Nullable OpenCommand findOpenCommand(AttemptId id) {
-        OpenCommand command = id.caller().equals(self) ? openCommands.get(id.number()) : null;
+        OpenCommand command = isSelf(id.caller()) ? openCommands.get(id.number()) : null;
         return command != null && command.attempt == id.attempt() && command.isSent ? command : null;
+    }
+
+    private boolean isSelf(Caller caller) {
+        return caller.start() == self.start() && caller.node().equals(self.node());
     }
 
     /// Delivers the reply of `first` and the waiting replies after it, unless an earlier command of the connection is
@@ -488,7 +490,10 @@ public final class GroupCaller implements Requester {
     /// Marks the commands for resending that have had no reply for long enough to count as lost.
     private void markLostForResend(CallerStep step) {
         long lostNanos = LOST_AFTER_TIMEOUTS * silenceTimeoutNanos(step);
-        for (OpenCommand command : openCommands.values()) {
+        if (openCommands.isEmpty() || step.now().nanos() - oldestOpenCommand().submittedNanos < lostNanos) {
+            return;
+        }
+        for (OpenCommand command : openCommands.toList()) {
             if (step.now().nanos() - command.submittedNanos < lostNanos) {
                 // The remaining commands are younger still.
                 break;
@@ -503,7 +508,7 @@ public final class GroupCaller implements Requester {
     /// Sends [#RELEASE] once the floor has passed a command with a large reply.
     private void releaseLargeReply(CallerStep step) {
         if (lastLargeReplyNumber != 0
-                && (openCommands.isEmpty() || oldestOpenCommand().number > lastLargeReplyNumber)) {
+                && (openCommands.isEmpty() || openCommands.firstNumber() > lastLargeReplyNumber)) {
             lastLargeReplyNumber = 0;
             begin(RELEASE, null, LOST_AFTER_TIMEOUTS * settings.silenceTimeoutMillis(), step);
         }
@@ -544,7 +549,7 @@ public final class GroupCaller implements Requester {
         if (command.request.id() != RELEASE.id()) {
             boolean mayHaveRun = command.mayHaveRun || command.isSent;
             // The abandoned command may still be in flight. Logging the next commands makes the leader reject it.
-            mustLogThrough = mayHaveRun ? lastNumber : mustLogThrough;
+            mustLogThrough = mayHaveRun ? openCommands.nextNumber() - 1 : mustLogThrough;
             step.giveUp(command.request.id(), mayHaveRun);
         }
         return remove(command);
@@ -573,7 +578,7 @@ public final class GroupCaller implements Requester {
     private boolean isSilent(CallerStep step) {
         long timeoutNanos = silenceTimeoutNanos(step);
         return step.now().nanos() - lastMessageNanos >= timeoutNanos
-                && openCommands.values().stream().anyMatch(command -> waitedNanos(command, step) >= timeoutNanos);
+                && openCommands.toList().stream().anyMatch(command -> waitedNanos(command, step) >= timeoutNanos);
     }
 
     /// Asks the other replicas which node leads. The commands are not sent to them, because commands can be large and
@@ -608,7 +613,7 @@ public final class GroupCaller implements Requester {
     private void switchTarget(NodeId next, CallerStep step) {
         target = next;
         lastMessageNanos = step.now().nanos();
-        for (OpenCommand command : openCommands.values()) {
+        for (OpenCommand command : openCommands.toList()) {
             if (command.isSent && command.reply == null) {
                 command.mayHaveRun = true;
                 markForResend(command);
@@ -620,7 +625,7 @@ public final class GroupCaller implements Requester {
     /// Sends all commands that wait to be sent or resent.
     private void sendUnsent(CallerStep step) {
         isResendPending = false;
-        for (OpenCommand command : openCommands.values()) {
+        for (OpenCommand command : openCommands.toList()) {
             if (!command.isSent) {
                 send(command, step);
             }

@@ -79,9 +79,18 @@ public final class OpenCommands<V> {
         values[arrayIndex] = value;
     }
 
-    /// Searches like [Arrays#binarySearch], with a shortcut for a number above all others.
+    /// Searches like [Arrays#binarySearch], with shortcuts for a number above all others, and for one after which no
+    /// number is missing.
     private int search(long number) {
-        return first == end || numbers[end - 1] < number ? -1 - end : Arrays.binarySearch(numbers, first, end, number);
+        if (first == end || numbers[end - 1] < number) {
+            return -1 - end;
+        } else if (number < numbers[first]) {
+            return -1 - first;
+        }
+        long guess = end - 1 - (numbers[end - 1] - number);
+        return guess >= first && guess < end && numbers[(int) guess] == number
+                ? (int) guess
+                : Arrays.binarySearch(numbers, first, end, number);
     }
 
     /// Copies the commands to the front of new arrays that have space for as many again.

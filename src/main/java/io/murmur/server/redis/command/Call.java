@@ -9,6 +9,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,25 @@ public interface Call {
     ///
     /// @param onDone receives the result on the event loop
     <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone);
+
+    /// Continues the command with `step` on the event loop, like [#await]. May be called from any thread.
+    default void resume(Runnable step) {
+        await(CompletableFuture.completedFuture(step), Runnable::run);
+    }
+
+    /// Declares that the command only sends one request and relays the reply, which takes almost no time. Such
+    /// commands of a pipeline form a *run*, and share their clock readings.
+    ///
+    /// @return the monotonic time at which the request is sent
+    default long joinRun() {
+        return System.nanoTime();
+    }
+
+    /// Returns whether anything will use the breakdown of the command's latency if the command ends now. That is the
+    /// case if the command is slow, if the client has asked for it, or if commands are being sampled.
+    default boolean needsLatency() {
+        return true;
+    }
 
     /// Records the latency of a request that did not go through [#submit], such as a request to a Raft group.
     ///

@@ -44,6 +44,9 @@ final class Connection implements Subscriber.Outlet {
     /// The maximum memory of the `PUBLISH` commands that one connection may have in flight.
     private static final int PUBLISHING_BYTES_MAX = 128 << 10;
 
+    /// The size above which a request ends a run, because requests of that size take noticeable time to decode.
+    private static final int RUN_REQUEST_BYTES_MAX = 4 << 10;
+
     /// The life cycle of a connection. It moves through these phases in order, and may skip any of them.
     private enum Phase {
         /// Commands are read and executed.
@@ -70,6 +73,7 @@ final class Connection implements Subscriber.Outlet {
     private final MemoryBudget.Share budgetShare;
     private final Completions completions;
     private final Continuations continuations;
+    private final RunClock clock;
     private final KeyOrder<PendingOperation> keyOrder;
     /// The commands whose replies have not been written yet, oldest first.
     private final ArrayDeque<PendingCommand> commands = new ArrayDeque<>();
@@ -105,6 +109,7 @@ final class Connection implements Subscriber.Outlet {
         this.budgetShare = dependencies.budget().newShare(this::closeAsLargest);
         this.completions = new Completions(loop, this::advance, budgetShare);
         this.continuations = new Continuations(loop, this::afterContinuations);
+        this.clock = new RunClock(System::nanoTime, dependencies.wallClock());
         this.keyOrder = new KeyOrder<>(limits.operationsInFlightMax(), this::mayStart, this::start);
     }
 
@@ -114,6 +119,10 @@ final class Connection implements Subscriber.Outlet {
 
     InputBuffer input() {
         return input;
+    }
+
+    RunClock clock() {
+        return clock;
     }
 
     ReplyWriter writer() {
@@ -212,6 +221,12 @@ final class Connection implements Subscriber.Outlet {
         return (barrier == null || barrier.reply() != null) && input.hasNext(commands.isEmpty());
     }
 
+    /// Returns whether the slow log or the sampler may want the breakdown of a command with these times.
+    boolean needsLatency(long startNanos, long endNanos) {
+        return dependencies.slowLog().isSlow(endNanos - startNanos)
+                || dependencies.sampler().isSampling(endNanos);
+    }
+
     /// Reports the latency of a command to the slow log and the sampler. Does nothing if the command has no reply
     /// yet.
     void recordLatency(PendingCommand command) {
@@ -244,6 +259,7 @@ final class Connection implements Subscriber.Outlet {
                 }
             }
         }
+        clock.endRun();
         reportMemory();
     }
 
@@ -257,8 +273,8 @@ final class Connection implements Subscriber.Outlet {
             return;
         }
         dependencies.statistics().commands().increment();
-        session.recordCommand(entry.shownName(), dependencies.wallClock().millis());
         PendingCommand command = newCommand(request);
+        session.recordCommand(entry.shownName(), clock.wallMillis());
         command.holdReservation(input.takeReservation());
         command.setCommandInfo(entry.facts(), entry.shownName());
         command.setTrackedRead(TrackedRead.begin(session, entry.facts(), request));
@@ -269,6 +285,9 @@ final class Connection implements Subscriber.Outlet {
             session.setReplyMode(ReplyMode.SKIP_THIS);
         }
         command.run(() -> entry.handler().handle(command));
+        if (!command.isInRun() || request.weight() > RUN_REQUEST_BYTES_MAX) {
+            clock.endRun();
+        }
         // Set after the handler has run, because `HELLO` and `CLIENT REPLY` also apply to their own reply.
         command.setReplyFormat(session.protocol(), session.replyMode() != ReplyMode.ON);
         if (session.replyMode() == ReplyMode.SKIP_THIS) {
@@ -296,7 +315,7 @@ final class Connection implements Subscriber.Outlet {
     }
 
     private PendingCommand newCommand(Request request) {
-        long now = System.nanoTime();
+        long now = clock.nextNanos();
         PendingCommand command =
                 new PendingCommand(this, request, now, now + limits.commandTimeoutMillis() * 1_000_000);
         commands.add(command);
@@ -357,10 +376,15 @@ final class Connection implements Subscriber.Outlet {
 
     /// Runs `action` on the event loop, followed by [#advance]. May be called from any thread.
     void runOnEventLoop(Runnable action) {
-        continuations.add(action);
+        try {
+            continuations.add(action);
+        } catch (RejectedExecutionException _) {
+            LOG.debug("The server has stopped and has already closed the connection of {}", session.remoteAddress());
+        }
     }
 
     private void afterContinuations() {
+        clock.endRun();
         if (phase == Phase.CLOSED) {
             // An action may have subscribed after the connection was closed, so remove the subscriptions again.
             pushes.close();

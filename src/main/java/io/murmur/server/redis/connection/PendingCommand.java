@@ -59,6 +59,12 @@ final class PendingCommand implements Call {
     /// The monotonic time at which the current timeout began. [#renewTimeout] moves it forward.
     private long timeoutStartNanos;
     private long deadlineNanos;
+
+    /// Whether the command shares its clock readings with its neighbours, see [RunClock].
+    private boolean isInRun;
+
+    /// For a command in a run, the monotonic time at which its reply reached the event loop.
+    private long repliedNanos;
     /// The latencies of all operations of this command; null unless the handler has asked for them.
     private @Nullable List<OperationDelays> delays;
     private @Nullable LatencyChain latencyChain;
@@ -245,7 +251,7 @@ final class PendingCommand implements Call {
             statistics.byCommand().rejected(shownName);
         } else {
             // The time that a command was blocked is the client's choice, so it does not count as latency.
-            long nanos = session().unblock() ? 0 : System.nanoTime() - arrivedNanos;
+            long nanos = session().unblock() ? 0 : replyNanos() - arrivedNanos;
             statistics.byCommand().recordExecution(shownName, nanos, hasFailed);
         }
     }
@@ -285,18 +291,52 @@ final class PendingCommand implements Call {
 
     @Override
     public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone) {
-        var _ = work.whenComplete((result, failure) -> connection.runOnEventLoop(() -> {
-            boolean wasAnswered = reply != null;
-            run(() -> {
-                throwIfFailed(failure);
-                onDone.accept(result);
-                // The callback may have changed the protocol, as `HELLO` does after a login.
-                protocol = session().protocol();
-            });
-            if (!wasAnswered) {
-                connection.recordLatency(this);
-            }
+        var _ = work.whenComplete((result, failure) -> resume(() -> {
+            throwIfFailed(failure);
+            onDone.accept(result);
         }));
+    }
+
+    @Override
+    public void resume(Runnable step) {
+        connection.runOnEventLoop(() -> runResumed(step));
+    }
+
+    private void runResumed(Runnable step) {
+        boolean wasAnswered = reply != null;
+        if (isInRun) {
+            repliedNanos = connection.clock().nextNanos();
+        } else {
+            connection.clock().endRun();
+        }
+        run(step);
+        // The step may have changed the protocol, as `HELLO` does after a login.
+        protocol = session().protocol();
+        if (!wasAnswered) {
+            connection.recordLatency(this);
+        }
+    }
+
+    @Override
+    public long joinRun() {
+        isInRun = true;
+        repliedNanos = arrivedNanos;
+        // The first command measures its own handling, so that a command without a pipeline has an exact breakdown.
+        return connection.clock().isFirstOfRun() ? connection.clock().refresh() : arrivedNanos;
+    }
+
+    boolean isInRun() {
+        return isInRun;
+    }
+
+    /// Returns the monotonic time, for a command that is about to get its reply.
+    private long replyNanos() {
+        return isInRun ? repliedNanos : System.nanoTime();
+    }
+
+    @Override
+    public boolean needsLatency() {
+        return delays != null || connection.needsLatency(timeoutStartNanos, replyNanos());
     }
 
     private static void throwIfFailed(@Nullable Throwable failure) {

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the handlers that execute the decisions of [GroupRouter]. Each method returns an [Entry], and nothing is
-/// sent until the connection calls the handler of that entry. An ordinary `SET` uses [#sendToGroup].
+/// sent until the connection calls the handler of that entry. An ordinary `SET` uses [#sendOrdinary].
 final class GroupHandlers {
 
     /// Marks the handler of a command that [GroupRouter] has taken. `KV.ONCE` and `KV.FENCE` may wrap only such
@@ -44,6 +44,19 @@ final class GroupHandlers {
     GroupHandlers(GroupSender sender, GroupTransactions transactions) {
         this.sender = sender;
         this.transactions = transactions;
+    }
+
+    /// Returns an entry that sends an [OrdinaryCommand] to the group of its key.
+    Entry sendOrdinary(CommandFacts facts, boolean isRead, GroupId group) {
+        CommandHandler handler = call -> {
+            if (call instanceof InnerCall) {
+                // A wrapper such as `KV.ONCE` can make the command a write, or add a second request.
+                send(call, facts, group);
+            } else {
+                sender.sendOrdinary(call, group, isRead);
+            }
+        };
+        return routedEntry(facts, handler, false);
     }
 
     /// Returns an entry that sends a command to the one group that has all its keys.

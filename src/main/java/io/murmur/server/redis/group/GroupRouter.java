@@ -7,6 +7,7 @@ import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
+import io.murmur.resp.KeyPositions;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
@@ -19,14 +20,18 @@ import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which Raft or Paxos group executes a command. [CommandRegistry] offers each command to this class before it
 /// uses the handler that is registered for the command.
 ///
-/// An ordinary command such as `SET` has one key, and goes to the group of that key: see [#route]. The other methods
-/// handle commands with several keys or none, `WATCH`, and the commands of a transaction.
+/// An ordinary command such as `SET` has one key, and goes to the group of that key. [#entryOf] finds it in a table of
+/// [OrdinaryCommand]s. The other methods handle commands with several keys or none, `WATCH`, and the commands of a
+/// transaction.
 ///
 /// This class only decides. The result is an [Entry] whose handler, from [GroupHandlers], sends, queues or rejects the
 /// command. A result of null means that no group is involved, as for a key of a leaderless namespace.
@@ -44,6 +49,9 @@ public final class GroupRouter implements CommandRoute {
     private final Arguments arguments;
     private final CrossGroupCommands crossGroup;
     private final ShownClusterCache cluster;
+
+    /// The commands that have been routed so far, by name. The value is empty if the command is not ordinary.
+    private final Map<String, Optional<OrdinaryCommand>> ordinaryCommands = new ConcurrentHashMap<>();
 
     /// Used only to look up which commands the groups can execute.
     private final Engine engine = new Engine(0);
@@ -67,6 +75,11 @@ public final class GroupRouter implements CommandRoute {
     @Override
     public @Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
         GroupPlan plan = sender.plan();
+        OrdinaryCommand ordinary = ordinaryCommandOf(facts, request);
+        if (ordinary != null && session.transaction() == null && !plan.hasReserved()) {
+            GroupId group = plan.groupOf(arguments.key(request, facts.keys().first(), session.database()));
+            return group == null ? null : ordinary.entryFor(group);
+        }
         Reply notYetAvailable = notYetAvailableError(facts, request, plan);
         if (notYetAvailable != null) {
             return GroupHandlers.reject(facts, notYetAvailable);
@@ -77,10 +90,32 @@ public final class GroupRouter implements CommandRoute {
         return plan.isEmpty() ? null : route(facts, request, session, plan);
     }
 
-    /// Routes a command by its keys. The first branch is the path of an ordinary `SET` or `GET`.
+    /// Returns the table's entry for a command that always has exactly one key and needs no special care, or else
+    /// null.
+    private @Nullable OrdinaryCommand ordinaryCommandOf(CommandFacts facts, Request request) {
+        Optional<OrdinaryCommand> known = ordinaryCommands.get(facts.name());
+        if (known == null) {
+            KeyPositions keys = facts.keys();
+            boolean isOrdinary = keys.first() > 0
+                    && keys.last() == keys.first()
+                    && keys.first() < Math.abs(facts.arity())
+                    && !keys.areMovable()
+                    && !facts.flags().contains("blocking")
+                    && !facts.group().equals("pubsub")
+                    && !LockCommands.NAMES.contains(facts.name())
+                    && !isOnce(facts)
+                    && !isMove(facts)
+                    && groupsSupport(facts, request);
+            known = isOrdinary ? Optional.of(new OrdinaryCommand(facts, handlers)) : Optional.empty();
+            ordinaryCommands.put(facts.name(), known);
+        }
+        return known.orElse(null);
+    }
+
+    /// Routes a command that is not in the table of ordinary commands, or that needs further checks at the moment.
     private @Nullable Entry route(CommandFacts facts, Request request, Session session, GroupPlan plan) {
         List<Key> keys = keysOf(facts, request, session);
-        if (keys.size() == 1 && isOrdinary(facts, request, session)) {
+        if (keys.size() == 1 && needsNoChecks(facts, request, session)) {
             GroupId group = plan.groupOf(keys.getFirst());
             return group == null ? null : handlers.sendToGroup(facts, request, group);
         }
@@ -91,11 +126,11 @@ public final class GroupRouter implements CommandRoute {
 
     /// Returns whether a command with one key needs no further checks. `MOVE` needs them because it also writes to
     /// another database.
-    private boolean isOrdinary(CommandFacts facts, Request request, Session session) {
+    private boolean needsNoChecks(CommandFacts facts, Request request, Session session) {
         return session.transaction() == null && !isWatch(facts) && !isMove(facts) && groupsSupport(facts, request);
     }
 
-    /// Routes any command with keys that is not ordinary: one with several keys, `WATCH`, `MOVE`, a command in a
+    /// Routes any other command with keys: one with several keys, `WATCH`, `MOVE`, a command in a
     /// transaction, or a command that groups do not support.
     private @Nullable Entry routeWithChecks(
             CommandFacts facts, Request request, List<Key> keys, Session session, GroupPlan plan) {

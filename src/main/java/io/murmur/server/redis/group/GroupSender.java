@@ -1,56 +1,43 @@
 package io.murmur.server.redis.group;
 
 import io.murmur.access.rules.User;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.caller.GroupRequest;
-import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.keyspace.Client;
-import io.murmur.leaderless.operation.message.Failure;
-import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.NodeId;
-import io.murmur.machine.trace.Span;
-import io.murmur.machine.trace.Stage;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.session.GroupOrder;
 import io.murmur.server.redis.session.Session;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
-import io.murmur.shard.context.ShardClients;
 import io.murmur.tracking.Reader;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Sends the requests of client connections to Raft and Paxos groups. [GroupRouter] has chosen the group before.
 ///
 /// For each request, this class:
 ///
-/// 1. waits until the earlier commands of the connection allow it to start (see `GroupOrder`),
-/// 2. submits it to [ClientCommands], which passes it to the shard (the thread that runs all groups of this node),
-/// 3. records its latency, and turns a timeout or an overload into an error reply, and
-/// 4. delivers the reply on the connection's event loop.
+/// 1. waits until the earlier commands of the connection allow it to start (see `GroupOrder`), and
+/// 2. submits it to [ClientCommands], which passes it to the shard (the thread that runs all groups of this node).
+///
+/// A [SentRequest] then records the latency, and delivers the reply on the connection's event loop.
 public final class GroupSender {
 
-    private static final Reply OUTCOME_UNKNOWN = new Reply.Failure(
-            "UNKNOWN",
-            "the command may or may not have been executed; read the key on this connection before you" + " retry it");
     /// Commands that can access keys that are not among their arguments. The group checks the user's permissions for
     /// those keys while it executes the command.
     private static final List<String> COMMANDS_WITH_UNDECLARED_KEYS =
             List.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "SORT", "SORT_RO");
-    /// The outcome that [CommandMeter] is given for every command that received a reply.
-    private static final Outcome ANSWERED = new Outcome.Counted(0);
-
     private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
     private final CommandMeter meter;
@@ -128,94 +115,50 @@ public final class GroupSender {
         send(call, group, true, groupRequest, ReadModes.ofRead(call.session(), plan().namespaceOf(group)), onReply);
     }
 
+    /// Sends the request of an [OrdinaryCommand], and passes the reply to the client.
+    void sendOrdinary(Call call, GroupId group, boolean isRead) {
+        Namespace namespace = plan().namespaceOf(group);
+        ReadMode mode =
+                isRead ? ReadModes.ofRead(call.session(), namespace) : ReadModes.atLeader(call.session(), namespace);
+        send(call, group, isRead, requestOf(call, new GroupOperation.Command(call.request())), mode, null);
+    }
+
+    /// @param onReply null for an [OrdinaryCommand]
     private void send(
             Call call,
             GroupId group,
             boolean isRead,
             GroupRequest groupRequest,
             ReadMode mode,
-            Consumer<Reply> onReply) {
-        Session session = call.session();
-        long receivedNanos = System.nanoTime();
+            @Nullable Consumer<Reply> onReply) {
+        GroupOrder order = call.session().groupOrder();
+        long receivedNanos = onReply == null ? call.joinRun() : System.nanoTime();
         // Only a single Raft group executes the requests of a connection in the order in which they were sent.
         boolean keepsOrder = !plan().namespaceOf(group).isPaxos() && !(groupRequest.operation() instanceof CrossGroup);
         // A local session's reads never go back, so a read across groups must not overlap with other reads.
         boolean mayOverlap = isRead && (keepsOrder || mode.session() == null);
-        session.groupOrder().submit(group, isRead, mayOverlap, keepsOrder, () -> {
-            long sentNanos = System.nanoTime();
-            meter.recordStart();
-            AtomicBoolean hasDisconnected = new AtomicBoolean();
-            if (groupRequest.mayBlock()) {
-                session.setDisconnectHook(() -> hasDisconnected.set(true));
-            }
-            CompletableFuture<TimedReply> replyFuture = new CompletableFuture<>();
-            commands.submit(group, groupRequest, mode, timeoutMillis, new ClientCommands.Receiver() {
-                @Override
-                public void onReply(Reply reply, Served served) {
-                    // The time that a blocking command waits is the client's choice, so it does not count as latency.
-                    long nanos = groupRequest.mayBlock() ? served.nanos() : System.nanoTime() - sentNanos;
-                    meter.recordEnd(
-                            isRead,
-                            reply.equals(ShardClients.DISK_FULL) ? new Outcome.Failed(Failure.DISK_FULL) : ANSWERED,
-                            nanos);
-                    List<Span> path = latencyStages(served, nanos);
-                    meter.recordLatency(isRead, path);
-                    replyFuture.complete(new TimedReply(reply, path));
-                }
-
-                @Override
-                public void onNoReply(boolean mayHaveRun) {
-                    // If the request may have been executed, a read is safe to retry, but the outcome of a write is
-                    // unknown.
-                    fail(!mayHaveRun ? Failure.TOO_FEW_OWNERS : isRead ? Failure.TRY_AGAIN : Failure.UNKNOWN);
-                }
-
-                @Override
-                public void onOverloaded() {
-                    fail(Failure.OVERLOADED);
-                }
-
-                @Override
-                public boolean isAwaited() {
-                    // This method is called while a blocking command waits, so the session counts as blocked.
-                    session.block();
-                    return !hasDisconnected.get();
-                }
-
-                private void fail(Failure failure) {
-                    long nanos = System.nanoTime() - sentNanos;
-                    meter.recordEnd(isRead, new Outcome.Failed(failure), nanos);
-                    Reply error = failure == Failure.UNKNOWN ? OUTCOME_UNKNOWN : FailureReplies.of(failure);
-                    Stage stage = failure == Failure.OVERLOADED ? Stage.COORDINATOR_QUEUE : Stage.SILENCE;
-                    replyFuture.complete(new TimedReply(error, List.of(new Span(stage, self, nanos))));
-                }
-            });
-            call.await(replyFuture, answered -> {
-                call.recordLatency(receivedNanos, sentNanos, answered.path());
-                session.groupOrder().onReply();
-                onReply.accept(answered.reply());
-            });
-        });
+        if (order.tryStart(group, isRead, mayOverlap, keepsOrder)) {
+            start(call, group, isRead, groupRequest, mode, receivedNanos, receivedNanos, onReply);
+        } else {
+            order.submit(
+                    group,
+                    isRead,
+                    mayOverlap,
+                    keepsOrder,
+                    () -> start(call, group, isRead, groupRequest, mode, receivedNanos, System.nanoTime(), onReply));
+        }
     }
 
-    /// A reply on its way back to the connection's event loop.
-    ///
-    /// @param path how long each stage took until this node had the reply
-    private record TimedReply(Reply reply, List<Span> path) {}
-
-    /// Splits the latency of a request into its stages.
-    ///
-    /// @param nanos the total latency. The part that neither the leader nor the network accounts for was spent in
-    ///     this node's queues
-    private List<Span> latencyStages(Served served, long nanos) {
-        List<Span> path = new ArrayList<>();
-        Span.addIfNotEmpty(
-                path, Stage.COORDINATOR_QUEUE, self, Math.max(0, nanos - served.nanos() - served.linkNanos()));
-        Span.addIfNotEmpty(path, Stage.LINK, served.leader(), served.linkNanos());
-        Span.addIfNotEmpty(path, Stage.REPLICA_QUEUE, served.leader(), served.queuedNanos());
-        Span.addIfNotEmpty(path, Stage.REPLICA, served.leader(), served.ranNanos());
-        Span.addIfNotEmpty(path, Stage.MAJORITY, served.leader(), served.majorityNanos());
-        path.addAll(served.rounds());
-        return path;
+    private void start(
+            Call call,
+            GroupId group,
+            boolean isRead,
+            GroupRequest groupRequest,
+            ReadMode mode,
+            long receivedNanos,
+            long sentNanos,
+            @Nullable Consumer<Reply> onReply) {
+        var sent = new SentRequest(call, groupRequest, isRead, meter, self, receivedNanos, sentNanos, onReply);
+        commands.submit(group, groupRequest, mode, timeoutMillis, sentNanos, sent);
     }
 }

@@ -34,34 +34,38 @@ public final class GroupOrder {
     /// @param mayOverlap whether the command only reads, and may overlap with other reads of any group
     /// @param keepsOrder whether the group executes commands in the order in which they are sent
     public void submit(GroupId target, boolean isRead, boolean mayOverlap, boolean keepsOrder, Runnable start) {
-        hasWritten |= !isRead;
-        PendingSend command = new PendingSend(target, mayOverlap, keepsOrder, start);
-        if (waiting.isEmpty() && mayStart(command)) {
-            start(command);
+        if (tryStart(target, isRead, mayOverlap, keepsOrder)) {
+            start.run();
         } else {
-            waiting.add(command);
+            waiting.add(new PendingSend(target, mayOverlap, keepsOrder, start));
         }
     }
 
-    private boolean mayStart(PendingSend command) {
-        return inFlight == 0
-                || (command.keepsOrder() && command.group().equals(group))
-                || (areAllReads && command.isRead());
+    /// Returns whether a command may be sent at once. If so, it counts as in flight, as after [#submit].
+    public boolean tryStart(GroupId target, boolean isRead, boolean mayOverlap, boolean keepsOrder) {
+        hasWritten |= !isRead;
+        return waiting.isEmpty() && admit(target, mayOverlap, keepsOrder);
     }
 
-    private void start(PendingSend command) {
-        group = command.keepsOrder() && (inFlight == 0 || command.group().equals(group)) ? command.group() : null;
-        areAllReads = command.isRead() && (inFlight == 0 || areAllReads);
+    private boolean admit(GroupId target, boolean isRead, boolean keepsOrder) {
+        boolean isInOrder = keepsOrder && (inFlight == 0 || (group != null && group.number() == target.number()));
+        if (inFlight > 0 && !isInOrder && !(areAllReads && isRead)) {
+            return false;
+        }
+        group = isInOrder ? target : null;
+        areAllReads = isRead && (inFlight == 0 || areAllReads);
         inFlight++;
-        command.start().run();
+        return true;
     }
 
     /// Records that a command has its reply, and starts the waiting commands that may be sent now.
     public void onReply() {
         inFlight--;
-        for (PendingSend next = waiting.peek(); next != null && mayStart(next); next = waiting.peek()) {
+        PendingSend next = waiting.peek();
+        while (next != null && admit(next.group(), next.isRead(), next.keepsOrder())) {
             waiting.remove();
-            start(next);
+            next.start().run();
+            next = waiting.peek();
         }
     }
 

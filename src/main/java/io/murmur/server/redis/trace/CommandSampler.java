@@ -52,11 +52,15 @@ public final class CommandSampler {
         this.sampleUntilNanos = nowNanos;
     }
 
+    public boolean isSampling(long nowNanos) {
+        return nowNanos - sampleUntilNanos < 0;
+    }
+
     /// Decides whether to sample a command that has just finished.
     ///
     /// @return the number of commands that the sample represents, or 0 if the command is not sampled
     public int drawSampleWeight(long nowNanos) {
-        if (nowNanos - sampleUntilNanos >= 0) {
+        if (!isSampling(nowNanos)) {
             return 0;
         }
         int weight = interval;

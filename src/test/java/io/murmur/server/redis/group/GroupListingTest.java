@@ -39,13 +39,13 @@ final class GroupListingTest {
         Queue<Runnable> tasks = new ArrayDeque<>();
         List<String> sent = new ArrayList<>();
         ClientCommands commands = new ClientCommands(tasks::add, new ClientCommands.Limits(10, 1 << 20));
-        commands.open((_, call, _, _) -> {
+        commands.open((_, run, _, _) -> run.forEach(call -> {
             sent.add(call.commands().getFirst().text(0));
             Reply reply = sent.getLast().equals("DEL")
                     ? Reply.number(1)
                     : new Reply.Failure("NOTSUPPORTED", "the leader does not know it");
             tasks.add(() -> commands.onReply(call.id(), reply, new Served(leader, 0)));
-        });
+        }));
         List<Outcome> outcomes = new ArrayList<>();
 
         new GroupListing(new MemoryOperations(partitions, Runnable::run), () -> plan, commands)
