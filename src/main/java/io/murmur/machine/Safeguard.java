@@ -9,6 +9,11 @@ package io.murmur.machine;
 public enum Safeguard {
     /// A write is acknowledged only after it is durable. Protects: durability.
     ANSWER_AFTER_SYNC,
+    /// A record of the row journal is deleted only when the tables have all of its rows. Protects: durability.
+    KEEP_RECORDS_OF_DIRTY_ROWS,
+    /// Rows go directly to the tables only after the delayed rows of their partitions. Protects: an older version of a
+    /// row never hides or replaces a newer one.
+    SETTLE_BEFORE_DIRECT_WRITE,
     /// A replica takes the counters for dots from a range that it has durably leased in advance. After a restart it
     /// continues after that range, so a dot is never reused.
     COUNTER_LEASE,

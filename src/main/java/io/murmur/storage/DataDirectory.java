@@ -2,6 +2,7 @@ package io.murmur.storage;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.features.Feature;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.StorageFailure;
@@ -10,6 +11,7 @@ import io.murmur.storage.rocks.CommitterRules;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rocks.StorageSettings;
+import io.murmur.storage.rocks.WriteBack;
 import io.murmur.storage.rocks.WriteRequest;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -52,6 +54,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     private final FileChannel lock;
     private final DurableFile identityFile;
     private final Database database;
+    private final WriteBack writeBack;
     private final Committer committer;
     private final DiskSpace diskSpace;
     private final StorageCounters counters;
@@ -77,11 +80,13 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         this.rebuilding = parts.rebuilding();
         this.openedChain = parts.chain();
         this.database = parts.database();
+        this.writeBack = parts.writeBack();
+        enableWriteBackIfAllowed();
         this.counters = new StorageCounters();
         this.diskSpace = new DiskSpace(path, settings.reserveBytes());
         CommitterRules rules =
                 new CommitterRules(settings.queueMax(), diskSpace::hasSpaceFor, Safeguards.ALL, onFatalFailure);
-        this.committer = new Committer(database, parts.chain(), counters, rules);
+        this.committer = new Committer(writeBack, parts.chain(), counters, rules);
         this.readers = new ThreadPoolExecutor(
                 READER_THREADS,
                 READER_THREADS,
@@ -92,9 +97,13 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
                         .name("murmur-storage-reader-", 0)
                         .daemon(true)
                         .factory());
-        this.objects = new ObjectTable(database);
+        this.objects = new ObjectTable(database, writeBack);
         this.reclaimer = new SpaceReclaimer(diskSpace);
-        reclaimer.add(database::reclaim);
+        reclaimer.add(hasSpaceFor -> {
+            // RocksDB can free a deleted object only after its tables have the delete.
+            writeBack.settleAll(hasSpaceFor);
+            return database.reclaim(hasSpaceFor);
+        });
         committer.start();
     }
 
@@ -135,6 +144,14 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
             Identity raised = identity.withLevel(level);
             identityFile.write(raised.encode());
             identity = raised;
+            enableWriteBackIfAllowed();
+        }
+    }
+
+    /// Uses the row journal once the releases that would ignore it refuse this directory.
+    private void enableWriteBackIfAllowed() {
+        if (Feature.WRITE_BACK.isAvailableAt(identity.level())) {
+            writeBack.enable();
         }
     }
 
@@ -328,12 +345,14 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         }
     }
 
-    /// Syncs all completed writes. Returns false if a write has failed, so that the state of the disk is unknown.
+    /// Writes the dirty rows to the tables, and syncs all completed writes. Returns false if a write has failed, so
+    /// that the state of the disk is unknown.
     private boolean syncAll() throws StorageFailure {
         if (committer.hasFailed()) {
             return false;
         }
-        if (committer.syncedChain() < committer.chain()) {
+        boolean hasSettled = writeBack.settleAll(diskSpace::hasSpaceFor);
+        if (hasSettled || committer.syncedChain() < committer.chain()) {
             database.syncLog();
         }
         return true;

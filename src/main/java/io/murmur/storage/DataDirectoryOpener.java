@@ -3,6 +3,7 @@ package io.murmur.storage;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.features.Feature;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Committer;
@@ -12,6 +13,7 @@ import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.LogAudit;
 import io.murmur.storage.rocks.NativeLibrary;
 import io.murmur.storage.rocks.StorageSettings;
+import io.murmur.storage.rocks.WriteBack;
 import io.murmur.storage.rocks.WriteOperations;
 import io.murmur.storage.rows.RowFiles;
 import java.io.IOException;
@@ -53,7 +55,7 @@ final class DataDirectoryOpener {
     /// An open database with its format version and chain number.
     ///
     /// @param format the format version, or [#NO_FORMAT] if the database has none
-    private record OpenedDatabase(Database database, long format, long chain) {}
+    private record OpenedDatabase(Database database, WriteBack writeBack, long format, long chain) {}
 
     private final Path directory;
     private final Path databaseDirectory;
@@ -188,9 +190,13 @@ final class DataDirectoryOpener {
         identityFile.write(identity.encode());
         moveIntoPlace();
         Database database = Database.open(databaseDirectory, settings);
+        WriteBack writeBack = WriteBack.recover(database, settings, Safeguards.ALL);
         // A blank directory is reported as clean and fresh, without an accepted loss.
         return createOpened(
-                new DataDirectoryParts(directory, lock, identityFile, identity, database, 0, false), true, true, false);
+                new DataDirectoryParts(directory, lock, identityFile, identity, database, writeBack, 0, false),
+                true,
+                true,
+                false);
     }
 
     private void moveIntoPlace() throws IOException {
@@ -238,7 +244,15 @@ final class DataDirectoryOpener {
         }
         boolean incomplete = Files.exists(incompleteMarker);
         return createOpened(
-                new DataDirectoryParts(directory, lock, identityFile, currentIdentity, database, chain, incomplete),
+                new DataDirectoryParts(
+                        directory,
+                        lock,
+                        identityFile,
+                        currentIdentity,
+                        database,
+                        openedDatabase.writeBack(),
+                        chain,
+                        incomplete),
                 identity.isClean(),
                 false,
                 dataLost);
@@ -295,7 +309,7 @@ final class DataDirectoryOpener {
                 + reachedChain + ": it was lost or rolled back";
     }
 
-    /// Opens the database, and reads its format version and chain number.
+    /// Opens the database, and reads its row journal, format version and chain number.
     ///
     /// @throws StorageFailure if any of them cannot be read
     private OpenedDatabase openDatabase() throws IOException {
@@ -303,7 +317,10 @@ final class DataDirectoryOpener {
         try {
             byte[] format = database.get(Family.META, Keys.format());
             return new OpenedDatabase(
-                    database, format == null ? NO_FORMAT : DataDirectory.decodeLong(format), readChain(database));
+                    database,
+                    WriteBack.recover(database, settings, Safeguards.ALL),
+                    format == null ? NO_FORMAT : DataDirectory.decodeLong(format),
+                    readChain(database));
         } catch (StorageFailure damaged) {
             database.close();
             throw damaged;

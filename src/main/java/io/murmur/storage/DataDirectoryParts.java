@@ -1,6 +1,7 @@
 package io.murmur.storage;
 
 import io.murmur.storage.rocks.Database;
+import io.murmur.storage.rocks.WriteBack;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
@@ -14,5 +15,6 @@ record DataDirectoryParts(
         DurableFile identityFile,
         Identity identity,
         Database database,
+        WriteBack writeBack,
         long chain,
         boolean rebuilding) {}

@@ -8,7 +8,7 @@ import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Database.ReadMode;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
-import io.murmur.storage.rocks.Rows;
+import io.murmur.storage.rocks.WriteBack;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,21 +21,23 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectTable {
 
     private final Database database;
+    private final WriteBack tables;
     private final ReadMode readMode;
 
-    ObjectTable(Database database) {
-        this(database, ReadMode.OFTEN);
+    ObjectTable(Database database, WriteBack tables) {
+        this(database, tables, ReadMode.OFTEN);
     }
 
-    private ObjectTable(Database database, ReadMode readMode) {
+    private ObjectTable(Database database, WriteBack tables, ReadMode readMode) {
         this.database = database;
+        this.tables = tables;
         this.readMode = readMode;
     }
 
     /// Returns a view of this table for scans and checks. Its reads bypass the object cache and do not evict cached
     /// blocks.
     public ObjectTable uncached() {
-        return new ObjectTable(database, ReadMode.ONCE);
+        return new ObjectTable(database, tables, ReadMode.ONCE);
     }
 
     /// Returns the encoded object of a key, or null if there is none.
@@ -44,10 +46,10 @@ public final class ObjectTable {
     ///     then wrongly mean that the key was never written
     public byte @Nullable [] object(int partition, Key key) throws StorageFailure {
         byte[] rowKey = Keys.object(partition, key);
-        byte[] object = database.get(Family.OBJECTS, rowKey, readMode);
+        byte[] object = tables.get(Family.OBJECTS, rowKey, readMode);
         // Both rows may have been written between the two reads, so read the object again.
-        if (object == null && database.get(Family.INDEX, rowKey, readMode) != null) {
-            object = database.get(Family.OBJECTS, rowKey, readMode);
+        if (object == null && tables.get(Family.INDEX, rowKey, readMode) != null) {
+            object = tables.get(Family.OBJECTS, rowKey, readMode);
             if (object == null) {
                 throw new StorageFailure("the index has the key, but its object is missing");
             }
@@ -62,20 +64,18 @@ public final class ObjectTable {
 
     /// Returns the index row of a key, or null if there is none.
     public byte @Nullable [] indexRow(int partition, Key key) throws StorageFailure {
-        return database.get(Family.INDEX, Keys.object(partition, key), readMode);
+        return tables.get(Family.INDEX, Keys.object(partition, key), readMode);
     }
 
     /// Passes the keys of `partition` and their index rows to `visitor` until it returns false. The keys are sorted
     /// by unsigned hash, starting at `fromHash`.
     public void scan(int partition, long fromHash, RowVisitor visitor) throws StorageFailure {
-        try (Rows rows = database.rows(Family.INDEX, readMode)) {
-            boolean shouldContinue = true;
-            for (rows.seek(Keys.objectsFrom(partition, fromHash)); shouldContinue && rows.isValid(); rows.next()) {
-                byte[] rowKey = rows.key();
-                shouldContinue = partitionOf(rowKey) == partition && visitor.visit(Keys.keyOf(rowKey), rows.value());
-            }
-            rows.checkStatus();
-        }
+        tables.scan(
+                Family.INDEX,
+                Keys.objectsFrom(partition, fromHash),
+                Keys.partitionStart(partition + 1),
+                readMode,
+                (rowKey, indexRow) -> visitor.visit(Keys.keyOf(rowKey), indexRow));
     }
 
     /// Returns an estimate of the stored size of all objects.
@@ -101,33 +101,26 @@ public final class ObjectTable {
         NavigableMap<Long, Key> liveDots = new TreeMap<>();
         byte[] lastRowKey = Keys.dot(partition, new Dot(actor, to));
         // Appending a zero byte gives the smallest key after the last one, which serves as the exclusive upper bound.
-        try (Rows rows = database.rows(Family.DOTS, Arrays.copyOf(lastRowKey, lastRowKey.length + 1))) {
-            rows.seek(Keys.dot(partition, new Dot(actor, from)));
-            for (; liveDots.size() < entriesMax && rows.isValid(); rows.next()) {
-                liveDots.put(Keys.counterOf(rows.key()), Key.ofOwned(rows.value()));
+        byte[] end = Arrays.copyOf(lastRowKey, lastRowKey.length + 1);
+        tables.scan(Family.DOTS, Keys.dot(partition, new Dot(actor, from)), end, readMode, (rowKey, key) -> {
+            if (liveDots.size() < entriesMax) {
+                liveDots.put(Keys.counterOf(rowKey), Key.ofOwned(key));
             }
-            rows.checkStatus();
-        }
+            return liveDots.size() < entriesMax;
+        });
         return liveDots;
     }
 
     /// Returns the dots (event ids) that the dot index lists for one key. Reads the dots of the whole partition.
     public List<Dot> dotsOf(int partition, Key key) throws StorageFailure {
         List<Dot> liveDots = new ArrayList<>();
-        try (Rows rows = database.rows(Family.DOTS, readMode)) {
-            rows.seek(Keys.dotsFrom(partition));
-            for (; rows.isValid() && partitionOf(rows.key()) == partition; rows.next()) {
-                if (Key.ofOwned(rows.value()).equals(key)) {
-                    liveDots.add(Keys.dotOf(rows.key()));
-                }
+        byte[] end = Keys.partitionStart(partition + 1);
+        tables.scan(Family.DOTS, Keys.partitionStart(partition), end, readMode, (rowKey, holder) -> {
+            if (Key.ofOwned(holder).equals(key)) {
+                liveDots.add(Keys.dotOf(rowKey));
             }
-            rows.checkStatus();
-        }
+            return true;
+        });
         return liveDots;
-    }
-
-    /// Returns the partition of a row key, which is stored in its first two bytes (big-endian).
-    private static int partitionOf(byte[] rowKey) {
-        return (rowKey[0] & 0xFF) << 8 | (rowKey[1] & 0xFF);
     }
 }

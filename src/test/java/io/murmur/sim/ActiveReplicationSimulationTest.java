@@ -249,6 +249,8 @@ class ActiveReplicationSimulationTest {
             case COUNTER_LEASE, FORWARD_REFUSED_WRITE, SUBTRACT_SUPERSEDED_INCREMENTS -> 400;
             // Other tests switch these safeguards off.
             case CONFIRM_START,
+                    KEEP_RECORDS_OF_DIRTY_ROWS,
+                    SETTLE_BEFORE_DIRECT_WRITE,
                     VOTE_IS_SYNCED,
                     APPEND_IS_SYNCED,
                     COMMIT_OWN_TERM,

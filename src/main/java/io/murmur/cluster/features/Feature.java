@@ -68,7 +68,10 @@ public enum Feature {
     LOCAL_READS(11),
 
     /// Raft log entries can hold patches of rows instead of whole rows.
-    ROW_PATCHES(12);
+    ROW_PATCHES(12),
+
+    /// A data directory can hold rows of leaderless keys that are only in its row journal.
+    WRITE_BACK(12);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 12;

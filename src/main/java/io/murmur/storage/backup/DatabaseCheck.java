@@ -1,12 +1,16 @@
 package io.murmur.storage.backup;
 
 import io.murmur.bytes.BytesReader;
+import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.JournalRows;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.Rows;
+import io.murmur.storage.rocks.StorageSettings;
+import io.murmur.storage.rocks.WriteBack;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /// Reads a whole database and verifies every block, every row, and the checksums of journal records and snapshots.
@@ -30,7 +34,7 @@ public final class DatabaseCheck {
     /// @throws StorageFailure if the database is damaged. The message says where
     public static Content verify(Database database, Predicate<byte[]> isIntactSnapshot) throws StorageFailure {
         database.verify();
-        long keys = count(database, Family.OBJECTS, (_, _) -> true);
+        long keys = countObjects(database);
         // The counts of these two families are not needed. Reading their rows verifies them.
         count(database, Family.INDEX, (_, _) -> true);
         count(database, Family.DOTS, (_, _) -> true);
@@ -44,6 +48,19 @@ public final class DatabaseCheck {
         });
         byte[] chain = database.get(Family.META, Keys.chain());
         return new Content(chain == null ? 0 : new BytesReader(chain).i64(), keys, records, snapshots);
+    }
+
+    /// Counts the objects, including those that only the row journal holds.
+    private static long countObjects(Database database) throws StorageFailure {
+        AtomicLong count = new AtomicLong();
+        WriteBack.recover(database, StorageSettings.DEFAULT, Safeguards.ALL)
+                .scan(
+                        Family.OBJECTS,
+                        Keys.partitionStart(0),
+                        Keys.partitionStart(0xFFFF),
+                        Database.ReadMode.ONCE,
+                        (_, _) -> count.incrementAndGet() > 0);
+        return count.get();
     }
 
     /// Verifies one row, and returns whether to count it.

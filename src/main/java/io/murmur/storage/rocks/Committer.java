@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// The only writer of a data directory's database (group commit). One thread takes all queued requests, writes them
+/// The only source of changes in a data directory (group commit). One thread takes all queued requests, writes them
 /// as one RocksDB batch, syncs once, and then completes their futures. [#submit] is thread-safe and keeps the order
 /// of each submitter's requests.
 ///

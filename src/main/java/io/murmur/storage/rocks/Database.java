@@ -262,12 +262,15 @@ public final class Database implements BatchWriter, AutoCloseable {
         };
     }
 
-    /// Like [#rows(Family)], but stops before the key `end`. The bound saves the iterator from skipping deleted rows
-    /// after that key.
-    public Rows rows(Family family, byte[] end) throws StorageFailure {
+    /// Like [#rows(Family, ReadMode)], but stops before the key `end`. The bound saves the iterator from skipping
+    /// deleted rows after that key.
+    public Rows rows(Family family, byte[] end, ReadMode readMode) throws StorageFailure {
         Lock readLock = lockIfOpen();
         Slice bound = new Slice(end);
-        ReadOptions options = new ReadOptions().setVerifyChecksums(true).setIterateUpperBound(bound);
+        ReadOptions options = new ReadOptions()
+                .setVerifyChecksums(true)
+                .setFillCache(readMode == ReadMode.OFTEN)
+                .setIterateUpperBound(bound);
         return new Rows(rocks.newIterator(handle(family), options), readLock, List.of(options, bound));
     }
 

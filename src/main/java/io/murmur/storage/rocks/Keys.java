@@ -28,6 +28,19 @@ public final class Keys {
         return new byte[] {'f', 'o', 'r', 'm', 'a', 't'};
     }
 
+    /// Returns the key of a record of the row journal (see [WriteBack]).
+    static byte[] rowRecord(long number) {
+        return new BytesWriter(12)
+                .raw(new byte[] {'r', 'o', 'w', 's'})
+                .i64(number)
+                .toByteArray();
+    }
+
+    /// Returns the partition in the key of an object, index or dot row that starts at `offset`.
+    static int partitionAt(byte[] bytes, int offset) {
+        return (bytes[offset] & 0xFF) << 8 | (bytes[offset + 1] & 0xFF);
+    }
+
     /// Returns the first key after the event `sequence`, for use as the exclusive end of a range.
     public static byte[] afterEvent(String persistenceId, long sequence) {
         return journalPrefix(persistenceId, KIND_EVENT).i64(sequence + 1).toByteArray();
@@ -60,8 +73,8 @@ public final class Keys {
         return out.i64(dot.counter()).toByteArray();
     }
 
-    /// Returns a key that sorts before the first [#dot] row of a partition.
-    public static byte[] dotsFrom(int partition) {
+    /// Returns a key that sorts before the object, index and dot rows of a partition.
+    public static byte[] partitionStart(int partition) {
         return new BytesWriter(Short.BYTES).u16(partition).toByteArray();
     }
 

@@ -1,9 +1,7 @@
 package io.murmur.storage.rocks;
 
 import io.murmur.bytes.ByteSlice;
-import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +19,10 @@ public final class WriteOperations {
     /// Length of the header: sequence number (8 bytes) and number of operations (4), both little-endian.
     public static final int HEADER_BYTES = 12;
 
-    private static final int PUT = 0x05;
-    private static final int DELETE = 0x04;
-    private static final int DELETE_RANGE = 0x0E;
-    private static final int META_DELETE = 0x00;
+    static final int PUT = 0x05;
+    static final int DELETE = 0x04;
+    static final int DELETE_RANGE = 0x0E;
+    static final int META_DELETE = 0x00;
 
     private final BytesWriter out;
     private int count;
@@ -87,6 +85,12 @@ public final class WriteOperations {
         count += other.count;
     }
 
+    /// Appends a copy of an operation.
+    void add(Operation operation) {
+        operation.encoded().writeTo(out);
+        count++;
+    }
+
     public void reset() {
         out.reset();
         count = 0;
@@ -102,24 +106,12 @@ public final class WriteOperations {
     /// @param family any family except [Family#META]. The batch must not delete ranges in it
     static List<Row> rowsOf(byte[] batch, Family family) {
         List<Row> rows = new ArrayList<>();
-        BytesReader in = new BytesReader(batch).skip(HEADER_BYTES);
-        while (!in.isAtEnd()) {
-            int tag = in.u8();
-            boolean hasFamilyId = tag == PUT || tag == DELETE || tag == DELETE_RANGE;
-            if (hasFamilyId && in.varint() == family.id()) {
-                Invariant.check(tag != DELETE_RANGE, "rows of this family are deleted one by one");
-                rows.add(new Row(Value.ofOwned(in.bytes()), tag == PUT ? in.slice(readLength(in)) : null));
-            } else {
-                // Skip the key, and then the value or the end of the range. A delete has only a key.
-                in.skip(readLength(in));
-                in.skip(tag == DELETE || tag == META_DELETE ? 0 : readLength(in));
+        for (Operation operation : Operation.allOf(batch, HEADER_BYTES)) {
+            if (operation.isOf(family)) {
+                rows.add(new Row(Value.ofOwned(operation.key()), operation.valueSlice()));
             }
         }
         return rows;
-    }
-
-    private static int readLength(BytesReader in) {
-        return in.count(in.remaining());
     }
 
     /// Returns the complete batch in RocksDB's format.

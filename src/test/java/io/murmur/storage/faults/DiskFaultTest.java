@@ -111,6 +111,35 @@ class DiskFaultTest {
         assertNextStartHoldsAtLeast(20, 50);
     }
 
+    /// A clean stop writes the delayed rows to the tables. If that fails, the row journal must still have them.
+    @Test
+    void keepsDelayedRowsThatCannotBeWrittenAtTheStop() throws Exception {
+        DiskFaults faults = new DiskFaults(folder);
+        try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
+            assertEquals("20", process.tell("write 20 0"));
+            faults.set("path=.log write_fail=" + EIO);
+            String answer = process.tell("close");
+            assertTrue(answer.startsWith("failure"), answer);
+        }
+        assertNextStartHoldsAtLeast(20, 20);
+    }
+
+    /// The eighth write fills the buffer of delayed rows, so the ninth begins by writing them to the tables.
+    @Test
+    void stopsWhenDelayedRowsCannotBeWritten() throws Exception {
+        DiskFaults faults = new DiskFaults(folder);
+        try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
+            assertEquals("7", process.tell("write 7 900"));
+            assertEquals("1", process.tell("write 1 900"));
+            faults.set("path=.log write_fail=" + EIO);
+            assertNoneAcknowledged(process.tell("write 1 0"));
+            assertEquals("1", process.tell("fatal"));
+            assertEquals("a:8", process.tell("read 8"));
+            assertEquals("nothing", process.tell("read 9"));
+        }
+        assertNextStartHoldsAtLeast(8, 8);
+    }
+
     @Test
     void survivesShortWrites() throws Exception {
         DiskFaults faults = new DiskFaults(folder);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// disk of the simulator.
 ///
 /// The steps make RocksDB reuse logs and write tables and manifests; they also delete events and snapshots.
+/// They overwrite rows, of which some are delayed, so the row journal is settled and cut many times.
 /// `-Dmurmur.cuts` sets the number of power cuts, and `-Dmurmur.cuts.seed` the seed.
 @Execution(ExecutionMode.CONCURRENT)
 class RecordedPowerCutTest {

@@ -66,7 +66,9 @@ final class Workload {
                 case 3 -> steps.add(new Step.DeleteSnapshots(journal, 1 + random.nextLong(last)));
                 default -> {
                     int events = 1 + random.nextInt(8);
-                    steps.add(new Step.Append(journal, last + 1, events, random.nextInt(3000)));
+                    // Small rows are delayed, and large ones go directly to the tables.
+                    int padding = random.nextInt(random.nextInt(4) == 0 ? 12_000 : 200);
+                    steps.add(new Step.Append(journal, last + 1, events, padding));
                     highest.put(journal, last + events);
                 }
             }
@@ -88,7 +90,7 @@ final class Workload {
         switch (step) {
             case Step.Append append -> {
                 TreeMap<Key, byte[]> rows = new TreeMap<>();
-                append.events().forEach(event -> rows.put(keyOf(event), event.row()));
+                append.events().forEach(event -> keysOf(event).forEach(key -> rows.put(key, event.row())));
                 model.append(
                         append.journal(),
                         append.events().stream().map(NumberedEvent::record).toList(),
@@ -100,17 +102,23 @@ final class Workload {
         }
     }
 
-    private static Key keyOf(NumberedEvent event) {
-        return NumberedEvent.keyOf(event.id(), event.number());
+    /// Returns the keys that an event writes: one of its own, and one that all events of its journal overwrite.
+    private static List<Key> keysOf(NumberedEvent event) {
+        return List.of(NumberedEvent.keyOf(event.id(), event.number()), NumberedEvent.keyOf(event.id(), 0));
+    }
+
+    /// Spreads the keys, so that some partitions have delayed rows while those of others are written.
+    private static int partitionOf(Key key) {
+        return Math.floorMod(key.hash(), 16);
     }
 
     /// Returns the actual content. Looks for the rows of all events that may have been appended.
     ModelDataDirectory held(DataDirectory dataDirectory) throws IOException {
         TreeSet<Key> keys = new TreeSet<>();
         highest.forEach((journal, last) ->
-                LongStream.rangeClosed(1, last).forEach(number -> keys.add(NumberedEvent.keyOf(journal, number))));
+                LongStream.rangeClosed(0, last).forEach(number -> keys.add(NumberedEvent.keyOf(journal, number))));
         return ModelDataDirectory.of(
-                dataDirectory, JOURNALS, keys, key -> dataDirectory.objects().object(NumberedEvent.PARTITION, key));
+                dataDirectory, JOURNALS, keys, key -> dataDirectory.objects().object(partitionOf(key), key));
     }
 
     /// Executes one step.
@@ -150,7 +158,7 @@ final class Workload {
 
         @Override
         public void writeRows(RowWriter rows) {
-            event.writeRows(rows);
+            keysOf(event).forEach(key -> rows.putObject(partitionOf(key), key, event.row(), new byte[] {1}));
         }
     }
 }
