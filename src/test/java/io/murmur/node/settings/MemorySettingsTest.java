@@ -53,7 +53,9 @@ final class MemorySettingsTest {
         for (long memory = 513 * MIB; memory < 1024 * GIB; memory = memory * 3 / 2) {
             NodeSettings settings = load("node.memory = " + memory + "\n" + namespaces);
             NodeResources resources = settings.resources();
+            long checkpointBatchBytes = Math.min(resources.consensusCacheBytes() / 4, 32 * MIB);
             long used = resources.heapBytes()
+                    + checkpointBatchBytes
                     + settings.storage().cacheBytes()
                     + resources.consensusCacheBytes()
                     + 2 * resources.consensusBufferBytes();
