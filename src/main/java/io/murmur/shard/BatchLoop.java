@@ -199,11 +199,6 @@ final class BatchLoop {
                 continue;
             }
             batch.expectBytes(item.bytes());
-            if (item.message() instanceof GroupMessage.Page) {
-                // The rows of a snapshot are not written to the log, but they also take memory until the next
-                // checkpoint.
-                files.addChangedBytes(item.bytes());
-            }
             batch.setCurrentMessage(item);
             groups.deliver(item);
             batch.setCurrentMessage(null);

@@ -136,7 +136,7 @@ public final class Shard implements AutoCloseable {
             peers.busy.tick();
             batches.awaitHangingSync();
         });
-        thread.runEvery(checkpointMillis, files::checkpoint);
+        thread.runEvery(checkpointMillis, files::tickCheckpoints);
         thread.runEvery(EXPIRY_INTERVAL_MILLIS, () -> groups.expire(EXPIRY_INTERVAL_MILLIS));
         thread.runEvery(checkpointMillis, () -> {
             report();

@@ -165,6 +165,14 @@ public final class GroupReplica {
         }
     }
 
+    /// Compacts the log in memory up to the last entry that is both applied and synced. The owner must keep these
+    /// entries on disk until a checkpoint includes them.
+    public void releaseEntries() {
+        if (!hasSnapshot()) {
+            raft.compact(Math.max(raft.baseIndex(), Math.min(appliedIndex, raft.syncedIndex())));
+        }
+    }
+
     /// Returns the number of log records written so far, for [#onSynced].
     public long writtenRecordCount() {
         return raft.writtenRecordCount();

@@ -490,7 +490,7 @@ public final class RaftReplica {
         }
     }
 
-    /// Discards the entries up to `index`, which a checkpoint has made durable. Keeps a limited tail of them if other
+    /// Discards the entries up to `index`, which are applied and on disk. Keeps a limited tail of them if other
     /// replicas may still need it.
     public void compact(long index) {
         Invariant.check(index <= commitIndex, "only committed entries may be compacted");

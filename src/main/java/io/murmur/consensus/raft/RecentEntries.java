@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The entries of a Raft log that are still in memory. The entries up to the *base* have been discarded, because a
-/// checkpoint includes them. Only the index and the term of the base are kept. Not thread-safe.
+/// The entries of a Raft log that are still in memory. The entries up to the *base* have been discarded, because the
+/// rows include them. Only the index and the term of the base are kept. Not thread-safe.
 final class RecentEntries {
 
     /// The placeholder for an entry that has been discarded, but not yet removed from the list.

@@ -10,9 +10,9 @@ import io.murmur.machine.Safeguards;
 /// @param valueBytesMax the maximum size of a string that is read or written as a whole
 /// @param changeBytesMax the maximum number of bytes that one command or transaction may change
 /// @param runMillisMax the maximum time that one command or transaction may run
-/// @param checkpointMillis the interval at which changed rows are written to RocksDB
-/// @param dirtyBytesMax the size of logged changes at which a checkpoint starts immediately. At twice this size, the
-///     shard handles no more messages until the checkpoint has ended
+/// @param checkpointMillis the interval at which a quiet shard writes its changed rows to RocksDB
+/// @param dirtyBytesMax the highest size of the log at which the rows are flushed. At twice this size, or twice this
+///     size of changed rows in the heap, the shard handles no more messages until the checkpoint has ended
 /// @param cacheBytes the memory for caching rows, which `RowCache` and RocksDB share
 /// @param bufferBytes the memory for RocksDB's write buffers. When half of it is used, the rows are flushed to disk
 ///     and their log records are released
@@ -30,11 +30,9 @@ public record ShardSettings(
         long bufferBytes,
         long copyBytesPerSecond) {
 
-    /// Returns the part of `cacheBytes` that `RowCache` gets, where a row costs far less than in RocksDB's cache. It
-    /// is at most a quarter of the heap size, because the JVM allows only as much direct memory as heap, and
-    /// connections need some.
+    /// Returns the part of `cacheBytes` that `RowCache` gets, where a row costs far less than in RocksDB's cache.
     public long rowCacheBytes() {
-        return Math.min(cacheBytes / 4 * 3, Runtime.getRuntime().maxMemory() / 4);
+        return cacheBytes / 4 * 3;
     }
 
     public Safeguards safeguards() {

@@ -1,7 +1,7 @@
 package io.murmur.shard.hosting;
 
+import io.murmur.shard.rows.RowCache;
 import io.murmur.log.Log;
-import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.StoredRows;
@@ -10,32 +10,36 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /// Writes checkpoints, so that the log can be released. Used only on the shard's thread.
 ///
-/// A checkpoint writes the changed rows of each group to RocksDB, together with the state of the group's protocol.
-/// The write runs in the background. It becomes durable only when RocksDB flushes its write buffer. After that flush,
-/// this class releases the log records that the checkpoint covers.
+/// A checkpoint writes the dirty rows of each group to RocksDB, together with the state of the group's protocol. The
+/// write is atomic and runs in the background. It becomes durable only when RocksDB flushes its write buffer. After
+/// that flush, this class releases the log records that the checkpoint covers.
+///
+/// Under load checkpoints are rare, so that repeated changes of a row become one write. One begins when the
+/// [RowCache] needs it, when the log has grown too long to replay, or after a few ticks of the timer.
 final class Checkpointer {
 
     /// The longest time between two flushes. Even a few rows are flushed after this time, because a restart must
     /// replay the log from the last flush.
     private static final int FLUSH_INTERVAL_MILLIS = 60_000;
 
-    /// A checkpoint begins when the log has grown by this number of bytes per group, within the two limits below.
-    /// Rare checkpoints keep rows in memory, where every garbage collection copies them. Frequent checkpoints write
-    /// the state of the groups more often.
+    /// The size of the log at which the rows are flushed, if the heap allows that much. It bounds the time of a restart.
+    private static final long REPLAYED_BYTES_MAX = 24 << 20;
+
+    /// A shard is quiet if it has logged less than its limit for replay, divided by this number, since the last tick.
+    private static final int QUIET_DIVISOR = 64;
+
+    /// A shard that is not quiet begins a checkpoint after this number of ticks.
+    private static final int BUSY_TICKS_MAX = 5;
+
+    /// The groups release their applied entries from memory when the log has grown by this number of bytes per group,
+    /// within the two limits below. Every garbage collection copies the entries that are still in memory.
     private static final long LOGGED_BYTES_PER_GROUP = 4 << 10;
 
     private static final long LOGGED_BYTES_MIN = 128 << 10;
     private static final long LOGGED_BYTES_MAX = 1 << 20;
-
-    /// A flush in progress, and the part of the log that can be released when it ends.
-    ///
-    /// @param firstNeededRecord the first log record that is still needed after the flush
-    /// @param replayedBytes the number of bytes that a restart no longer has to replay after the flush
-    private record Flush(long firstNeededRecord, long replayedBytes) {}
 
     private final ShardThread thread;
     private final ShardFiles files;
@@ -44,23 +48,24 @@ final class Checkpointer {
     private final Executor background;
     private final StoredRows stored;
     private final Log log;
+    private final RowCache cache;
     private final long dirtyBytesMax;
+    private final long replayedBytesMax;
     private boolean isRunning;
     private boolean isUnflushed;
 
-    /// The approximate size of the changes that have not been written to RocksDB.
-    private long dirtyBytes;
+    /// The number of ticks since the last checkpoint began.
+    private int tickCount;
 
-    private long loggedBytes;
+    private long bytesSinceTick;
+    private long bytesSinceRelease;
     /// The number of log bytes that a restart would read into memory. This needs a limit of its own, because a few
-    /// rows that change constantly never fill RocksDB's write buffer.
+    /// rows that change constantly fill neither the cache nor RocksDB's write buffer.
     private long replayedBytes;
     private long nextFlushNanos;
 
     /// The last log record at the time of the previous flush.
     private long flushedRecord;
-
-    private @Nullable Flush flush;
 
     Checkpointer(ShardThread thread, ShardFiles files, Batch batch, ShardFiles.Owner owner, Executor background) {
         this.thread = thread;
@@ -71,35 +76,46 @@ final class Checkpointer {
         this.stored = files.stored();
         this.log = files.log();
         this.dirtyBytesMax = files.settings().dirtyBytesMax();
+        this.replayedBytesMax = Math.min(REPLAYED_BYTES_MAX, dirtyBytesMax);
+        this.cache = files.cache();
         this.nextFlushNanos = thread.now().nanosAfterMillis(FLUSH_INTERVAL_MILLIS);
     }
 
-    /// Records that rows of about this size are going to change.
-    void addChangedBytes(long bytes) {
-        dirtyBytes += bytes;
-    }
-
-    /// Records that a record of this size is being appended to the log. Its bytes also count as changed rows.
+    /// Records that a record of this size is being appended to the log.
     void addLoggedBytes(long bytes) {
-        addChangedBytes(bytes);
-        loggedBytes += bytes;
+        bytesSinceTick += bytes;
+        bytesSinceRelease += bytes;
         replayedBytes += bytes;
     }
 
     /// Returns whether changes arrive faster than the disk can write them, so that the shard must wait.
     boolean isFull() {
-        return isRunning && dirtyBytes > 2 * dirtyBytesMax;
+        return isRunning && (cache.isFull() || Math.max(cache.heapBytes(), replayedBytes) > 2 * dirtyBytesMax);
     }
 
     /// Begins a checkpoint if enough has been logged or changed since the last one.
     void beginIfLarge() {
         long groups = owner.hosted().size();
-        if (loggedBytes > Math.clamp(groups * LOGGED_BYTES_PER_GROUP, LOGGED_BYTES_MIN, LOGGED_BYTES_MAX)) {
-            loggedBytes = 0;
-            begin();
-        } else if (dirtyBytes > dirtyBytesMax) {
+        long releaseBytes = Math.clamp(groups * LOGGED_BYTES_PER_GROUP, LOGGED_BYTES_MIN, LOGGED_BYTES_MAX);
+        if (bytesSinceRelease > Math.min(releaseBytes, replayedBytesMax / 4)) {
+            bytesSinceRelease = 0;
+            owner.hosted().forEach(GroupHost::releaseEntries);
+        }
+        if (cache.needsCheckpoint() || replayedBytes > replayedBytesMax) {
             begin();
         }
+    }
+
+    /// Counts a tick of the timer, and returns whether a checkpoint is due. A busy shard waits for more changes.
+    boolean tick() {
+        boolean isQuiet = bytesSinceTick < replayedBytesMax / QUIET_DIVISOR;
+        bytesSinceTick = 0;
+        tickCount++;
+        return isQuiet || tickCount >= BUSY_TICKS_MAX || isShortOfSpace();
+    }
+
+    private boolean isShortOfSpace() {
+        return files.currentFreeSpace() != FreeSpace.ENOUGH || log.spaceError() != null;
     }
 
     /// Begins a checkpoint if one is needed and possible.
@@ -110,30 +126,30 @@ final class Checkpointer {
         if (isRunning || isEarly || !files.uses(stored)) {
             return;
         }
+        tickCount = 0;
         List<GroupHost> included =
                 owner.hosted().stream().filter(GroupHost::needsCheckpoint).toList();
         boolean hasChanges = !included.isEmpty() || files.decisions().needsCheckpoint();
         if (!hasChanges && !isUnflushed) {
             return;
         }
-        FreeSpace freeSpace = files.currentFreeSpace();
         // When disk space is low, the log must reuse its files instead of growing.
         boolean isFlushDue = included.stream().anyMatch(host -> host.group().needsFlush())
                 || thread.now().hasReached(nextFlushNanos)
-                || replayedBytes > 2 * dirtyBytesMax
-                || freeSpace != FreeSpace.ENOUGH
-                || log.spaceError() != null;
+                || replayedBytes > replayedBytesMax
+                || isShortOfSpace();
         // A flush that runs out of disk space would stop the node.
-        if (freeSpace != FreeSpace.NONE && (hasChanges || isFlushDue)) {
+        if (files.currentFreeSpace() != FreeSpace.NONE && (hasChanges || isFlushDue)) {
             write(included, isFlushDue);
         }
     }
 
     private void write(List<GroupHost> included, boolean isFlushDue) {
         isRunning = true;
-        long bytes = dirtyBytes;
+        long coveredBytes = replayedBytes;
         long lastRecord = log.lastRecord();
         List<StoredRows.Changes> changes = new ArrayList<>();
+        cache.beginCheckpoint();
         included.forEach(host -> changes.add(host.beginCheckpoint()));
         if (files.decisions().needsCheckpoint()) {
             changes.add(new StoredRows.Changes(
@@ -142,18 +158,12 @@ final class Checkpointer {
         background.execute(() -> {
             try {
                 stored.write(changes, lastRecord);
-                boolean startsFlush = isFlushDue || stored.isFlushDue();
-                // A second full write buffer waits for the flush of the first one. This limits the memory of the
-                // buffers.
-                if (isFlushDue || (startsFlush && stored.isFlushing())) {
+                boolean flushes = isFlushDue || stored.isFlushDue();
+                if (flushes) {
+                    // Waiting keeps RocksDB from filling a second write buffer. Changes collect in the cache meanwhile.
                     stored.flush();
-                } else if (startsFlush) {
-                    // Flush without waiting, so that checkpoints continue. Rows that waited for the flush would move
-                    // to the old generation of the heap.
-                    stored.beginFlush();
                 }
-                boolean isFlushing = stored.isFlushing();
-                finishOnShardThread(() -> onWritten(included, bytes, lastRecord, startsFlush, isFlushing));
+                finishOnShardThread(() -> onWritten(included, coveredBytes, lastRecord, flushes));
             } catch (IOException failure) {
                 finishOnShardThread(() -> thread.interrupted(String.valueOf(failure.getMessage()), failure));
             }
@@ -169,26 +179,18 @@ final class Checkpointer {
         });
     }
 
-    /// Completes a checkpoint whose rows have been written, and releases the log if a flush has ended.
+    /// Completes a checkpoint whose rows have been written, and releases the log if they were also flushed.
     ///
+    /// @param coveredBytes the number of log bytes that a restart no longer has to replay after a flush
     /// @param lastRecord the last log record at the time when the checkpoint began
-    /// @param startsFlush whether a flush has begun that includes this checkpoint
-    /// @param isFlushing whether that flush, or an earlier one, is still running
-    private void onWritten(
-            List<GroupHost> included, long bytes, long lastRecord, boolean startsFlush, boolean isFlushing) {
-        isUnflushed = !startsFlush || isFlushing;
-        Invariant.check(bytes <= dirtyBytes, "a checkpoint cannot write more than has changed");
-        dirtyBytes -= bytes;
+    private void onWritten(List<GroupHost> included, long coveredBytes, long lastRecord, boolean isFlushed) {
+        isUnflushed = !isFlushed;
+        cache.endCheckpoint();
         included.forEach(GroupHost::endCheckpoint);
-        if (startsFlush) {
-            flush = new Flush(firstNeeded(lastRecord), replayedBytes - dirtyBytes);
-        }
-        boolean mustWaitForFlush = isFlushing && files.settings().safeguards().has(Safeguard.RELEASE_AFTER_FLUSH);
-        if (flush != null && !mustWaitForFlush) {
+        if (isFlushed || !files.settings().safeguards().has(Safeguard.RELEASE_AFTER_FLUSH)) {
             nextFlushNanos = thread.now().nanosAfterMillis(FLUSH_INTERVAL_MILLIS);
-            replayedBytes -= flush.replayedBytes();
-            log.release(flush.firstNeededRecord());
-            flush = null;
+            replayedBytes -= coveredBytes;
+            log.release(firstNeeded(lastRecord));
         }
     }
 

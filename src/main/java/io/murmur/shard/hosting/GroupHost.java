@@ -50,7 +50,8 @@ public final class GroupHost {
     /// set prevents duplicate reads.
     private final Set<WantedRows> loading = new HashSet<>();
 
-    /// Whether the replica has written a log record since the last checkpoint. It starts as true, because the records
+    /// Whether the replica has written a log record or released entries since the last checkpoint.
+    /// It starts as true, because the records
     /// that were replayed at startup may exist only in the log.
     private boolean isDirty = true;
 
@@ -233,6 +234,12 @@ public final class GroupHost {
 
     boolean needsCheckpoint() {
         return isDirty || rows.hasChanged() || group.needsFlush();
+    }
+
+    /// Releases the replica's applied log entries from memory. They can then no longer be rewritten, so only a
+    /// checkpoint can free their log records.
+    void releaseEntries() {
+        isDirty |= group.releaseEntries();
     }
 
     StoredRows.Changes beginCheckpoint() {

@@ -110,8 +110,6 @@ public final class GroupTable {
 
     /// Starts a new replica whose blank checkpoint is on disk.
     public void startBlank(GroupId group, StoredRows.State blankState) {
-        // The cache may still hold rows of an earlier replica of this group.
-        shared.files().cache().clear();
         start(group, protocols.restore(group, blankState, shared.files().settings()))
                 .touch();
     }
@@ -208,6 +206,7 @@ public final class GroupTable {
         shared.files().hosting().drop(group, host != null);
         if (host != null) {
             host.group().leave();
+            host.recentRows().drop();
         }
     }
 

@@ -63,6 +63,11 @@ public interface HostedGroup {
     /// transfer.
     boolean needsFlush();
 
+    /// Drops applied log entries from memory without waiting for a checkpoint, and returns whether there were any.
+    default boolean releaseEntries() {
+        return false;
+    }
+
     /// Begins a checkpoint, and returns the protocol state that matches the replica's current rows.
     StoredRows.State beginCheckpoint();
 

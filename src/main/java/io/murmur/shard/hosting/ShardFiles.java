@@ -250,11 +250,6 @@ public final class ShardFiles {
         appender.await();
     }
 
-    /// Records that rows of about this size are going to change without a log record.
-    public void addChangedBytes(long bytes) {
-        checkpointer.addChangedBytes(bytes);
-    }
-
     /// Starts the background writes that are due, if all records that the replicas have written are in the log.
     public void writeInBackground() {
         if (!batch.hasRecord()) {
@@ -272,6 +267,13 @@ public final class ShardFiles {
         isCheckpointDue = batch.hasRecord() && hasSpaceForRecord();
         if (!isCheckpointDue) {
             checkpointer.begin();
+        }
+    }
+
+    /// Begins the periodic checkpoint, which a busy shard may postpone.
+    public void tickCheckpoints() {
+        if (checkpointer.tick()) {
+            checkpoint();
         }
     }
 
@@ -347,6 +349,7 @@ public final class ShardFiles {
                 dependencies.background());
         var _ = opened.whenComplete((blank, failed) -> thread.runLater(() -> {
             if (failed == null) {
+                cache.close();
                 switchTo(blank);
                 onDone.run();
             } else {
@@ -359,6 +362,8 @@ public final class ShardFiles {
         appender.abandon();
         try {
             opened.join().close();
+            // Closing the rows has waited for the checkpoint, which reads the cache.
+            cache.close();
         } catch (CompletionException failed) {
             throw new IOException("corrupt files were not replaced", failed);
         }

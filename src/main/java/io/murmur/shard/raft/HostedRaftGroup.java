@@ -269,6 +269,13 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public boolean releaseEntries() {
+        long baseIndex = replica.log().baseIndex();
+        replica.releaseEntries();
+        return replica.log().baseIndex() > baseIndex;
+    }
+
+    @Override
     public StoredRows.State beginCheckpoint() {
         Checkpoint state = replica.state();
         checkpointIndex = state.index();
@@ -294,9 +301,13 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void rewrite(long bytesMax) {
         RaftReplica log = replica.log();
+        if (log.baseIndex() > checkpointIndex) {
+            // Some of the entries have left memory. The next checkpoint covers them.
+            return;
+        }
         List<LogEntry> uncheckpointed = new ArrayList<>();
         long bytes = 0;
-        for (long index = Math.max(checkpointIndex, log.baseIndex()) + 1; index <= log.lastIndex(); index++) {
+        for (long index = checkpointIndex + 1; index <= log.lastIndex(); index++) {
             uncheckpointed.add(log.entry(index));
             bytes += uncheckpointed.getLast().payload().length() + ENTRY_HEADER_BYTES_MAX;
         }

@@ -1,52 +1,251 @@
 package io.murmur.shard.rows;
 
 import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
-import java.util.HashMap;
+import io.murmur.storage.rows.StoredRows;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of one group that have changed between two checkpoints. Not thread-safe.
+/// The rows of one group that have changed between two checkpoints. Used on the shard's thread, except for [#forEach].
 ///
-/// The rows are kept in a hash table, which is several times faster than a tree. They move to a tree only when a
-/// listing needs them in order.
-final class ChangedRows {
+/// The rows themselves are in the [RowCache]. This class keeps their addresses sorted by key and by expiry time, like
+/// RocksDB, so that a listing or a search for expired keys reads only the rows that it needs. A negative address stands
+/// for a row in the heap.
+final class ChangedRows implements StoredRows.ChangeSource {
 
-    /// The new row of each changed key. The value is null if the row was deleted.
-    private Map<Key, @Nullable Row> rows = new HashMap<>();
+    /// The maximum number of deleted rows of a database that one page includes.
+    private static final int PAGE_DELETIONS_MAX = 1_000;
+
+    /// The maximum number of expiry times that one search examines.
+    private static final int EXPIRY_PAIRS_MAX = 4_000;
+
+    private record HeapRow(Key key, @Nullable Row row) {}
+
+    private final RowCache cache;
+    private final int owner;
+    /// For each database, the hash of each changed key and the address of its row.
+    private final Map<Integer, SortedPairs> databases = new TreeMap<>();
+    /// The expiry times of the rows and their addresses. A change leaves the pair of the old row in place.
+    private final SortedPairs expiries;
+    /// The rows that are not in the cache. The address of a row is the complement of its index.
+    private final List<HeapRow> heapRows = new ArrayList<>();
     /// The keys that were given a row with pages, which is the row of a large collection or string.
     private final Set<Key> keysWithPages = new HashSet<>();
+
+    ChangedRows(RowCache cache, int owner) {
+        this.cache = cache;
+        this.owner = owner;
+        this.expiries = cache.newSortedPairs();
+    }
+
+    boolean isEmpty() {
+        return databases.isEmpty();
+    }
+
+    /// Returns a number whose signed order is the order of the key's hash.
+    private static long orderOf(Key key) {
+        return key.hash() ^ Long.MIN_VALUE;
+    }
 
     /// Records a change.
     ///
     /// @param row the new row, or null if the row was deleted
-    void put(Key key, @Nullable Row row) {
-        rows.put(key, row);
-        if (row != null && row.item().content().hasPages()) {
+    /// @param isHot whether the row will probably be read, even if its key is not cached
+    void put(Key key, @Nullable Row row, boolean isHot) {
+        long address = cache.search(owner, key);
+        if (!cache.overwrite(address, key, row)) {
+            address = putNewEntry(key, row, address, isHot);
+        }
+        if (row == null) {
+            return;
+        }
+        if (row.item().dueAt() != Item.NEVER && expiries.add(row.item().dueAt(), address)) {
+            cache.countPair();
+        }
+        if (row.item().content().hasPages()) {
             keysWithPages.add(key);
         }
+    }
+
+    private long putNewEntry(Key key, @Nullable Row row, long cachedAddress, boolean isHot) {
+        SortedPairs keys = databases.computeIfAbsent(key.database(), _ -> cache.newSortedPairs());
+        int position = positionOf(keys, key);
+        if (position == SortedPairs.END) {
+            cache.countPair();
+        } else {
+            long oldAddress = keys.valueAt(position);
+            keys.removeAt(position);
+            if (oldAddress < 0) {
+                // Drop the old row, but keep its key for the pair in `expiries`.
+                heapRows.set((int) ~oldAddress, new HeapRow(key, null));
+            }
+        }
+        long address = cache.append(owner, key, row, cachedAddress, isHot);
+        if (address == RowCache.NONE) {
+            address = ~heapRows.size();
+            heapRows.add(new HeapRow(key, row));
+        }
+        keys.add(orderOf(key), address);
+        return address;
+    }
+
+    private int positionOf(SortedPairs keys, Key key) {
+        long order = orderOf(key);
+        for (int at = keys.seek(order); at != SortedPairs.END && keys.orderAt(at) == order; at = keys.next(at)) {
+            long address = keys.valueAt(at);
+            if (address < 0
+                    ? keyAt(address).equals(key)
+                    : cache.chunkOf(address).hasKeyAt(address, key, cache.buffer())) {
+                return at;
+            }
+        }
+        return SortedPairs.END;
+    }
+
+    /// Returns the address of a key's change, or [RowCache#NONE] if the key has not changed.
+    long search(Key key) {
+        SortedPairs keys = databases.get(key.database());
+        if (keys == null) {
+            return RowCache.NONE;
+        }
+        int position = positionOf(keys, key);
+        return position == SortedPairs.END ? RowCache.NONE : keys.valueAt(position);
+    }
+
+    private Key keyAt(long address) {
+        return address < 0
+                ? heapRows.get((int) ~address).key()
+                : cache.chunkOf(address).keyAt(address);
+    }
+
+    /// Returns the row at an address, or null if the row was deleted.
+    @Nullable
+    Row rowAt(long address) {
+        return rowAt(address, cache.buffer());
+    }
+
+    private @Nullable Row rowAt(long address, byte[] buffer) {
+        return address < 0
+                ? heapRows.get((int) ~address).row()
+                : cache.chunkOf(address).rowAt(address, buffer);
     }
 
     boolean mayHavePages(Key key) {
         return keysWithPages.contains(key);
     }
 
-    /// Returns all changes, in no particular order.
-    Map<Key, @Nullable Row> all() {
-        return rows;
+    /// Visits the changes in the order in which RocksDB stores them. May be called from any thread between the begin
+    /// and the end of their checkpoint.
+    @Override
+    public void forEach(BiConsumer<Key, @Nullable Row> action) {
+        if (isEmpty()) {
+            return;
+        }
+        byte[] buffer = cache.newBuffer();
+        for (SortedPairs keys : databases.values()) {
+            for (int at = keys.first(); at != SortedPairs.END; at = keys.next(at)) {
+                action.accept(keyAt(keys.valueAt(at)), rowAt(keys.valueAt(at), buffer));
+            }
+        }
     }
 
-    /// Returns all changes in key order. The first call moves them to a tree, where they then stay.
-    NavigableMap<Key, @Nullable Row> sorted() {
-        if (rows instanceof NavigableMap<Key, @Nullable Row> tree) {
-            return tree;
+    /// Copies the changes that belong to a page into `rows`. A deleted row is copied as null.
+    ///
+    /// @param end the last key of the page, or null if it has no end yet
+    /// @return the key up to which all changes were copied. It is before `end` if the changes fill the page
+    @Nullable
+    Key copyPage(WantedRows page, @Nullable Key end, Map<Key, @Nullable Row> rows) {
+        Key copiedUpTo = end;
+        for (Map.Entry<Integer, SortedPairs> database : databases.entrySet()) {
+            if ((page.databases() >>> database.getKey() & 1) != 0) {
+                copiedUpTo = copyPage(database.getValue(), page, copiedUpTo, rows);
+            }
         }
-        NavigableMap<Key, @Nullable Row> tree = new TreeMap<>(rows);
-        rows = tree;
-        return tree;
+        return copiedUpTo;
+    }
+
+    private @Nullable Key copyPage(SortedPairs keys, WantedRows page, @Nullable Key end, Map<Key, @Nullable Row> rows) {
+        Key after = page.key();
+        Key highest = null;
+        int rowCount = 0;
+        int deletionCount = 0;
+        long bytes = 0;
+        int at = after == null ? keys.first() : keys.seek(orderOf(after));
+        for (; at != SortedPairs.END && (end == null || keys.orderAt(at) <= orderOf(end)); at = keys.next(at)) {
+            boolean isFull =
+                    rowCount >= page.limit() || bytes >= Rows.PAGE_BYTES || deletionCount >= PAGE_DELETIONS_MAX;
+            // Keys with equal hashes are not sorted, so the page must not end between them.
+            if (isFull && highest != null && keys.orderAt(at) != orderOf(highest)) {
+                return highest;
+            }
+            Key key = keyAt(keys.valueAt(at));
+            if ((after == null || key.compareTo(after) > 0) && (end == null || key.compareTo(end) <= 0)) {
+                Row row = rowAt(keys.valueAt(at));
+                rows.put(key, row);
+                highest = highest == null || key.compareTo(highest) > 0 ? key : highest;
+                if (row == null) {
+                    deletionCount++;
+                } else {
+                    rowCount++;
+                    bytes += row.item().weight();
+                }
+            }
+        }
+        return end;
+    }
+
+    /// Adds keys that have expired by `wallMillis` to `expired`, until that has `limit` keys. Drops the outdated expiry
+    /// times that it passes.
+    ///
+    /// @param currentExpiry returns the expiry time of the current row of a key
+    /// @return whether the search has given up before it reached `wallMillis` or the limit
+    boolean findExpired(long wallMillis, int limit, ToLongFunction<Key> currentExpiry, Set<Key> expired) {
+        int at = expiries.first();
+        for (int examined = 0; at != SortedPairs.END; examined++) {
+            long millis = expiries.orderAt(at);
+            if (examined == EXPIRY_PAIRS_MAX) {
+                return millis <= wallMillis;
+            }
+            Key key = keyAt(expiries.valueAt(at));
+            if (currentExpiry.applyAsLong(key) != millis) {
+                at = expiries.removeAt(at);
+            } else if (millis > wallMillis || expired.size() >= limit) {
+                break;
+            } else {
+                expired.add(key);
+                at = expiries.next(at);
+            }
+        }
+        return false;
+    }
+
+    /// Returns a time before which none of these rows expires.
+    long earliestExpiryMillis() {
+        int first = expiries.first();
+        return first == SortedPairs.END ? Item.NEVER : expiries.orderAt(first);
+    }
+
+    /// Returns a copy for reading rows and pages. It is valid while the cache holds the rows that are dirty now.
+    ChangedRows copy() {
+        ChangedRows copy = new ChangedRows(cache, owner);
+        databases.forEach((database, keys) -> copy.databases.put(database, keys.copy()));
+        copy.heapRows.addAll(heapRows);
+        return copy;
+    }
+
+    /// Returns the memory of the indexes to the cache. This object must not be used afterwards.
+    void release() {
+        databases.values().forEach(SortedPairs::clear);
+        expiries.clear();
     }
 }

@@ -18,35 +18,19 @@ public final class DetachedPage {
 
     private final GroupId group;
     private final StoredRows stored;
-    private final @Nullable Key startAfter;
-    private final int limit;
+    private final WantedRows wanted;
     private final NavigableMap<Key, @Nullable Row> recentChanges = new TreeMap<>();
-    /// The last key up to which all in-memory changes were copied, or null if all changes were copied.
-    private @Nullable Key copiedUpTo;
+    /// The last key up to which all dirty rows were copied, or null if all of them were copied.
+    private final @Nullable Key copiedUpTo;
 
-    /// Creates a page that has not been read yet.
+    /// Creates a page that has not been read yet, and copies the dirty rows that override its stored rows.
     ///
-    /// @param startAfter the page begins after this key; null for the first page
-    DetachedPage(GroupId group, StoredRows stored, @Nullable Key startAfter, int limit) {
+    /// @param newer changes that override those in `older`
+    DetachedPage(GroupId group, StoredRows stored, WantedRows wanted, ChangedRows older, ChangedRows newer) {
         this.group = group;
         this.stored = stored;
-        this.startAfter = startAfter;
-        this.limit = limit;
-    }
-
-    /// Copies in-memory changes, which override the stored rows. The changes of a later call override those of an
-    /// earlier call.
-    DetachedPage withChanges(NavigableMap<Key, @Nullable Row> changes) {
-        int copied = 0;
-        for (var change : (startAfter == null ? changes : changes.tailMap(startAfter, false)).entrySet()) {
-            Key key = change.getKey();
-            recentChanges.put(key, change.getValue());
-            if (++copied == limit) {
-                copiedUpTo = lowerOf(copiedUpTo, key);
-                break;
-            }
-        }
-        return this;
+        this.wanted = wanted;
+        this.copiedUpTo = newer.copyPage(wanted, older.copyPage(wanted, null, recentChanges), recentChanges);
     }
 
     /// Returns the lower of two keys, where null stands for no limit.
@@ -61,7 +45,7 @@ public final class DetachedPage {
 
     /// Reads the page, or returns null if the row store is closed. May be called from any thread.
     public @Nullable Content read() {
-        List<KeyedRow> page = stored.whileOpen(() -> stored.after(group, new WantedRows(startAfter, limit)));
+        List<KeyedRow> page = stored.whileOpen(() -> stored.after(group, wanted));
         if (page == null) {
             return null;
         }

@@ -17,20 +17,18 @@ import io.murmur.storage.rows.StoredRows.ExpiryMark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of one group. Recently changed rows are held in memory, and override the rows in RocksDB. Not
+/// The rows of one group. Changed rows are held in the shard's [RowCache], and override the rows in RocksDB. Not
 /// thread-safe.
 ///
-/// A change first goes to `changed`. A checkpoint moves all of these changes to `writing`, and drops them from memory
-/// when RocksDB has them. The shard's [RowCache] additionally keeps small rows that were read recently.
+/// A change is first listed in `changed`. A checkpoint moves that list to `writing`, and drops it when RocksDB has the
+/// rows. The cache never returns an outdated row, so a lookup tries the cache, then the two lists, and then RocksDB.
 public final class RecentRows implements Rows {
 
     /// If a search finds at least this number of expired rows, the next search follows soon.
@@ -43,15 +41,17 @@ public final class RecentRows implements Rows {
     /// pages were dropped reads them again.
     private static final int LOADED_PAGES_MAX = 32;
 
-    private static final int DELETED_KEYS_MAX = 4_000;
-
     private final GroupId group;
     private final StoredRows stored;
     private final RowCache cache;
     private final Safeguards safeguards;
-    private ChangedRows changed = new ChangedRows();
+    /// The number that identifies this replica's rows in the cache.
+    private final int owner;
+    private ChangedRows changed;
     /// The changes that the running checkpoint is writing to RocksDB.
-    private ChangedRows writing = new ChangedRows();
+    private ChangedRows writing;
+    /// A lower bound for the expiry times that the running checkpoint adds to RocksDB's index.
+    private long writingExpiryMillis = Item.NEVER;
     /// The pages that were read from disk for a command or a snapshot, which will request them again.
     private final Map<WantedRows, List<KeyedRow>> loadedPages = new HashMap<>();
     /// The running background reads of single rows. A change of the key removes its read, whose result is then
@@ -66,58 +66,76 @@ public final class RecentRows implements Rows {
     private ExpiryMark earliestExpiry = ExpiryMark.at(0);
 
     private boolean hasManyExpired;
-    /// The keys that were deleted since [#expiredBy] last found expired keys, or null if it found none. The next call
-    /// drops their entries from the expiry index without reading RocksDB.
-    private @Nullable Set<Key> deletedSinceExpiry;
 
     public RecentRows(GroupId group, StoredRows stored, RowCache cache, Safeguards safeguards) {
         this.safeguards = safeguards;
         this.cache = cache;
         this.group = group;
         this.stored = stored;
+        this.owner = cache.newOwner();
+        this.changed = new ChangedRows(cache, owner);
+        this.writing = new ChangedRows(cache, owner);
     }
 
     /// Returns whether any row has changed since the last call of [#beginCheckpoint].
     public boolean hasChanged() {
-        return !changed.all().isEmpty();
+        return !changed.isEmpty();
     }
 
-    /// Returns the changes that the checkpoint must write. Later changes go to a new map.
-    public Map<Key, @Nullable Row> beginCheckpoint() {
-        Invariant.check(writing.all().isEmpty(), "a checkpoint must end before the next one begins");
+    /// Returns the changes that the checkpoint must write. Must be called together with [RowCache#beginCheckpoint].
+    public StoredRows.ChangeSource beginCheckpoint() {
+        Invariant.check(writing.isEmpty(), "a checkpoint must end before the next one begins");
         writing = changed;
-        changed = new ChangedRows();
-        return writing.all();
+        changed = new ChangedRows(cache, owner);
+        writingExpiryMillis = writing.earliestExpiryMillis();
+        return writing;
     }
 
-    /// Drops the changes of the checkpoint from memory, because RocksDB has them.
+    /// Forgets the changes of the checkpoint, because RocksDB has them.
     public void endCheckpoint() {
-        writing = new ChangedRows();
+        writing.release();
+        writing = new ChangedRows(cache, owner);
+        // A search may have passed expiry times that RocksDB's index did not have yet. It must still delete them.
+        earliestExpiry = earliestExpiry.earlierOf(writingExpiryMillis);
         checkpointCount++;
         loadedPages.clear();
     }
 
+    /// Discards the changes that no checkpoint has taken, because this node is no longer a replica of the group. The
+    /// cache will reuse their entries.
+    public void drop() {
+        changed.release();
+        changed = new ChangedRows(cache, owner);
+    }
+
     @Override
     public @Nullable Row find(Key key) {
+        long address = cache.search(owner, key);
+        if (address != RowCache.NONE) {
+            return cache.use(owner, key, address);
+        }
         return hasRecentChange(key) ? recent(key) : stored.find(group, key);
     }
 
     private boolean hasRecentChange(Key key) {
-        return changed.all().containsKey(key) || writing.all().containsKey(key);
+        return changed.search(key) != RowCache.NONE || writing.search(key) != RowCache.NONE;
     }
 
+    /// Returns the dirty row of a key, or null if the row is deleted or not dirty.
     private @Nullable Row recent(Key key) {
-        return changed.all().containsKey(key)
-                ? changed.all().get(key)
-                : writing.all().get(key);
+        long address = changed.search(key);
+        if (address != RowCache.NONE) {
+            return changed.rowAt(address);
+        }
+        address = writing.search(key);
+        return address == RowCache.NONE ? null : writing.rowAt(address);
     }
 
     @Override
     public @Nullable Row findInMemory(Key key) {
-        // The cache never holds an outdated row, so it can be checked first.
-        Row row = cache.find(group, key);
-        if (row != null) {
-            return row;
+        long address = cache.search(owner, key);
+        if (address != RowCache.NONE) {
+            return cache.use(owner, key, address);
         } else if (hasRecentChange(key)) {
             return recent(key);
         }
@@ -126,17 +144,15 @@ public final class RecentRows implements Rows {
         if (!stored.areReadsFast() && !loadedKeys.contains(key)) {
             throw new RowOnDisk(WantedRows.of(key));
         }
-        row = stored.find(group, key);
-        if (row != null) {
-            cache.add(group, key, row);
-        }
+        Row row = stored.find(group, key);
+        cache.add(owner, key, row);
         return row;
     }
 
     @Override
     public @Nullable Row findIfCached(Key key) {
-        Row row = cache.find(group, key);
-        return row != null ? row : recent(key);
+        long address = cache.search(owner, key);
+        return address == RowCache.NONE ? recent(key) : cache.use(owner, key, address);
     }
 
     /// A read that runs on a thread that may wait for the disk.
@@ -193,8 +209,8 @@ public final class RecentRows implements Rows {
         if (!wanted.isPage()) {
             Key key = Objects.requireNonNull(wanted.key());
             List<KeyedRow> found = backgroundRead.found;
-            if (currentReads.remove(key, backgroundRead) && found != null && !found.isEmpty()) {
-                cache.add(group, key, found.getFirst().row());
+            if (currentReads.remove(key, backgroundRead) && found != null) {
+                cache.add(owner, key, found.isEmpty() ? null : found.getFirst().row());
             }
             loadedKeys.add(key);
         } else if (backgroundRead.checkpointsBefore == checkpointCount) {
@@ -221,74 +237,56 @@ public final class RecentRows implements Rows {
 
     @Override
     public void put(Key key, Row row) {
-        cache.replace(group, key, row);
-        recordChange(key, row);
+        recordChange(key, row, false);
     }
 
     @Override
     public void putAndCache(Key key, Row row) {
-        cache.add(group, key, row);
-        recordChange(key, row);
-    }
-
-    private void recordChange(Key key, Row row) {
-        discardRead(key);
-        changed.put(key, row);
-        if (deletedSinceExpiry != null) {
-            deletedSinceExpiry.remove(key);
-        }
-        earliestExpiry = earliestExpiry.earlierOf(row.item().dueAt());
-    }
-
-    private void discardRead(Key key) {
-        if (!currentReads.isEmpty() && safeguards.has(Safeguard.DISCARD_OUTDATED_READ)) {
-            currentReads.remove(key);
-        }
+        recordChange(key, row, true);
     }
 
     @Override
     public void remove(Key key) {
-        cache.replace(group, key, null);
-        discardRead(key);
-        changed.put(key, null);
-        if (deletedSinceExpiry != null && deletedSinceExpiry.size() < DELETED_KEYS_MAX) {
-            deletedSinceExpiry.add(key);
+        recordChange(key, null, false);
+    }
+
+    private void recordChange(Key key, @Nullable Row row, boolean isHot) {
+        if (!currentReads.isEmpty() && safeguards.has(Safeguard.DISCARD_OUTDATED_READ)) {
+            currentReads.remove(key);
         }
+        changed.put(key, row, isHot);
+        earliestExpiry = earliestExpiry.earlierOf(dueAt(row));
+    }
+
+    private static long dueAt(@Nullable Row row) {
+        return row == null ? Item.NEVER : row.item().dueAt();
     }
 
     @Override
     public List<Key> expiredBy(long wallMillis, int limit) {
-        List<Key> expired = new ArrayList<>();
         hasManyExpired = false;
-        Set<Key> deletedKeys = deletedSinceExpiry == null ? Set.of() : deletedSinceExpiry;
-        deletedSinceExpiry = null;
         if (wallMillis < earliestExpiry.millis()) {
-            return expired;
+            return List.of();
         }
-        // First search the changes in memory, which are not in RocksDB's expiry index yet.
-        long nextExpiryMillis = Item.NEVER;
-        for (ChangedRows recent : List.of(changed, writing)) {
-            for (Map.Entry<Key, @Nullable Row> entry : recent.all().entrySet()) {
-                Row row = entry.getValue();
-                long end = row == null ? Item.NEVER : row.item().dueAt();
-                nextExpiryMillis = Math.min(nextExpiryMillis, end);
-                // A row that the checkpoint is writing may have been deleted since.
-                if (end <= wallMillis && expired.size() < limit && Objects.equals(row, recent(entry.getKey()))) {
-                    expired.add(entry.getKey());
-                }
-            }
+        // First search the dirty rows, which are not in RocksDB's expiry index yet.
+        Set<Key> dirtyKeys = new LinkedHashSet<>();
+        boolean hasGivenUp = false;
+        for (ChangedRows changes : List.of(writing, changed)) {
+            hasGivenUp |= changes.findExpired(wallMillis, limit, key -> dueAt(recent(key)), dirtyKeys);
         }
+        List<Key> expired = new ArrayList<>(dirtyKeys);
         StoredRows.ExpiredKeys found = stored.findExpired(
                 group,
                 earliestExpiry,
                 wallMillis,
                 Math.max(1, limit - expired.size()),
                 // A limit of 1 comes from a follower, which only checks whether any key has expired.
-                (key, end) -> deletedKeys.contains(key) ? StoredRows.ExpiryStatus.GONE : classify(key, end, limit > 1));
-        deletedSinceExpiry = expired.isEmpty() && found.keys().isEmpty() ? null : new HashSet<>();
+                (key, end) -> classify(key, end, limit > 1));
         expired.addAll(found.keys());
-        earliestExpiry = found.next().earlierOf(nextExpiryMillis);
+        earliestExpiry =
+                found.next().earlierOf(Math.min(writing.earliestExpiryMillis(), changed.earliestExpiryMillis()));
         hasManyExpired = expired.size() >= MANY_EXPIRED
+                || hasGivenUp
                 || found.hasMore()
                 || (limit > 1 && hasOverdueFields(expired, wallMillis - OVERDUE_MILLIS));
         return expired;
@@ -326,83 +324,36 @@ public final class RecentRows implements Rows {
         }
         if (willBeDeleted) {
             // Cache the row, because the leader reads it again when it deletes the key.
-            cache.add(group, key, row);
+            cache.add(owner, key, row);
         }
         return StoredRows.ExpiryStatus.DUE;
     }
 
     @Override
     public List<KeyedRow> readPage(WantedRows page) {
-        return after(page, wanted -> stored.after(group, wanted));
+        return MergedPages.read(page, wanted -> stored.after(group, wanted), writing, changed);
     }
 
     @Override
     public List<KeyedRow> readPageInMemory(WantedRows page) {
-        return after(page, wanted -> {
-            List<KeyedRow> rows = loadedPages.get(wanted);
-            if (rows == null) {
-                throw new RowOnDisk(wanted);
-            }
-            return rows;
-        });
+        return MergedPages.read(page, this::loadedPage, writing, changed);
     }
 
-    private List<KeyedRow> after(WantedRows first, Function<WantedRows, List<KeyedRow>> storedRows) {
-        TreeMap<Key, Row> found = new TreeMap<>();
-        WantedRows wanted = first;
-        // If all rows of a stored page were deleted recently, continue with the next page.
-        while (wanted != null && found.isEmpty()) {
-            List<KeyedRow> page = storedRows.apply(wanted);
-            Key end = page.isEmpty() ? null : page.getLast().key();
-            page.forEach(entry -> found.put(entry.key(), entry.row()));
-            // The newer changes are applied last, so that they win.
-            overlay(writing.sorted(), wanted, end, found);
-            overlay(changed.sorted(), wanted, end, found);
-            wanted = end == null ? null : wanted.startingAfter(end);
+    private List<KeyedRow> loadedPage(WantedRows wanted) {
+        List<KeyedRow> rows = loadedPages.get(wanted);
+        if (rows == null) {
+            throw new RowOnDisk(wanted);
         }
-        return first(found, first.limit());
+        return rows;
     }
 
     @Override
     public FrozenRows freeze() {
-        FrozenRows frozen = new FrozenRows(stored.freeze(group));
-        for (ChangedRows recent : List.of(writing, changed)) {
-            recent.all().forEach((key, row) -> frozen.change(key, row == null ? null : row.item()));
-        }
-        return frozen;
+        return new FrozenRows(new RowSnapshot(stored.freeze(group), cache, writing, changed));
     }
 
     /// Returns a page of rows that a background thread can read. See [DetachedPage].
     public DetachedPage detach(@Nullable Key key, int limit) {
-        return new DetachedPage(group, stored, key, limit)
-                .withChanges(writing.sorted())
-                .withChanges(changed.sorted());
-    }
-
-    private static List<KeyedRow> first(Map<Key, Row> found, int limit) {
-        List<KeyedRow> page = new ArrayList<>();
-        long bytes = 0;
-        for (Map.Entry<Key, Row> entry : found.entrySet()) {
-            if (page.size() == limit || bytes >= PAGE_BYTES) {
-                break;
-            }
-            page.add(new KeyedRow(entry.getKey(), entry.getValue()));
-            bytes += entry.getValue().item().weight();
-        }
-        return page;
-    }
-
-    /// Applies the in-memory changes up to the key `end` to a page of stored rows.
-    private static void overlay(
-            NavigableMap<Key, @Nullable Row> changes, WantedRows page, @Nullable Key end, Map<Key, Row> rows) {
-        Key startAfter = page.key();
-        NavigableMap<Key, @Nullable Row> tail = startAfter == null ? changes : changes.tailMap(startAfter, false);
-        (end == null ? tail : tail.headMap(end, true)).forEach((key, row) -> {
-            if (row == null) {
-                rows.remove(key);
-            } else if (key.isInAnyOf(page.databases())) {
-                rows.put(key, row);
-            }
-        });
+        return new DetachedPage(group, stored, new WantedRows(key, limit), writing, changed);
     }
 }

@@ -1,167 +1,303 @@
 package io.murmur.shard.rows;
 
-import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.Row;
-import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An off-heap cache of small, recently read rows, shared by all groups of a shard. Not thread-safe.
+/// A write-back cache of rows outside the heap, shared by all groups of a shard. Used on the shard's thread.
 ///
-/// RocksDB needs several microseconds for a row even if the row is in its own cache, and that is most of the cost of
-/// a read at the leader.
+/// RocksDB needs several microseconds to read or write a row, even in its own memory. This cache answers repeated
+/// reads, and combines the changes of a row between two checkpoints into one write.
 ///
-/// Entries are appended to a ring buffer, so new entries overwrite the oldest ones. The buffer is outside the heap,
-/// so the garbage collector never scans it. A set-associative index stores the position of each entry: each key can
-/// be in one of a few slots of that index.
-public final class RowCache {
+/// Rows are appended to [Chunks], and a [SlotTable] finds the newest entry of a key. An entry may also say that its key
+/// has no row. Each replica is an *owner* with its own keys.
+///
+/// A changed row is *dirty* until a checkpoint has written it. Its chunk is held that long, and its replica lists it in
+/// [ChangedRows], because the slot table may forget any key. A further change overwrites the entry, unless it is
+/// *sealed* because a checkpoint or a backup reads it. After the checkpoint the entry stays where it is, as a clean row.
+///
+/// A dirty row stays in the heap if it is too large for a chunk, or if all chunks are held.
+public final class RowCache implements AutoCloseable {
 
-    private static final int ENTRY_BYTES_MAX = 2 << 10;
-    private static final int SLOTS_PER_KEY = 8;
-    /// The index has one slot for this number of bytes in the ring buffer.
-    private static final int BYTES_PER_SLOT = 64;
-    /// The bits of a slot that hold the position of its entry, which is the number of bytes written before that
-    /// entry. The bits above them hold the highest bits of the key's hash.
-    private static final long POSITION_MASK = (1L << 48) - 1;
+    /// The address that stands for no entry.
+    static final long NONE = 0;
 
-    private final int capacity;
-    private final BytesWriter entry = new BytesWriter(ENTRY_BYTES_MAX);
-    private final byte[] readBuffer = new byte[ENTRY_BYTES_MAX];
-    /// A reader of the entry that [#search] has copied last.
-    private BytesReader entryReader = new BytesReader(readBuffer);
-    /// The ring buffer. It and the index get their full size only when the first row is cached.
-    private ByteBuffer ring = ByteBuffer.allocate(0);
-    private long[] slots = new long[SLOTS_PER_KEY];
-    /// The position at which the next entry is written. It starts above the capacity, so that a slot with the value 0
-    /// counts as overwritten.
-    private long writePosition;
+    private static final int CHUNK_BYTES_MIN = 512;
+    /// A small cache gets smaller chunks, so that it has about this number of them.
+    private static final int CHUNKS_MIN = 64;
+    private static final int ENTRY_BYTES_MAX = 32 << 10;
+    /// The upper bound for the fields of an encoded row that the weight of its item does not cover.
+    private static final int ROW_OVERHEAD_BYTES = 16;
+    /// The slot table gets the size of the cache divided by this number, which is one slot for 64 bytes of rows.
+    private static final int SLOT_TABLE_DIVISOR = 9;
 
+    /// The size of dirty rows at which even a large cache needs a checkpoint. RocksDB copies them twice.
+    private static final long DIRTY_BYTES_MAX = 32L << 20;
+    /// The size of dirty rows in the heap at which a checkpoint is needed. Every garbage collection copies them.
+    private static final long HEAP_BYTES_MAX = 1 << 20;
+    /// The approximate memory of the objects of a dirty row in the heap.
+    private static final int HEAP_ROW_BYTES = 128;
+    /// The number of deletions at which a checkpoint is needed. Listings have to step over them.
+    private static final int DELETIONS_MAX = 10_000;
+
+    /// The changes of all owners between two checkpoints.
+    private static final class Generation {
+        private final List<Chunk> heldChunks = new ArrayList<>();
+        private long bytes;
+        private long heapBytes;
+        private int deletions;
+    }
+
+    private final Chunks chunks;
+    private final SlotTable slots;
+    private final int entryBytesMax;
+    private final long dirtyBytesMax;
+    private final BytesWriter encodedRow = new BytesWriter(256);
+    private final byte[] buffer;
+    private final ArrayDeque<long[]> blockPool = new ArrayDeque<>();
+
+    private Generation changed = new Generation();
+    /// The changes that the running checkpoint is writing.
+    private Generation writing = new Generation();
+
+    // The chunks to which entries are appended. `changed` holds the two for dirty rows.
+    private @Nullable Chunk cleanChunk;
+    private @Nullable Chunk hotChunk;
+    private @Nullable Chunk coldChunk;
+
+    private int ownerCount;
+
+    /// Creates a cache that grows to `bytes` as it is filled.
     public RowCache(long bytes) {
-        this.capacity = Math.clamp(bytes, 2 * ENTRY_BYTES_MAX, 1 << 30);
-        this.writePosition = capacity + 1L;
+        int chunkBytes = Math.clamp(Long.highestOneBit(bytes / CHUNKS_MIN), CHUNK_BYTES_MIN, Chunk.BYTES_MAX);
+        int slotPages = Math.toIntExact(Math.max(1, bytes / SLOT_TABLE_DIVISOR / chunkBytes));
+        long rowBytes = Math.max(0, bytes - (long) slotPages * chunkBytes);
+        this.entryBytesMax = Math.min(ENTRY_BYTES_MAX, chunkBytes / 4);
+        this.chunks = new Chunks(rowBytes, chunkBytes);
+        this.slots = new SlotTable(chunks, slotPages, chunkBytes, entryBytesMax);
+        this.dirtyBytesMax = Math.min(DIRTY_BYTES_MAX, rowBytes / 3);
+        this.buffer = newBuffer();
     }
 
-    /// Returns the first of the slots that a key can be in.
-    private int firstSlotOf(GroupId group, Key key) {
-        return SLOTS_PER_KEY * Math.floorMod((int) key.hash() + group.number(), slots.length / SLOTS_PER_KEY);
+    /// Returns the number of a new owner. The rows of an owner that is no longer used are evicted in due course.
+    int newOwner() {
+        return ++ownerCount;
     }
 
-    /// Returns whether a slot may hold a key: the stored hash bits match, and the ring buffer has not overwritten
-    /// its entry.
-    private boolean mayHold(int slot, Key key) {
-        return ((slots[slot] ^ key.hash()) & ~POSITION_MASK) == 0 && positionAt(slot) + capacity >= writePosition;
+    SortedPairs newSortedPairs() {
+        return new SortedPairs(blockPool);
     }
 
-    private long positionAt(int slot) {
-        return slots[slot] & POSITION_MASK;
+    // Reading.
+
+    /// Returns the address of the current entry of a key, or [#NONE]. It is valid until the cache changes.
+    long search(int owner, Key key) {
+        return slots.find(owner, key);
     }
 
-    private int offsetAt(int slot) {
-        return (int) (positionAt(slot) % capacity);
-    }
-
-    /// Returns the slot of a key, or -1 if the key is not cached. After a hit, [#entryReader] is positioned at the
-    /// key's row.
-    private int search(GroupId group, Key key) {
-        int firstSlot = firstSlotOf(group, key);
-        for (int slot = firstSlot; slot < firstSlot + SLOTS_PER_KEY; slot++) {
-            if (mayHold(slot, key)) {
-                int offset = offsetAt(slot);
-                int length = ring.getShort(offset);
-                ring.get(offset + Short.BYTES, readBuffer, 0, length);
-                entryReader = new BytesReader(readBuffer, 0, length);
-                if (entryReader.varint() == group.number() && Arrays.equals(entryReader.bytes(), key.bytes())) {
-                    return slot;
-                }
-            }
-        }
-        return -1;
-    }
-
+    /// Returns the row at an address that [#search] has just returned, or null if the key has no row. A clean row that
+    /// is used for the first time since it was written moves to a hot chunk.
     @Nullable
-    Row find(GroupId group, Key key) {
-        if (search(group, key) < 0) {
-            return null;
+    Row use(int owner, Key key, long address) {
+        Chunk chunk = chunks.of(address);
+        Row row = chunk.rowAt(address, buffer);
+        if (!chunk.isHot && chunk.holds == 0) {
+            add(owner, key, row);
         }
-        long index = entryReader.varint();
-        return new Row(Item.readFrom(entryReader), index);
+        return row;
     }
 
-    /// Returns whether a row is small enough for the cache. May be called from any thread.
-    boolean accepts(Key key, Row row) {
-        // The weight of an item includes enough overhead for the other fields of the entry.
-        return key.length() + row.item().weight() <= ENTRY_BYTES_MAX;
+    /// Returns the chunk of an address. May be called from any thread while that chunk is held.
+    Chunk chunkOf(long address) {
+        return chunks.of(address);
     }
 
-    /// Removes all rows.
-    public void clear() {
-        Arrays.fill(slots, 0);
+    /// Returns the scratch space with which the shard's thread reads a [Chunk].
+    byte[] buffer() {
+        return buffer;
     }
 
-    /// Caches the current row of a key, unless the row is large.
-    void add(GroupId group, Key key, Row row) {
-        store(search(group, key), group, key, row);
+    /// Returns scratch space for another thread.
+    byte[] newBuffer() {
+        return new byte[entryBytesMax];
     }
 
-    /// Updates the row of a key, if the key is cached. A row that was read recently will probably be read again.
+    // Writing.
+
+    /// Returns whether a row is small enough for a chunk. May be called from any thread.
+    boolean accepts(Key key, @Nullable Row row) {
+        long rowBytes = row == null ? 0 : row.item().weight() + ROW_OVERHEAD_BYTES;
+        return Chunk.HEADER_BYTES + key.length() + rowBytes <= entryBytesMax;
+    }
+
+    /// Caches the stored row of a key that is not dirty, if there is space for it.
     ///
-    /// @param row the new row, or null if the row was deleted
-    void replace(GroupId group, Key key, @Nullable Row row) {
-        int slot = search(group, key);
-        if (slot >= 0 && row != null) {
-            store(slot, group, key, row);
-        } else if (slot >= 0) {
-            slots[slot] = 0;
-        }
-    }
-
-    /// Stores a row, or only removes the old row if the new row is too large.
-    ///
-    /// @param slot the slot of the key's old row, or -1 if there is none
-    private void store(int slot, GroupId group, Key key, Row row) {
-        boolean fits = accepts(key, row);
-        if (fits) {
-            row.item()
-                    .writeTo(entry.reset()
-                            .varint(group.number())
-                            .bytes(key.bytes())
-                            .varint(row.index()));
-        }
-        if (fits && slot >= 0 && entry.size() <= ring.getShort(offsetAt(slot))) {
-            // Overwrite in place, so that a frequently changed row does not push other rows out of the buffer.
-            ring.put(offsetAt(slot) + Short.BYTES, entry.buffer(), 0, entry.size());
+    /// @param row the row, or null if the key has none
+    void add(int owner, Key key, @Nullable Row row) {
+        if (!accepts(key, row)) {
             return;
         }
-        if (slot >= 0) {
-            slots[slot] = 0;
+        Chunk.encode(row, encodedRow);
+        int length = Chunk.HEADER_BYTES + key.length() + encodedRow.size();
+        Chunk chunk = cleanChunk;
+        if (chunk == null || !chunk.hasSpaceFor(length)) {
+            if (chunk != null) {
+                chunks.release(chunk);
+            }
+            chunk = chunks.take(true, slots::removeAll);
+            cleanChunk = chunk;
         }
-        if (fits) {
-            append(group, key);
+        if (chunk != null) {
+            forget(owner, key, search(owner, key));
+            slots.add(owner, key.hash(), chunk.append(owner, key, encodedRow, length));
+            // A change must not overwrite the entry, because nothing would keep its chunk from being evicted.
+            chunk.seal();
         }
     }
 
-    private void append(GroupId group, Key key) {
-        if (ring.capacity() == 0) {
-            ring = ByteBuffer.allocateDirect(capacity);
-            slots = new long[capacity / BYTES_PER_SLOT];
+    private void forget(int owner, Key key, long address) {
+        if (address != NONE) {
+            slots.remove(owner, key.hash(), address);
         }
-        int length = Short.BYTES + entry.size();
-        long bytesToEnd = capacity - writePosition % capacity;
-        // An entry never wraps around. If it does not fit before the end of the buffer, it starts at the beginning.
-        writePosition += bytesToEnd < length ? bytesToEnd : 0;
-        int offset = (int) (writePosition % capacity);
-        ring.putShort(offset, (short) entry.size()).put(offset + Short.BYTES, entry.buffer(), 0, entry.size());
-        // Replace the slot whose entry is oldest. An empty slot has position 0, so it is chosen first.
-        int firstSlot = firstSlotOf(group, key);
-        int oldestSlot = firstSlot;
-        for (int slot = firstSlot + 1; slot < firstSlot + SLOTS_PER_KEY; slot++) {
-            oldestSlot = positionAt(slot) < positionAt(oldestSlot) ? slot : oldestSlot;
+    }
+
+    /// Replaces the row of a dirty entry if the entry is not sealed and has enough space, and returns whether it did.
+    ///
+    /// @param address the result of [#search] for the key
+    boolean overwrite(long address, Key key, @Nullable Row row) {
+        if (address == NONE || chunks.of(address).isSealed(address) || !accepts(key, row)) {
+            return false;
         }
-        slots[oldestSlot] = (key.hash() & ~POSITION_MASK) | writePosition;
-        writePosition += length;
+        Chunk chunk = chunks.of(address);
+        Chunk.encode(row, encodedRow);
+        if (Chunk.HEADER_BYTES + key.length() + encodedRow.size() > chunk.entryLengthAt(address)) {
+            return false;
+        }
+        changed.deletions += row == null ? 1 : 0;
+        chunk.overwrite(address, encodedRow);
+        return true;
+    }
+
+    /// Stores a changed row in a new entry. Returns its address, or [#NONE] if the caller must keep the row in the heap.
+    ///
+    /// @param row the new row, or null if the row was deleted
+    /// @param oldAddress the result of [#search] for the key
+    /// @param isHot whether the row will probably be read, even if its key is not cached
+    long append(int owner, Key key, @Nullable Row row, long oldAddress, boolean isHot) {
+        changed.deletions += row == null ? 1 : 0;
+        forget(owner, key, oldAddress);
+        if (accepts(key, row)) {
+            Chunk.encode(row, encodedRow);
+            int length = entryLengthFor(key, oldAddress);
+            Chunk chunk = dirtyChunkFor(length, row != null && (isHot || oldAddress != NONE));
+            if (chunk != null) {
+                long address = chunk.append(owner, key, encodedRow, length);
+                slots.add(owner, key.hash(), address);
+                changed.bytes += length;
+                return address;
+            }
+        }
+        changed.heapBytes += HEAP_ROW_BYTES + key.length() + (row == null ? 0 : row.item().weight());
+        return NONE;
+    }
+
+    /// Returns the length of a new entry for the encoded row. A row that has grown gets space to grow further, and more
+    /// of it if the row has outgrown a dirty entry.
+    private int entryLengthFor(Key key, long oldAddress) {
+        int length = Chunk.HEADER_BYTES + key.length() + encodedRow.size();
+        if (oldAddress == NONE) {
+            return length;
+        }
+        Chunk old = chunks.of(oldAddress);
+        int oldRowLength = old.rowLengthAt(oldAddress);
+        if (oldRowLength == 0 || encodedRow.size() <= oldRowLength) {
+            return length;
+        }
+        return Math.min(entryBytesMax, length + length / (old.isSealed(oldAddress) ? 4 : 2));
+    }
+
+    private @Nullable Chunk dirtyChunkFor(int entryLength, boolean isHot) {
+        Chunk chunk = isHot ? hotChunk : coldChunk;
+        if (chunk != null && chunk.hasSpaceFor(entryLength)) {
+            return chunk;
+        }
+        chunk = chunks.take(isHot, slots::removeAll);
+        if (chunk != null) {
+            changed.heldChunks.add(chunk);
+        }
+        if (isHot) {
+            hotChunk = chunk;
+        } else {
+            coldChunk = chunk;
+        }
+        return chunk;
+    }
+
+    /// Counts a pair that [ChangedRows] has added to one of its indexes.
+    void countPair() {
+        changed.bytes += SortedPairs.PAIR_BYTES;
+    }
+
+    // Checkpoints and backups.
+
+    /// Returns whether so many rows are dirty that a checkpoint should begin.
+    public boolean needsCheckpoint() {
+        return changed.bytes > dirtyBytesMax || changed.heapBytes > HEAP_BYTES_MAX || changed.deletions > DELETIONS_MAX;
+    }
+
+    /// Returns whether changes must wait for the running checkpoint. This leaves a quarter of the cache to clean rows.
+    public boolean isFull() {
+        return changed.bytes + writing.bytes > dirtyBytesMax * 9 / 4;
+    }
+
+    /// Returns the approximate size of the dirty rows that are in the heap.
+    public long heapBytes() {
+        return changed.heapBytes + writing.heapBytes;
+    }
+
+    /// Seals the dirty rows. Every owner that has dirty rows must begin its checkpoint at the same time.
+    public void beginCheckpoint() {
+        Invariant.check(writing.heldChunks.isEmpty(), "a checkpoint must end before the next one begins");
+        writing = changed;
+        changed = new Generation();
+        for (Chunk chunk : writing.heldChunks) {
+            chunk.seal();
+            // Keep filling the open chunks, so that a small checkpoint does not use up whole chunks.
+            if (chunk.equals(hotChunk) || chunk.equals(coldChunk)) {
+                chunk.holds++;
+                changed.heldChunks.add(chunk);
+            }
+        }
+    }
+
+    /// Makes the rows of the checkpoint clean, because RocksDB has them.
+    public void endCheckpoint() {
+        writing.heldChunks.forEach(chunks::release);
+        writing = new Generation();
+    }
+
+    /// Seals the dirty rows, and keeps their entries until the returned action has run. Further runs do nothing.
+    Runnable holdDirtyRows() {
+        List<Chunk> held = new ArrayList<>(writing.heldChunks);
+        held.addAll(changed.heldChunks);
+        for (Chunk chunk : held) {
+            chunk.seal();
+            chunk.holds++;
+        }
+        return () -> {
+            held.forEach(chunks::release);
+            held.clear();
+        };
+    }
+
+    /// Frees the memory. No checkpoint may be reading it.
+    @Override
+    public void close() {
+        chunks.close();
     }
 }

@@ -1,7 +1,7 @@
 /// The rows of a group that are in memory.
 ///
-/// [RecentRows] holds the rows that have changed since the last checkpoint, in front of RocksDB. [RowCache] keeps
-/// unchanged rows that were used recently.
+/// [RecentRows] is the entry class: the rows of one group, in front of RocksDB. It keeps changed and recently used rows
+/// in the shard's [RowCache], a write-back cache outside the heap.
 @NullMarked
 package io.murmur.shard.rows;
 

@@ -13,6 +13,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.storage.rocks.BackgroundJobs;
 import io.murmur.storage.rocks.Compactions;
 import io.murmur.storage.rocks.NativeLibrary;
 import java.io.IOException;
@@ -23,10 +24,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -87,13 +89,15 @@ public final class RocksRows implements StoredRows {
     private final WriteOptions syncedWrite;
     private final WriteOptions unloggedWrite;
     private final FlushOptions blockingFlush;
-    private final FlushOptions backgroundFlush;
     private final long bufferBytes;
     /// The number of bytes written since the last flush.
     private volatile long unflushedBytes;
     private volatile long unflushedDeletions;
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
     private volatile int usedDatabases;
+
+    /// The stale expiry entries that were found during a write or a flush, and are not deleted yet.
+    private final Queue<byte[]> staleExpiries = new ConcurrentLinkedQueue<>();
 
     private final PagedKeys pagedKeys;
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
@@ -111,10 +115,9 @@ public final class RocksRows implements StoredRows {
         NativeLibrary.load(directory);
         syncedWrite = closeLater(new WriteOptions().setSync(true));
         unloggedWrite = closeLater(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
-        // By default a flush waits for lagging compactions, while changed rows pile up in the heap. With write stalls
+        // By default a flush waits for lagging compactions, while changed rows fill the row cache. With write stalls
         // allowed, RocksDB slows the checkpoints down gradually instead.
         blockingFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
-        backgroundFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(false));
         reading = closeLater(new ReadOptions().setVerifyChecksums(true));
         Options options = closeLater(new Options()
                 .setCreateIfMissing(true)
@@ -126,6 +129,7 @@ public final class RocksRows implements StoredRows {
                 // A compaction merges level 0 with the whole base level, and must fit into the disk's reserve.
                 .setMaxBytesForLevelBase(2 * bufferBytes)
                 .setMaxOpenFiles(OPEN_FILES_MAX)
+                .setMaxBackgroundJobs(BackgroundJobs.forCache(cacheBytes))
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(closeLater(new LRUCache(cacheBytes)))
                         .setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY)))));
@@ -161,12 +165,18 @@ public final class RocksRows implements StoredRows {
     private void writeBatch(List<Changes> changes, long record) throws IOException {
         BytesWriter value = new BytesWriter(256);
         try {
+            // These deletions come first, because a row below may need one of the entries again.
+            takeStaleExpiries(checkpointBatch);
             for (Changes current : changes) {
                 current.state().writeTo(value.reset());
                 checkpointBatch.put(prefix(current.group(), RowKeys.STATE), value.toByteArray());
-                for (Map.Entry<Key, @Nullable Row> row : roughlySorted(current.rows())) {
-                    put(current.group(), row.getKey(), row.getValue(), value.reset());
-                }
+                current.rows().forEach((key, row) -> {
+                    try {
+                        put(current.group(), key, row, value.reset());
+                    } catch (RocksDBException failure) {
+                        throw new UncheckedIOException(new IOException(failure.getMessage(), failure));
+                    }
+                });
             }
             checkpointBatch.put(RowKeys.KNOWN_RECORD, value.reset().i64(record).toByteArray());
             checkpointBatch.put(
@@ -185,24 +195,6 @@ public final class RocksRows implements StoredRows {
             }
             checkpointBatch.clear();
         }
-    }
-
-    /// Returns the rows in approximate key order, in which RocksDB inserts them faster. Sorting numbers is much
-    /// cheaper than comparing keys, so each row is sorted as a number made of the first bits of its hash and its
-    /// list index.
-    private static List<Map.Entry<Key, @Nullable Row>> roughlySorted(Map<Key, @Nullable Row> rows) {
-        List<Map.Entry<Key, @Nullable Row>> entries = new ArrayList<>(rows.size());
-        long[] order = new long[rows.size()];
-        for (Map.Entry<Key, @Nullable Row> row : rows.entrySet()) {
-            // The upper half holds the top 31 bits of the hash, so the number is never negative. The lower half holds
-            // the index.
-            order[entries.size()] = (row.getKey().hash() >>> (Integer.SIZE + 1) << Integer.SIZE) | entries.size();
-            entries.add(row);
-        }
-        Arrays.sort(order);
-        return Arrays.stream(order)
-                .mapToObj(number -> entries.get((int) number))
-                .toList();
     }
 
     @Override
@@ -319,33 +311,10 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public void flush() throws IOException {
-        flush(blockingFlush);
-    }
-
-    @Override
-    public void beginFlush() throws IOException {
-        flush(backgroundFlush);
-    }
-
-    /// Checks for immutable write buffers. RocksDB drops such a buffer only after its file and the manifest are
-    /// synced.
-    @Override
-    public boolean isFlushing() throws IOException {
-        writeLock.lock();
-        try {
-            return isClosed || rocks.getLongProperty("rocksdb.num-immutable-mem-table") > 0;
-        } catch (RocksDBException failure) {
-            throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
-        } finally {
-            writeLock.unlock();
-        }
-    }
-
-    private void flush(FlushOptions options) throws IOException {
         writeLock.lock();
         try {
             if (!isClosed) {
-                rocks.flush(options);
+                rocks.flush(blockingFlush);
                 unflushedBytes = 0;
                 unflushedDeletions = 0;
             }
@@ -605,8 +574,7 @@ public final class RocksRows implements StoredRows {
         List<Key> found = new ArrayList<>();
         ExpiryMark next = ExpiryMark.NEVER;
         int examined = 0;
-        try (RowCursor expiryEntries = new RowCursor(rocks, start);
-                WriteBatch staleEntries = new WriteBatch()) {
+        try (RowCursor expiryEntries = new RowCursor(rocks, start)) {
             for (; expiryEntries.hasEntry(); expiryEntries.next()) {
                 long millis = RowKeys.orderIn(expiryEntries.storageKey());
                 Key key = RowKeys.keyIn(expiryEntries.storageKey());
@@ -614,7 +582,7 @@ public final class RocksRows implements StoredRows {
                 ExpiryStatus status = shouldStop ? ExpiryStatus.CHANGING : judge.judge(key, millis);
                 switch (status) {
                     case DUE -> found.add(key);
-                    case GONE -> staleEntries.delete(expiryEntries.storageKey());
+                    case GONE -> staleExpiries.add(expiryEntries.storageKey());
                     case CHANGING -> {}
                 }
                 // The next search starts at the first entry that this search did not delete.
@@ -625,14 +593,31 @@ public final class RocksRows implements StoredRows {
                     break;
                 }
             }
-            if (staleEntries.count() > 0) {
-                // This write needs no log: entries that reappear after a crash are deleted again.
-                rocks.write(unloggedWrite, staleEntries);
-            }
+            deleteStaleExpiries();
         } catch (RocksDBException failure) {
             throw new UncheckedIOException(new IOException("rows cannot be written: " + failure.getMessage(), failure));
         }
         return new ExpiredKeys(found, next, examined >= MANY_EXPIRED);
+    }
+
+    /// Deletes the stale expiry entries, unless a checkpoint is being written, for which RocksDB would make the caller
+    /// wait. The next search or the next checkpoint then deletes them.
+    private void deleteStaleExpiries() throws RocksDBException {
+        if (!staleExpiries.isEmpty() && writeLock.tryLock()) {
+            try (WriteBatch batch = new WriteBatch()) {
+                takeStaleExpiries(batch);
+                // This write needs no log: entries that reappear after a crash are deleted again.
+                rocks.write(unloggedWrite, batch);
+            } finally {
+                writeLock.unlock();
+            }
+        }
+    }
+
+    private void takeStaleExpiries(WriteBatch batch) throws RocksDBException {
+        for (byte[] entry = staleExpiries.poll(); entry != null; entry = staleExpiries.poll()) {
+            batch.delete(entry);
+        }
     }
 
     /// Waits for a running write, and closes the database. Afterwards, only reads through [#whileOpen] are allowed.

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +29,20 @@ public interface StoredRows extends AutoCloseable {
         void writeTo(BytesWriter out);
     }
 
+    /// The changed rows of a group. They may be read on another thread, until their write has ended.
+    @FunctionalInterface
+    interface ChangeSource {
+        /// Visits each changed key once, preferably in order. A null row deletes the key's row.
+        void forEach(BiConsumer<Key, @Nullable Row> action);
+    }
+
     /// The changes that a checkpoint writes for one group.
-    ///
-    /// @param rows the changed rows. A null value deletes the row
-    record Changes(GroupId group, Map<Key, @Nullable Row> rows, State state) {}
+    record Changes(GroupId group, ChangeSource rows, State state) {
+        /// @param rows the changed rows. A null value deletes the row
+        public Changes(GroupId group, Map<Key, @Nullable Row> rows, State state) {
+            this(group, (ChangeSource) rows::forEach, state);
+        }
+    }
 
     /// A position in the expiry index, which is sorted by time and then by the bytes of the key.
     record ExpiryMark(long millis, Value key) {
@@ -107,12 +118,6 @@ public interface StoredRows extends AutoCloseable {
 
     /// Makes all written rows durable.
     void flush() throws IOException;
-
-    /// Begins a flush and does not wait for it. Writes can continue meanwhile.
-    void beginFlush() throws IOException;
-
-    /// Returns whether a flush has begun whose rows are not on disk yet.
-    boolean isFlushing() throws IOException;
 
     /// Runs one step of a compaction that frees space. May be called from any thread.
     boolean reclaim(LongPredicate hasSpaceFor) throws IOException;

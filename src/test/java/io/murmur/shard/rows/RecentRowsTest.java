@@ -1,6 +1,7 @@
 package io.murmur.shard.rows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.consensus.group.message.GroupId;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -33,11 +35,12 @@ final class RecentRowsTest {
     @AutoClose
     private final StoredRows stored;
 
+    private final RowCache cache = new RowCache(1 << 16);
     private final RecentRows rows;
 
     RecentRowsTest(@TempDir Path folder) throws IOException {
         stored = new RocksRows(folder, 1 << 20, 1 << 20);
-        rows = new RecentRows(GROUP, stored, new RowCache(1 << 16), Safeguards.ALL);
+        rows = new RecentRows(GROUP, stored, cache, Safeguards.ALL);
     }
 
     @BeforeEach
@@ -51,9 +54,11 @@ final class RecentRowsTest {
     }
 
     private void settle() throws IOException {
+        cache.beginCheckpoint();
         stored.write(
                 List.of(new StoredRows.Changes(GROUP, rows.beginCheckpoint(), Checkpoint.empty(true)::writeTo)), 1);
         rows.endCheckpoint();
+        cache.endCheckpoint();
     }
 
     @Test
@@ -69,27 +74,52 @@ final class RecentRowsTest {
 
     @Test
     void findsCachedRowWithoutReadingStoredOnes() {
-        assertNull(rows.findIfCached(KEY));
-        assertEquals(ending(100, 1), rows.findInMemory(KEY));
-        assertEquals(ending(100, 1), rows.findIfCached(KEY));
-        rows.remove(KEY);
-        assertNull(rows.findIfCached(KEY));
-        rows.put(KEY, ending(500, 2));
-        assertEquals(ending(500, 2), rows.findIfCached(KEY));
+        RecentRows fresh = new RecentRows(GROUP, stored, cache, Safeguards.ALL);
+        assertNull(fresh.findIfCached(KEY));
+        assertEquals(ending(100, 1), fresh.findInMemory(KEY));
+        assertEquals(ending(100, 1), fresh.findIfCached(KEY));
+        fresh.remove(KEY);
+        assertNull(fresh.findIfCached(KEY));
+        fresh.put(KEY, ending(500, 2));
+        assertEquals(ending(500, 2), fresh.findIfCached(KEY));
     }
 
     @Test
-    void cachesNewRowOnlyOnRequest() {
-        RowCache cache = new RowCache(1 << 16);
-        RecentRows caching = new RecentRows(GROUP, stored, cache, Safeguards.ALL);
-        Key other = Key.of("other");
+    void keepsWrittenRowAfterItsCheckpoint() {
+        assertEquals(ending(100, 1), rows.findIfCached(KEY));
+    }
 
-        caching.put(KEY, ending(500, 2));
-        caching.putAndCache(other, ending(50, 3));
+    @Test
+    void streamOfNewKeysEvictsOnlyRowsThatNobodyUses() throws IOException {
+        Key written = Key.of("written");
+        Key requested = Key.of("requested");
+        Key read = Key.of("read");
+        stored.write(List.of(new StoredRows.Changes(GROUP, Map.of(read, ending(1, 1)), out -> out.u8(1))), 1);
+        assertEquals(ending(1, 1), rows.findInMemory(read));
+        rows.put(written, ending(2, 2));
+        rows.putAndCache(requested, ending(3, 3));
 
-        assertNull(cache.find(GROUP, KEY));
-        assertEquals(ending(50, 3), cache.find(GROUP, other));
-        assertEquals(List.of(other), caching.expiredBy(50, 10));
+        for (int i = 0; i < 10_000; i++) {
+            rows.put(Key.of("new" + i), ending(Item.NEVER, 4));
+            if (cache.needsCheckpoint()) {
+                settle();
+            }
+        }
+
+        assertEquals(ending(1, 1), rows.findIfCached(read));
+        assertEquals(ending(3, 3), rows.findIfCached(requested));
+        assertNull(rows.findIfCached(written));
+    }
+
+    @Test
+    void combinesChangesOfAGrowingRow() {
+        for (int i = 0; i < 10_000; i++) {
+            rows.put(KEY, new Row(Item.text(new byte[i / 100]), i));
+        }
+        assertFalse(cache.needsCheckpoint());
+        List<Row> written = new ArrayList<>();
+        rows.beginCheckpoint().forEach((_, row) -> written.add(row));
+        assertEquals(List.of(new Row(Item.text(new byte[99]), 9_999)), written);
     }
 
     @Test

@@ -162,7 +162,8 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 5_000,
                 CHECKPOINT_MILLIS,
                 8 << 10,
-                16 << 10,
+                // The small cache has three chunks, so that it is often full.
+                random.nextBoolean() ? 3 << 10 : 16 << 10,
                 1 << 20,
                 1 << 20);
     }

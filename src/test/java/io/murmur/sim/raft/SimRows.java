@@ -34,9 +34,6 @@ final class SimRows implements StoredRows {
     /// A flush is due after this many rows.
     private static final int UNFLUSHED_ROWS_MAX = 30;
 
-    /// One in this many polls of a running flush finds it finished.
-    private static final int FLUSH_ENDS_EVERY = 4;
-
     /// The complete stored content.
     private static final class Table {
         final Map<GroupId, NavigableMap<Key, Row>> rows = new TreeMap<>();
@@ -60,8 +57,6 @@ final class SimRows implements StoredRows {
     private final List<Write> writes = new ArrayList<>();
 
     private int flushed;
-    /// How many writes will be on the disk when the running flush ends.
-    private int flushing;
     private int unflushedRows;
     private Table table = new Table();
 
@@ -103,12 +98,18 @@ final class SimRows implements StoredRows {
     @Override
     public void write(List<Changes> changes, long record) {
         List<byte[]> states = changes.stream().map(one -> bytesOf(one.state())).toList();
-        changes.forEach(one -> unflushedRows += one.rows().size());
+        // Copy the rows, because the cache reuses their memory and a crash repeats this write.
+        List<Map<Key, @Nullable Row>> rows = new ArrayList<>();
+        for (Changes one : changes) {
+            rows.add(new TreeMap<>());
+            one.rows().forEach(rows.getLast()::put);
+            unflushedRows += rows.getLast().size();
+        }
         apply(false, into -> {
             for (int i = 0; i < changes.size(); i++) {
                 GroupId group = changes.get(i).group();
                 into.states.put(group, states.get(i));
-                changes.get(i).rows().forEach((key, row) -> into.of(group).compute(key, (_, _) -> row));
+                rows.get(i).forEach((key, row) -> into.of(group).compute(key, (_, _) -> row));
             }
             into.knownRecord = record;
         });
@@ -138,22 +139,8 @@ final class SimRows implements StoredRows {
 
     @Override
     public void flush() {
-        beginFlush();
-        flushed = flushing;
-    }
-
-    @Override
-    public void beginFlush() {
-        flushing = writes.size();
+        flushed = writes.size();
         unflushedRows = 0;
-    }
-
-    @Override
-    public boolean isFlushing() {
-        if (flushed < flushing && random.nextInt(FLUSH_ENDS_EVERY) == 0) {
-            flushed = flushing;
-        }
-        return flushed < flushing;
     }
 
     @Override

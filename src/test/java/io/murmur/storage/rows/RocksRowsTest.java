@@ -106,14 +106,11 @@ final class RocksRowsTest {
     }
 
     @Test
-    void hasRowsInFileWhenBackgroundFlushHasEnded() throws IOException {
+    void hasRowsInFileWhenFlushHasEnded() throws IOException {
         try (RocksRows rows = open()) {
             write(rows, GROUP, mixedRows());
 
-            rows.beginFlush();
-            while (rows.isFlushing()) {
-                Thread.onSpinWait();
-            }
+            rows.flush();
 
             long entries =
                     rows.tables().stream().mapToLong(RowFiles.Table::entries).sum();
