@@ -5,6 +5,7 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.encoding.rdb.StreamContent.StreamId;
+import io.murmur.engine.collection.HashedNames;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
@@ -102,11 +103,18 @@ final class Pieces {
     }
 
     private Iterator<TargetCommand> remainingCommandsOf(Content.Elements elements) {
+        if (elements.type() == KeyType.SET) {
+            // In tree order, a piece writes a few full pages instead of one page for each member. The first member
+            // stays first, because it is in the first piece.
+            List<Value> members = List.copyOf(elements.entries().keySet());
+            Stream<Value> others = HashedNames.inTreeOrder(members.subList(1, members.size()));
+            return addCommands(
+                    "SADD", Stream.concat(Stream.of(members.getFirst()), others).iterator(), List::of);
+        }
+        // A hash must keep its insertion order. A sorted set arrives in order of score, which is already the order of
+        // one half of its tree.
         Iterator<Map.Entry<Value, Value>> entries =
                 elements.entries().entrySet().iterator();
-        if (elements.type() == KeyType.SET) {
-            return addCommands("SADD", entries, member -> List.of(member.getKey()));
-        }
         return elements.type() == KeyType.HASH
                 ? addCommands("HSET", entries, field -> List.of(field.getKey(), field.getValue()))
                 : addCommands("ZADD", entries, member -> List.of(formatScore(member.getValue()), member.getKey()));

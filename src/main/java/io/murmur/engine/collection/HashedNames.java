@@ -7,6 +7,7 @@ import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
+import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Encodes element names so that they sort by the hash of the member. A name consists of a marker byte, four bytes of
 /// the hash, and the member.
@@ -40,9 +42,23 @@ public final class HashedNames {
     public static byte[] of(byte[] member) {
         return ByteBuffer.allocate(MEMBER_OFFSET + member.length)
                 .put((byte) MARKER)
-                .putInt((int) XxHash64.hash(member, 0, member.length, 0))
+                .putInt(hashOf(member))
                 .put(member)
                 .array();
+    }
+
+    private static int hashOf(byte[] member) {
+        return (int) XxHash64.hash(member, 0, member.length, 0);
+    }
+
+    /// Returns the members in the order of their hashes, so that consecutive members mostly belong into the same leaf.
+    public static Stream<Value> inTreeOrder(List<Value> members) {
+        // Each number is a hash followed by an index. Flipping the sign bit makes their order the unsigned one.
+        return IntStream.range(0, members.size())
+                .mapToLong(index ->
+                        (long) (hashOf(members.get(index).bytes()) ^ Integer.MIN_VALUE) << Integer.SIZE | index)
+                .sorted()
+                .mapToObj(hashAndIndex -> members.get((int) hashAndIndex));
     }
 
     private static BytesWriter namePrefix(int hash) {
@@ -53,7 +69,7 @@ public final class HashedNames {
         return Arrays.copyOfRange(element.name(), MEMBER_OFFSET, element.name().length);
     }
 
-    private static long hashOf(Element element) {
+    private static long storedHashOf(Element element) {
         return Integer.toUnsignedLong(new BytesReader(element.name()).skip(1).i32());
     }
 
@@ -85,7 +101,7 @@ public final class HashedNames {
         if (elements.size() - fromRank > Math.max(count, cursor <= 1 ? SINGLE_PAGE_MAX : 0)) {
             // The page ends after all elements that share the hash of the last requested one. A result of 0 ends the
             // scan.
-            nextHash = (hashOf(elements.at(fromRank + count - 1)) + 1) % (1L << Integer.SIZE);
+            nextHash = (storedHashOf(elements.at(fromRank + count - 1)) + 1) % (1L << Integer.SIZE);
         }
         long toRank = nextHash == 0
                 ? elements.size()
