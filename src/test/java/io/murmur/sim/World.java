@@ -26,6 +26,7 @@ public final class World {
     private long trace = 0x9E3779B97F4A7C15L;
     private long results;
     private long steps;
+    private long stallsEndNanos;
 
     public World(long seed) {
         this.random = new SplittableRandom(seed);
@@ -48,6 +49,15 @@ public final class World {
 
     public long nanos() {
         return now;
+    }
+
+    /// Lets the tasks of shards take milliseconds now and then, as long commands do, until the time `nanos`.
+    public void stallTasksUntil(long nanos) {
+        stallsEndNanos = nanos;
+    }
+
+    public boolean stallsTasks() {
+        return now < stallsEndNanos;
     }
 
     public void after(long nanos, Runnable action) {

@@ -80,6 +80,12 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.SNAPSHOTS, 100L),
                     Map.entry(ShardSimulation.ELECTIONS, 200L)));
 
+    static final RaftSeeds WITH_LONG_COMMANDS = new RaftSeeds(
+            10,
+            seed -> ShardSimulation.runWithLongCommands(seed, Safeguards.ALL),
+            4,
+            Map.of(RaftWorkload.LINEARIZABLE, 2_000L, RaftWorkload.ORDERED_REPLIES, 100L, CommitCalls.ACROSS, 50L));
+
     static final RaftSeeds WITH_TRANSACTIONS = new RaftSeeds(
             24,
             seed -> ShardSimulation.runWithTransactions(seed, Safeguards.ALL),

@@ -8,6 +8,7 @@ import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.rows.Row;
@@ -140,6 +141,15 @@ final class ShardSimulation {
 
     static RaftResult run(long seed, Safeguards safeguards) {
         return new ShardSimulation(seed, safeguards, null, false).run("ShardSimulationTest");
+    }
+
+    /// Some tasks take long during the faults, so that connections have to take turns. Odd seeds have transactions,
+    /// whose locks make leaders hold commands.
+    static RaftResult runWithLongCommands(long seed, Safeguards safeguards) {
+        ShardSimulation simulation =
+                new ShardSimulation(seed, safeguards, seed % 2 == 0 ? null : CommitProtocol.THREE_PHASE, false);
+        simulation.world.stallTasksUntil(FAULTS_NANOS);
+        return simulation.run("ShardSimulationTest#keepsGuaranteesWithLongCommands");
     }
 
     /// Even seeds commit in two phases, and odd ones in three.
@@ -478,7 +488,7 @@ final class ShardSimulation {
 
         @Override
         public void call(int node, GroupRequest request, int timeoutMillis) {
-            nodes.get(node).onShard(shard -> shard.call(group, request, timeoutMillis));
+            nodes.get(node).onShard(shard -> shard.call(group, List.of(request), ReadMode.LINEARIZABLE, timeoutMillis));
         }
     }
 }

@@ -25,6 +25,11 @@ final class ShardSimulationTest {
     }
 
     @Test
+    void keepsGuaranteesWithLongCommands() {
+        RaftSeeds.WITH_LONG_COMMANDS.check();
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < 3; seed++) {
             assertEquals(ShardSimulation.run(seed, Safeguards.ALL), ShardSimulation.run(seed, Safeguards.ALL));

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 final class SimProcess implements ShardLoop {
 
     private static final long WAKE_NANOS_MAX = 100_000;
+    private static final int CLOCK_READS_PER_STALL = 100;
+    private static final long STALL_NANOS_MAX = 12 * World.MILLI;
 
     private final World world;
     private final SplittableRandom random;
@@ -21,6 +23,9 @@ final class SimProcess implements ShardLoop {
     private boolean hasEnded;
     private long blockedUntil;
     private long pausedUntil;
+
+    /// The time that the clock shows. It is ahead of the world while a task stalls, and the next task waits for it.
+    private long stalledUntil;
 
     /// @param failed receives any exception that a task throws
     SimProcess(World world, SplittableRandom random, Consumer<RuntimeException> failed) {
@@ -50,7 +55,11 @@ final class SimProcess implements ShardLoop {
 
     @Override
     public long nanos() {
-        return world.nanos();
+        stalledUntil = Math.max(stalledUntil, world.nanos());
+        if (world.stallsTasks() && random.nextInt(CLOCK_READS_PER_STALL) == 0) {
+            stalledUntil += random.nextLong(STALL_NANOS_MAX);
+        }
+        return stalledUntil;
     }
 
     @Override
@@ -69,7 +78,7 @@ final class SimProcess implements ShardLoop {
 
     private void work() {
         while (!hasEnded && !ready.isEmpty()) {
-            long waits = Math.max(blockedUntil, pausedUntil) - world.nanos();
+            long waits = Math.max(Math.max(blockedUntil, stalledUntil), pausedUntil) - world.nanos();
             if (waits > 0) {
                 world.after(waits, this::work);
                 return;
