@@ -1,20 +1,20 @@
 package io.murmur.machine;
 
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /// The set of enabled [Safeguard]s. Immutable.
+@SuppressWarnings("EnumOrdinal") // The ordinals never leave this class.
 public final class Safeguards {
 
     /// All safeguards, as in production.
     public static final Safeguards ALL = new Safeguards(EnumSet.allOf(Safeguard.class));
 
-    private final Set<Safeguard> enabled;
+    /// Whether each safeguard is enabled, by its ordinal. Every command tests several of them.
+    private final boolean[] isEnabled = new boolean[Safeguard.values().length];
 
     private Safeguards(EnumSet<Safeguard> enabled) {
-        this.enabled = Collections.unmodifiableSet(enabled);
+        enabled.forEach(safeguard -> isEnabled[safeguard.ordinal()] = true);
     }
 
     /// Returns all safeguards except `disabled`. For tests only; an architecture rule keeps production code from
@@ -26,13 +26,13 @@ public final class Safeguards {
     }
 
     public boolean has(Safeguard safeguard) {
-        return enabled.contains(safeguard);
+        return isEnabled[safeguard.ordinal()];
     }
 
     @Override
     public String toString() {
         EnumSet<Safeguard> disabled = EnumSet.allOf(Safeguard.class);
-        disabled.removeAll(enabled);
+        disabled.removeIf(this::has);
         return disabled.isEmpty() ? "all safeguards" : "all safeguards but " + disabled;
     }
 }

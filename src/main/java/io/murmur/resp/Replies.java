@@ -21,8 +21,16 @@ public final class Replies {
 
     /// Returns the approximate number of bytes that a reply takes, in memory or in a message.
     public static long estimateBytes(Reply reply) {
+        // Each reply is estimated several times. These tests are inlined, unlike the switch.
+        if (reply instanceof Reply.Bulk bulk) {
+            return OVERHEAD_BYTES + (long) bulk.bytes().length;
+        }
+        return reply instanceof Reply.Int ? OVERHEAD_BYTES : estimateAny(reply);
+    }
+
+    private static long estimateAny(Reply reply) {
         return switch (reply) {
-            case Reply.Bulk bulk -> OVERHEAD_BYTES + (long) bulk.bytes().length;
+            case Reply.Bulk bulk -> estimateBytes(bulk);
             case Reply.Verbatim(var text) -> estimateBytes(text);
             case Reply.Simple(var text) -> estimateBytes(text);
             case Reply.Failure(var code, var message) -> estimateBytes(code) + estimateBytes(message);

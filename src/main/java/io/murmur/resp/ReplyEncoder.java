@@ -22,6 +22,9 @@ public final class ReplyEncoder {
     private static final byte[] VERBATIM_PREFIX = ascii("txt:");
     private static final int DEPTH_MAX = 16;
 
+    /// The length of a marker, a sign, 19 digits and the line end.
+    private static final int HEADER_BYTES_MAX = 23;
+
     private ReplyEncoder() {}
 
     /// Returns the encoded bytes of one reply. Intended for tests and constants.
@@ -126,35 +129,22 @@ public final class ReplyEncoder {
         put(LINE_END, sink);
     }
 
+    /// Writes a line with a number. It is assembled first, because each call of the sink checks its buffer.
     private static void writeHeader(char marker, long number, ByteSink sink) {
-        sink.put(marker);
-        if (number >= 0 && number < 10) {
-            sink.put('0' + (int) number);
-        } else {
-            writeDigits(number, sink);
+        byte[] line = new byte[HEADER_BYTES_MAX];
+        int start = line.length;
+        line[--start] = '\n';
+        line[--start] = '\r';
+        long rest = number;
+        do {
+            line[--start] = (byte) ('0' + Math.abs(rest % 10));
+            rest /= 10;
+        } while (rest != 0);
+        if (number < 0) {
+            line[--start] = '-';
         }
-        put(LINE_END, sink);
-    }
-
-    private static void writeDigits(long number, ByteSink sink) {
-        // This number cannot be negated.
-        if (number == Long.MIN_VALUE) {
-            put(ascii(Long.toString(number)), sink);
-            return;
-        }
-        long magnitude = number;
-        if (magnitude < 0) {
-            sink.put('-');
-            magnitude = -magnitude;
-        }
-        // Write the digits from the left, without allocating a string.
-        long divisor = 1;
-        while (magnitude / divisor >= 10) {
-            divisor *= 10;
-        }
-        for (; divisor > 0; divisor /= 10) {
-            sink.put('0' + (int) (magnitude / divisor % 10));
-        }
+        line[--start] = (byte) marker;
+        sink.put(line, start, line.length - start);
     }
 
     private static void put(byte[] bytes, ByteSink sink) {
