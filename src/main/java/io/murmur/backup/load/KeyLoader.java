@@ -30,6 +30,7 @@ public final class KeyLoader implements AutoCloseable {
     private static final class Batch {
 
         private final int keysMax;
+        private final BatchSize size;
         /// The batch's share of [#BYTES_IN_FLIGHT_MAX]. Every batch reserves at least this many bytes, which limits
         /// the number of connections.
         private final int shareBytes;
@@ -37,7 +38,8 @@ public final class KeyLoader implements AutoCloseable {
         private final List<DumpedKey> keys = new ArrayList<>();
         private long bytes;
 
-        Batch(int keysMax, int connections) {
+        Batch(int keysMin, int keysMax, int connections) {
+            this.size = new BatchSize(keysMin, keysMax);
             this.keysMax = keysMax;
             this.shareBytes = BYTES_IN_FLIGHT_MAX / connections;
         }
@@ -50,7 +52,8 @@ public final class KeyLoader implements AutoCloseable {
             bytes += key.key().length()
                     + (DumpWriter.isText(payload) ? Payloads.estimateUncompressedBytes(payload) : payload.length);
             key.siblings().forEach(sibling -> bytes += sibling.length());
-            return keys.size() >= keysMax || bytes >= shareBytes;
+            int keysNow = size.keys();
+            return keys.size() >= keysNow || bytes >= (long) shareBytes * keysNow / keysMax;
         }
     }
 
@@ -60,13 +63,13 @@ public final class KeyLoader implements AutoCloseable {
                 throws CommandFailed, InterruptedException;
     }
 
-    /// The pending batch for `raft` namespaces. It is large, because a Raft leader commits a whole pipeline at
+    /// The pending batch for `raft` namespaces. It can be large, because a Raft leader commits a whole pipeline at
     /// once.
-    private final Batch raftBatch = new Batch(512, 8);
+    private final Batch raftBatch = new Batch(64, 512, 8);
 
     /// The pending batch for all other namespaces. Their protocols execute only one `RESTORE` at a time per
     /// connection, so they need small batches and many connections.
-    private final Batch nonRaftBatch = new Batch(32, 128);
+    private final Batch nonRaftBatch = new Batch(32, 32, 128);
 
     private final TargetCluster cluster;
     private final BatchWriter writer;
@@ -138,7 +141,9 @@ public final class KeyLoader implements AutoCloseable {
         TargetSession session = nextSession();
         executor.execute(() -> {
             try {
+                long startNanos = System.nanoTime();
                 writer.write(keys, session, counter);
+                batch.size.record(System.nanoTime() - startNanos);
             } catch (CommandFailed | InterruptedException | RuntimeException failed) {
                 firstFailure.compareAndSet(null, failed);
             } finally {
