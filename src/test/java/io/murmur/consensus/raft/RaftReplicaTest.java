@@ -97,6 +97,23 @@ class RaftReplicaTest {
         assertEquals(index, a.raft.commitIndex(), "noticed that only one disk has it");
     }
 
+    /// Under load, a follower always has entries that arrived during its last sync.
+    @Test
+    void followerAcknowledgesSyncedEntriesWhileLaterOnesAreNot() {
+        a.lead(b, c);
+        long first = a.append("x");
+        a.deliver(b);
+        long mark = b.raft.writtenRecordCount();
+        a.append("y");
+        a.deliver(b);
+        a.sync();
+
+        b.raft.synced(mark, b);
+        b.deliver(a);
+
+        assertEquals(first, a.raft.commitIndex());
+    }
+
     /// Large messages are slower than small ones.
     @Test
     void entriesMayOvertakeEachOther() {
