@@ -142,6 +142,7 @@ public final class ThreeShards implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong skippedNanos = new AtomicLong();
+    private volatile long skippedWallMillis;
     private volatile long stoppedNanos = Long.MAX_VALUE;
     /// The checkpoint interval for later starts.
     public int checkpointMillis = 50;
@@ -162,6 +163,9 @@ public final class ThreeShards implements AutoCloseable {
 
     /// Runs on the thread of a shard before it waits for a sync on the other thread.
     volatile Consumer<NodeId> beforeAwaitingSync = _ -> {};
+
+    /// Runs when a leader applies the change of a key.
+    volatile Consumer<Key> onChange = _ -> {};
 
     /// Runs as a part of each sync.
     volatile Consumer<NodeId> whileSyncing = _ -> {};
@@ -214,7 +218,7 @@ public final class ThreeShards implements AutoCloseable {
                 node.background,
                 node.background,
                 logWriterOf(node),
-                System::currentTimeMillis,
+                () -> System.currentTimeMillis() + skippedWallMillis,
                 (groups, bytes, nanos) -> {
                     node.figures.recordSync(nanos);
                     node.commits.recordCommit(groups, bytes, true, nanos);
@@ -276,6 +280,11 @@ public final class ThreeShards implements AutoCloseable {
     /// Stops the monotonic clocks of all nodes, so that no timeout ends. Only [#skip] advances them afterwards.
     void stopClocks() {
         stoppedNanos = System.nanoTime();
+    }
+
+    /// Sets the wall clocks of all nodes ahead.
+    void setWallClocksAhead(long millis) {
+        skippedWallMillis = millis;
     }
 
     /// Advances the monotonic clocks of all nodes.
@@ -581,6 +590,11 @@ public final class ThreeShards implements AutoCloseable {
                 public boolean countsLookups(Request command) {
                     whileExecuting.accept(command);
                     return false;
+                }
+
+                @Override
+                public void onKeyChanged(Key key, long writer) {
+                    onChange.accept(key);
                 }
 
                 @Override

@@ -26,6 +26,7 @@ import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -47,8 +48,9 @@ import org.jspecify.annotations.Nullable;
 /// and sends to the followers.
 public final class GroupReplica {
 
-    /// The most keys that background expiry deletes in one entry.
-    private static final int EXPIRED_KEYS_MAX = 1_000;
+    /// The number of expiry times that a search examines for each row of a step. A leader passes those of the keys that
+    /// its previous step has deleted, and a follower passes nothing else.
+    private static final int EXAMINED_PER_ROW = 3;
 
     /// The delay with which a follower searches for expired keys. The search also cleans up the index of expiry
     /// times. The delay keeps that work from slowing the follower's acknowledgements while the leader deletes many
@@ -80,6 +82,9 @@ public final class GroupReplica {
 
     /// Whether the last call of [#expire] needed a leader and knew of none.
     private boolean hasWantedLeader;
+
+    /// The number of rows with an expiry time that were applied since the last call of [#expire].
+    private long newExpiringRows;
 
     /// Creates a replica from its stored state.
     ///
@@ -362,19 +367,27 @@ public final class GroupReplica {
     /// leader deletes keys, but a follower that finds expired keys or an open transaction makes sure that the group
     /// has a leader.
     public void expire(GroupStep step) {
-        if (leaderTerm != null && !leaderTerm.mayExpire(step)) {
+        if (!mayExpire(step)) {
             return;
         }
+        // A step grows with the writes since the last one, so that expiry keeps up with busy clients.
+        int stepRows = (int) Math.min(step.stepRows() + newExpiringRows, GroupStep.STEP_ROWS_MAX);
+        newExpiringRows = 0;
         long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.environment());
         if (leaderTerm != null) {
-            expireAsLeader(leaderTerm, nowMillis, step);
+            expireAsLeader(leaderTerm, nowMillis, stepRows, step);
         } else {
-            expireAsFollower(nowMillis, step);
+            expireAsFollower(nowMillis, stepRows, step);
         }
     }
 
-    private void expireAsLeader(LeaderTerm leader, long nowMillis, GroupStep step) {
-        List<Key> expired = rows.expiredBy(nowMillis, EXPIRED_KEYS_MAX);
+    /// Returns whether [#expire] can do anything now. A leader must wait until its previous deletions are committed.
+    public boolean mayExpire(GroupStep step) {
+        return leaderTerm == null || leaderTerm.mayExpire(step);
+    }
+
+    private void expireAsLeader(LeaderTerm leader, long nowMillis, int stepRows, GroupStep step) {
+        List<Key> expired = rows.expiredBy(nowMillis, stepRows, EXAMINED_PER_ROW * stepRows);
         if (!expired.isEmpty()) {
             leader.expire(expired, step);
             advance(step);
@@ -383,9 +396,11 @@ public final class GroupReplica {
     }
 
     /// Makes sure that the group gets a leader if it has expired keys or orphaned locks.
-    private void expireAsFollower(long nowMillis, GroupStep step) {
+    private void expireAsFollower(long nowMillis, int stepRows, GroupStep step) {
         long lagMillis = followsReachableLeader(step) ? FOLLOWER_LAG_MILLIS : 0;
-        boolean wantsLeader = !rows.expiredBy(nowMillis - lagMillis, 1).isEmpty() || hasOrphanedLocks(step);
+        boolean wantsLeader = !rows.expiredBy(nowMillis - lagMillis, 1, EXAMINED_PER_ROW * stepRows)
+                        .isEmpty()
+                || hasOrphanedLocks(step);
         if (wantsLeader) {
             if (hasWantedLeader && raft.leader() == null) {
                 // This replica may lack entries and be unable to win, while the others see no need for a leader.
@@ -461,6 +476,7 @@ public final class GroupReplica {
                 rows.remove(key);
             } else {
                 rows.put(key, new Row(item, index));
+                newExpiringRows += item.dueAt() == Item.NEVER ? 0 : 1;
             }
             local.onRowChanged(key, item, index);
             if (leaderTerm != null) {

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// Stores the accepted proposals of one replica as the rows of its group, and logs each change. Not thread-safe.
 final class Registers {
 
+    /// The most expiry times that one search examines.
+    private static final int EXAMINED_MAX = 4_000;
+
     private final Rows rows;
     private final Ledger ledger;
     private final PaxosStep step;
@@ -105,7 +108,7 @@ final class Registers {
 
     /// Returns the keys of the registers whose [Proposal#dueMillis] has passed.
     List<Key> dueKeys(int limit) {
-        return rows.expiredBy(step.now().wallMillis(), limit);
+        return rows.expiredBy(step.now().wallMillis(), limit, EXAMINED_MAX);
     }
 
     /// Hides a register from [#dueKeys] until the given time. The proposal does not change, so nothing is logged.

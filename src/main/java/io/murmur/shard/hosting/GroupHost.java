@@ -3,6 +3,7 @@ package io.murmur.shard.hosting;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.Engine;
@@ -26,6 +27,11 @@ import java.util.random.RandomGenerator;
 ///
 /// Used only on the shard's thread.
 public final class GroupHost {
+
+    /// The rows of a step if commits take no time. Deleting them takes about a millisecond.
+    private static final int STEP_ROWS_MIN = 128;
+
+    private static final long COMMIT_NANOS_PER_ROW = 20_000;
 
     /// The parts of the shard that all its replicas share.
     ///
@@ -210,6 +216,24 @@ public final class GroupHost {
     /// Returns whether the last search for expired keys has probably left some of them.
     public boolean hasManyExpired() {
         return rows.hasManyExpired();
+    }
+
+    /// Returns the position at which the next search for expired keys begins.
+    public StoredRows.ExpiryMark expiryPosition() {
+        return rows.expiryPosition();
+    }
+
+    /// See [GroupStep#stepRows]. Each step waits for its commit, so steps are longer if the disk is slow or the other
+    /// replicas are far away. The work would otherwise take many times as long.
+    public int stepRows() {
+        ShardView view = view();
+        long roundTripNanos = view.votersOf(id).stream()
+                .filter(node -> !node.equals(view.self()) && view.isReachable(node))
+                .mapToLong(view::roundTripNanos)
+                .min()
+                .orElse(0);
+        long commitNanos = roundTripNanos + shared.files().diskNanos();
+        return (int) Math.min(STEP_ROWS_MIN + commitNanos / COMMIT_NANOS_PER_ROW, GroupStep.STEP_ROWS_MAX);
     }
 
     /// Returns whether the rate limit allows another page of a snapshot.

@@ -46,6 +46,7 @@ public final class GroupTable {
     private final Protocols protocols;
     private final Caller caller;
     private final ReplyRouter replies;
+    private final ExpirySteps expirySteps;
     private final BooleanSupplier isDamaged;
     private final Map<GroupId, GroupHost> hosted = new LinkedHashMap<>();
     private final Map<GroupId, CalledGroup> called = new LinkedHashMap<>();
@@ -92,6 +93,7 @@ public final class GroupTable {
         this.localReads = new HostedLocalReads(dependencies.clients(), shared, this, forwarder, isDamaged);
         this.transactions = new HostedCoordinator(dependencies, shared, this, caller, counts);
         this.replies = new ReplyRouter(localReads, transactions);
+        this.expirySteps = new ExpirySteps(shared.thread(), this::expire);
         ticking.add(transactions);
         peers.replicas().forEach(this::updateCaller);
     }
@@ -286,6 +288,9 @@ public final class GroupTable {
         localReads.resume(host.id());
         host.group().endBatch();
         active.add(host);
+        if (host.group().continuesExpiry() && shared.files().mayWrite()) {
+            expirySteps.add(host);
+        }
     }
 
     /// Makes the replicas delete their expired keys.
@@ -299,11 +304,11 @@ public final class GroupTable {
         long nowMillis = shared.thread().now().wallMillis();
         for (GroupHost host : hosted.values()) {
             long nextMillis = host.recentRows().nextExpiryMillis();
-            expire(host);
+            expirySteps.add(host);
             if (nextMillis > nowMillis
                     && nextMillis - nowMillis < periodMillis
                     && host.group().isLeader()) {
-                shared.thread().runAfter(nextMillis - nowMillis + 1, () -> expire(host));
+                shared.thread().runAfter(nextMillis - nowMillis + 1, () -> expirySteps.add(host));
             }
         }
     }

@@ -44,8 +44,13 @@ public interface HostedGroup {
 
     void tick();
 
-    /// Deletes the keys that have expired.
+    /// Deletes some of the keys that have expired.
     void expire();
+
+    /// Returns whether the replica is in a mass expiry, and is ready for the next call of [#expire].
+    default boolean continuesExpiry() {
+        return false;
+    }
 
     // Local reads.
 

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// runs further batches, and their changes combine into the next record.
 final class LogAppender {
 
+    /// The most that one write adds to [#diskNanos].
+    private static final long DISK_NANOS_RISE = 100_000;
+
     /// A record that is being written.
     private static final class Appending implements Runnable {
         private final Log.Write write;
@@ -54,6 +57,7 @@ final class LogAppender {
     private final List<Runnable> waitingTasks = new ArrayList<>();
 
     private @Nullable Appending appending;
+    private long diskNanos;
 
     LogAppender(ShardDependencies dependencies, ShardThread thread, Batch batch, ShardFiles files) {
         this.dependencies = dependencies;
@@ -72,6 +76,12 @@ final class LogAppender {
     /// Returns how long the current write has been running, or 0 if there is none.
     long syncingNanos() {
         return appending == null ? 0 : thread.nanos() - appending.startNanos;
+    }
+
+    /// Returns the time that the disk needs for a record. The estimate falls at once and rises slowly, because many
+    /// writes take longer only because they wait for a core.
+    long diskNanos() {
+        return diskNanos;
     }
 
     /// Takes the record of the batch, and starts to write and sync it.
@@ -120,7 +130,9 @@ final class LogAppender {
         if (log.endWrite(ended.write)) {
             files.progress().onSynced(log.lastRecord());
             batch.endSync(blockedNanos);
-            dependencies.syncs().synced(ended.hosts.size(), ended.bytes, ended.endNanos - ended.startNanos);
+            long nanos = ended.endNanos - ended.startNanos;
+            diskNanos = Math.min(nanos, diskNanos + DISK_NANOS_RISE);
+            dependencies.syncs().synced(ended.hosts.size(), ended.bytes, nanos);
             waitingTasks.forEach(dependencies.background()::execute);
             waitingTasks.clear();
             ended.hosts.forEach(host -> host.touch().synced());

@@ -245,6 +245,11 @@ public final class ShardFiles {
         return appender.syncingNanos();
     }
 
+    /// See [LogAppender#diskNanos].
+    long diskNanos() {
+        return appender.diskNanos();
+    }
+
     /// Blocks until the running sync has ended.
     public void awaitSync() {
         appender.await();

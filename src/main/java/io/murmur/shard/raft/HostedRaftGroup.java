@@ -54,6 +54,10 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     /// Whether rows that commands are waiting for have been read from disk.
     private boolean hasLoadedRows;
 
+    /// Whether the last step of expiry has achieved nothing, for example because the keys are locked. The next step
+    /// then waits for a tick.
+    private boolean isExpiryStuck;
+
     private boolean isRemoved;
 
     HostedRaftGroup(
@@ -199,10 +203,6 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
                 host.forgetLoaded(replica.waitsForPage());
             }
         }
-        // During a mass expiry, delete the next keys as soon as the previous deletions are committed.
-        if (replica.isLeader() && host.hasManyExpired() && host.mayWrite()) {
-            expire();
-        }
         replica.endBatch(this);
         observer.observe(replica.hasSnapshot(), now().nanos());
     }
@@ -215,9 +215,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public void tick() {
         replica.tick(this);
-        if (host.hasManyExpired() && host.mayWrite()) {
-            expire();
-        }
+        isExpiryStuck = false;
     }
 
     @Override
@@ -248,7 +246,23 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public void expire() {
-        replica.expire(this);
+        if (replica.mayExpire(this)) {
+            long lastIndex = replica.log().lastIndex();
+            StoredRows.ExpiryMark position = host.expiryPosition();
+            replica.expire(this);
+            isExpiryStuck = lastIndex == replica.log().lastIndex() && position.equals(host.expiryPosition());
+        }
+    }
+
+    /// A leader continues as soon as its previous deletions are committed.
+    @Override
+    public boolean continuesExpiry() {
+        return !isRemoved && !isExpiryStuck && host.hasManyExpired() && replica.mayExpire(this);
+    }
+
+    @Override
+    public int stepRows() {
+        return host.stepRows();
     }
 
     @Override

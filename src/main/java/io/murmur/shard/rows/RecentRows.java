@@ -263,7 +263,7 @@ public final class RecentRows implements Rows {
     }
 
     @Override
-    public List<Key> expiredBy(long wallMillis, int limit) {
+    public List<Key> expiredBy(long wallMillis, int limit, int examinedMax) {
         hasManyExpired = false;
         if (wallMillis < earliestExpiry.millis()) {
             return List.of();
@@ -280,6 +280,7 @@ public final class RecentRows implements Rows {
                 earliestExpiry,
                 wallMillis,
                 Math.max(1, limit - expired.size()),
+                examinedMax,
                 // A limit of 1 comes from a follower, which only checks whether any key has expired.
                 (key, end) -> classify(key, end, limit > 1));
         expired.addAll(found.keys());
@@ -304,6 +305,11 @@ public final class RecentRows implements Rows {
     /// Returns a time before which no row expires.
     public long nextExpiryMillis() {
         return earliestExpiry.millis();
+    }
+
+    /// Returns the position at which the next call of [#expiredBy] begins.
+    public ExpiryMark expiryPosition() {
+        return earliestExpiry;
     }
 
     /// Returns whether the last call of [#expiredBy] has probably left some expired rows.

@@ -66,8 +66,6 @@ public final class RocksRows implements StoredRows {
     /// The size up to which the memory of a write batch is reused.
     private static final int KEPT_BATCH_BYTES = 4 << 20;
     private static final byte[] EMPTY_VALUE = {};
-    /// The maximum number of expiry entries that one search examines.
-    private static final int EXPIRY_ENTRIES_MAX = 4_000;
     /// If a search finds this number of past expiry times, the next search follows soon. The rows of the keys that
     /// were just deleted are then still in memory.
     private static final int MANY_EXPIRED = 50;
@@ -565,7 +563,8 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public ExpiredKeys findExpired(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
+    public ExpiredKeys findExpired(
+            GroupId group, ExpiryMark from, long wallMillis, int limit, int examinedMax, ExpiryCheck judge) {
         byte[] start = RowKeys.of(
                 group.number(),
                 RowKeys.EXPIRY,
@@ -578,7 +577,7 @@ public final class RocksRows implements StoredRows {
             for (; expiryEntries.hasEntry(); expiryEntries.next()) {
                 long millis = RowKeys.orderIn(expiryEntries.storageKey());
                 Key key = RowKeys.keyIn(expiryEntries.storageKey());
-                boolean shouldStop = millis > wallMillis || found.size() >= limit || ++examined > EXPIRY_ENTRIES_MAX;
+                boolean shouldStop = millis > wallMillis || found.size() >= limit || ++examined > examinedMax;
                 ExpiryStatus status = shouldStop ? ExpiryStatus.CHANGING : judge.judge(key, millis);
                 switch (status) {
                     case DUE -> found.add(key);

@@ -175,8 +175,10 @@ public interface StoredRows extends AutoCloseable {
     /// @param from a position before which there is no expiry entry. Starting there avoids skipping many deleted
     ///     entries
     /// @param limit the maximum number of keys, at least 1
+    /// @param examinedMax the maximum number of expiry entries to examine
     /// @param judge compares each expiry entry with its row. Stale entries are deleted
-    ExpiredKeys findExpired(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge);
+    ExpiredKeys findExpired(
+            GroupId group, ExpiryMark from, long wallMillis, int limit, int examinedMax, ExpiryCheck judge);
 
     @Override
     void close();

@@ -31,7 +31,7 @@ final class BatchSizeTest {
     private long run(long roundTripNanos) {
         long longestNanos = 0;
         for (int batch = 0; batch < 100; batch++) {
-            long nanos = Math.max(roundTripNanos, 8 * size.keys() * NANOS_PER_KEY);
+            long nanos = Math.max(roundTripNanos, 8L * size.keys() * NANOS_PER_KEY);
             size.record(nanos);
             longestNanos = Math.max(longestNanos, nanos);
         }

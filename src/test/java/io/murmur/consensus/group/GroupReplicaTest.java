@@ -406,4 +406,31 @@ class GroupReplicaTest {
         a.expire();
         assertEquals(1, a.raft.entry(a.entries()).payload().length() >> 20);
     }
+
+    @Test
+    void expiresInShortStepsThatKeepUpWithNewKeys() {
+        a.lead(b, c);
+        a.stepRows = 4;
+        for (int i = 1; i <= 20; i++) {
+            a.submit(1, i, "SET", "k" + i, "v", "PX", "1");
+        }
+        TestGroup.settle(a, b, c);
+        a.expire();
+        a.wallMillis++;
+        assertEquals(4, keysInNextExpiry());
+
+        for (int i = 21; i <= 23; i++) {
+            a.submit(1, i, "SET", "k" + i, "v", "PX", "1000");
+        }
+        TestGroup.settle(a, b, c);
+        assertEquals(7, keysInNextExpiry());
+        assertEquals(4, keysInNextExpiry());
+    }
+
+    private int keysInNextExpiry() {
+        a.expire();
+        int keys = Change.decode(a.raft.entry(a.entries()).payload()).items().size();
+        TestGroup.settle(a, b, c);
+        return keys;
+    }
 }

@@ -58,7 +58,7 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     }
 
     @Override
-    public List<Key> expiredBy(long wallMillis, int limit) {
+    public List<Key> expiredBy(long wallMillis, int limit, int examinedMax) {
         return rows.entrySet().stream()
                 .filter(one -> one.getValue().item().dueAt() <= wallMillis)
                 .limit(limit)

@@ -60,6 +60,7 @@ public final class TestGroup implements GroupStep {
     private final List<Answered> answers = new ArrayList<>();
     final List<GroupMessage.Announced> announced = new ArrayList<>();
     long roomBytes = Long.MAX_VALUE;
+    public int stepRows = STEP_ROWS_MAX;
     boolean mayCopy = true;
     public long nanos;
     /// The time that passes between two clock readings of a running command.
@@ -469,5 +470,10 @@ public final class TestGroup implements GroupStep {
     @Override
     public boolean hasBatchCapacity() {
         return roomBytes > 0;
+    }
+
+    @Override
+    public int stepRows() {
+        return stepRows;
     }
 }

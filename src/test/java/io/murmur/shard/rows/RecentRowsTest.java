@@ -124,17 +124,17 @@ final class RecentRowsTest {
 
     @Test
     void findsExpiredKeys() {
-        assertEquals(List.of(), rows.expiredBy(99, 10));
-        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        assertEquals(List.of(), rows.expiredBy(99, 10, 4_000));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10, 4_000));
     }
 
     @Test
     void forgetsExpiryOfReplacedRow() throws IOException {
         rows.put(KEY, ending(500, 2));
-        assertEquals(List.of(), rows.expiredBy(100, 10));
+        assertEquals(List.of(), rows.expiredBy(100, 10, 4_000));
         settle();
-        assertEquals(List.of(), rows.expiredBy(100, 10));
-        assertEquals(List.of(KEY), rows.expiredBy(500, 10));
+        assertEquals(List.of(), rows.expiredBy(100, 10, 4_000));
+        assertEquals(List.of(KEY), rows.expiredBy(500, 10, 4_000));
     }
 
     /// A follower asks for one key, and under load it nearly always has one among its recent rows.
@@ -143,33 +143,39 @@ final class RecentRowsTest {
         rows.remove(KEY);
         settle();
         rows.put(Key.of("recent"), ending(150, 2));
-        assertEquals(List.of(Key.of("recent")), rows.expiredBy(200, 1));
+        assertEquals(List.of(Key.of("recent")), rows.expiredBy(200, 1, 4_000));
         assertEquals(
                 List.of(),
-                stored.findExpired(GROUP, StoredRows.ExpiryMark.at(0), 200, 10, (_, _) -> StoredRows.ExpiryStatus.DUE)
+                stored.findExpired(
+                                GROUP,
+                                StoredRows.ExpiryMark.at(0),
+                                200,
+                                10,
+                                4_000,
+                                (_, _) -> StoredRows.ExpiryStatus.DUE)
                         .keys());
     }
 
     @Test
     void keepsExpiryOfKeyThatReturnsDuringAMassExpiry() throws IOException {
-        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10, 4_000));
         rows.remove(KEY);
         rows.put(KEY, ending(100, 2));
         settle();
 
-        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10, 4_000));
         rows.remove(KEY);
         settle();
-        assertEquals(List.of(), rows.expiredBy(100, 10));
+        assertEquals(List.of(), rows.expiredBy(100, 10, 4_000));
         assertEquals(Item.NEVER, rows.nextExpiryMillis());
     }
 
     @Test
     void keepsExpiryThatIsWrittenAgain() throws IOException {
         rows.put(KEY, ending(100, 2));
-        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10, 4_000));
         settle();
-        assertEquals(List.of(KEY), rows.expiredBy(100, 10));
+        assertEquals(List.of(KEY), rows.expiredBy(100, 10, 4_000));
     }
 
     /// Beyond a limit the number of rows is an estimate.

@@ -161,9 +161,9 @@ final class RowCacheTest {
         }
 
         private void expire(Replica replica, int now) {
-            for (List<Key> keys = replica.rows().expiredBy(now, 7);
+            for (List<Key> keys = replica.rows().expiredBy(now, 7, 4_000);
                     !keys.isEmpty();
-                    keys = replica.rows().expiredBy(now, 7)) {
+                    keys = replica.rows().expiredBy(now, 7, 4_000)) {
                 for (Key key : keys) {
                     Row row = Objects.requireNonNull(replica.model().remove(key), name);
                     assertTrue(row.item().hasEndedAt(now), name);

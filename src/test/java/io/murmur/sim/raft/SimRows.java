@@ -179,7 +179,8 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public ExpiredKeys findExpired(GroupId group, ExpiryMark from, long wallMillis, int limit, ExpiryCheck judge) {
+    public ExpiredKeys findExpired(
+            GroupId group, ExpiryMark from, long wallMillis, int limit, int examinedMax, ExpiryCheck judge) {
         List<Key> due = new ArrayList<>();
         long next = Item.NEVER;
         for (Map.Entry<Key, Row> row : table.of(group).entrySet()) {

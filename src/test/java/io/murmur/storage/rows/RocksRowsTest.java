@@ -206,6 +206,7 @@ final class RocksRowsTest {
                         mark,
                         500,
                         100,
+                        4_000,
                         (key, _) -> deleted.contains(key) ? ExpiryStatus.GONE : ExpiryStatus.DUE);
                 mark = ended.next();
                 assertEquals(round < 10 ? Value.ofOwned(ended.keys().getFirst().bytes()) : Value.EMPTY, mark.key());

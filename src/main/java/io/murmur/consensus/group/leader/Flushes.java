@@ -4,6 +4,7 @@ import io.murmur.consensus.group.locks.KeyLocked;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.locks.Participation;
 import io.murmur.consensus.group.message.FlushStep;
+import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
@@ -37,7 +38,11 @@ final class Flushes {
     private static final int IDLE_TIMEOUT_MILLIS = 60_000;
 
     private static final int FLUSHES_MAX = 1_024;
-    private static final int PAGE_ROWS = 1_000;
+
+    /// The rows of a page for each row of [GroupStep#stepRows]. A flush reads its rows in sequence, which costs much
+    /// less than the lookups of expiry.
+    private static final int PAGE_ROWS_PER_STEP_ROW = 2;
+
     private static final int PAGE_BYTES = 256 << 10;
     private static final long UNMARKED = -1;
 
@@ -110,13 +115,14 @@ final class Flushes {
     /// Executes a step and returns its reply.
     ///
     /// @throws KeyLocked if the step has to wait for a transaction
-    Reply execute(FlushStep step, Workspace workspace, Leader leader, Now now) {
+    Reply execute(FlushStep step, Workspace workspace, Leader leader, GroupStep context) {
+        Now now = context.now();
         Flush flush = flushes.get(step.token());
         return switch (step.kind()) {
             case BEGIN -> begin((int) step.argument() & Key.ALL_DATABASES, workspace, now);
             case HOLD -> flush == null ? FlushStep.LOST : hold(flush, now);
             case MARK -> flush == null ? FlushStep.LOST : mark(flush, leader.lastIndex(), now);
-            case PAGE -> flush == null ? FlushStep.LOST : deletePage(flush, step, workspace, leader, now);
+            case PAGE -> flush == null ? FlushStep.LOST : deletePage(flush, step, workspace, leader, context);
             case END -> {
                 flushes.remove(step.token());
                 yield Replies.OK;
@@ -161,10 +167,10 @@ final class Flushes {
 
     /// Deletes the old rows of one page. It is enough to read the committed rows: the reply to [FlushStep.Kind#MARK]
     /// waited until all old rows were committed.
-    private Reply deletePage(Flush flush, FlushStep step, Workspace workspace, Leader leader, Now now) {
-        flush.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
-        List<KeyedRow> page =
-                rows.readPage(new WantedRows(Key.beforeHash(step.argument()), PAGE_ROWS, flush.databases));
+    private Reply deletePage(Flush flush, FlushStep step, Workspace workspace, Leader leader, GroupStep context) {
+        flush.expiryNanos = context.now().nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
+        int pageRows = Math.min(PAGE_ROWS_PER_STEP_ROW * context.stepRows(), GroupStep.STEP_ROWS_MAX);
+        List<KeyedRow> page = rows.readPage(new WantedRows(Key.beforeHash(step.argument()), pageRows, flush.databases));
         long deletedCount = 0;
         long lastHash = 0;
         for (KeyedRow keyedRow : page) {
@@ -174,7 +180,7 @@ final class Flushes {
                 deletedCount++;
             }
             // Deleting a collection also changes the rows of its child pages, so limit the changes as well.
-            if (workspace.changes().size() >= 2 * PAGE_ROWS || workspace.changedBytes() >= PAGE_BYTES) {
+            if (workspace.changes().size() >= 2 * pageRows || workspace.changedBytes() >= PAGE_BYTES) {
                 break;
             }
         }

@@ -540,7 +540,7 @@ public final class LeaderTerm {
                 versions.watch(command, client.database(), workspace, () -> indexToAwait(workspace));
             case TransactionStep step ->
                 participant.execute(step, workspace, new ParticipantContext(state, workspace, client));
-            case FlushStep step -> flushes.execute(step, workspace, state, state.step.now());
+            case FlushStep step -> flushes.execute(step, workspace, state, state.step);
             case GroupOperation.Walk walk -> {
                 checkReservedKeys(workspace);
                 yield KeyPages.answer(walk, rows, workspace);

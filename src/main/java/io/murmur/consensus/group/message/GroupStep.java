@@ -8,6 +8,9 @@ import io.murmur.machine.NodeId;
 /// with background reads, clocks for latency measurements, and the limits of the shard's batch.
 public interface GroupStep extends RaftStep {
 
+    /// The largest value of [#stepRows].
+    int STEP_ROWS_MAX = 1_000;
+
     /// Starts to read rows from disk in the background. `GroupReplica.onRowsLoaded` follows when they are loaded.
     void load(WantedRows wanted);
 
@@ -55,5 +58,11 @@ public interface GroupStep extends RaftStep {
     /// Delivers a reply to the caller on this node, as if it had come from `leader`.
     default void deliverAs(NodeId leader, GroupMessage.Answered answered) {
         send(answered.attemptId().caller().node(), answered);
+    }
+
+    /// Returns the number of rows that one step of a mass expiry or a flush should handle. Other clients wait while a
+    /// step runs, so it must be short.
+    default int stepRows() {
+        return STEP_ROWS_MAX;
     }
 }

@@ -44,7 +44,8 @@ public interface Rows {
     /// Returns keys whose expiry time has been reached at `wallMillis`.
     ///
     /// @param limit the most keys to return
-    List<Key> expiredBy(long wallMillis, int limit);
+    /// @param examinedMax the most expiry times to examine, including outdated ones. The next call continues there
+    List<Key> expiredBy(long wallMillis, int limit, int examinedMax);
 
     /// Returns a page of rows in the order of their keys. Large rows make the page shorter than its limit. Only the
     /// last page is empty.

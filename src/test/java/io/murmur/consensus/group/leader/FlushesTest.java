@@ -127,4 +127,17 @@ final class FlushesTest {
         TestGroup.settle(leader, all.get(2));
         assertEquals(FlushStep.LOST, leader.answer(1, 1));
     }
+
+    @Test
+    void deletesShortPages() {
+        leader.stepRows = 2;
+        for (int i = 0; i < 10; i++) {
+            run("SET", "short" + i, "v");
+        }
+        step(FlushStep.Kind.MARK, 0);
+
+        List<Reply> page = ((Reply.Array) step(FlushStep.Kind.PAGE, 0)).elements();
+
+        assertEquals(Reply.number(4), page.getFirst());
+    }
 }
