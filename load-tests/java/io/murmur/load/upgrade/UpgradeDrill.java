@@ -52,6 +52,7 @@ final class UpgradeDrill {
 
     private static final String RAFT = "led";
     private static final String OFF = "ERR DB index is out of range";
+    private static final int LARGE_ROWS = 8;
     private static final long ASK_AGAIN_MILLIS = 200;
     private static final List<String[]> DECIDED_BY_ONE = List.of(
             new String[] {"SET", "one:copied", "x"},
@@ -151,6 +152,7 @@ final class UpgradeDrill {
                 findings.gaps(service, clients.size(), ofLed, plan.gapMillis());
                 findings.errors(name + ", keys of " + OLD_RAFT, led.errors());
                 oldRaftHistory.addAll(ofLed);
+                changeLargeRows(name);
             }
         }
         history.addAll(events);
@@ -168,6 +170,20 @@ final class UpgradeDrill {
         all.stream()
                 .filter(node -> !questions.isReady(node))
                 .forEach(node -> findings.fault(name + ": node " + node + " is not ready"));
+    }
+
+    /// Makes small changes to large rows of several groups. This build logs them as patches, which it must not do
+    /// while a node runs the released version.
+    private void changeLargeRows(String stage) throws IOException {
+        for (int number = 0; number < LARGE_ROWS; number++) {
+            String key = OLD_RAFT + ":large-" + number;
+            for (int node : all) {
+                String text = stage + " " + node + ";";
+                questions.await(
+                        key + " is changed",
+                        () -> questions.ask(node, "SETRANGE", key, "500", text).matches("[0-9]+"));
+            }
+        }
     }
 
     private Clients clients(boolean roam) {

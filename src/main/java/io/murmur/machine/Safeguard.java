@@ -373,6 +373,16 @@ public enum Safeguard {
     /// page may be older than the log.
     REFUSE_PAGE_BEHIND_LOG,
 
+    /// A replica skips a patch that a row from an unfinished snapshot transfer already includes. Protects: a majority
+    /// of intact disks can elect a leader.
+    SKIP_PATCH_BEHIND_SNAPSHOT,
+
+    /// A replica whose row does not fit a patch applies no further entries, and fetches a snapshot.
+    WRONG_BASE_NEEDS_SNAPSHOT,
+
+    /// A checkpoint records that its rows are wrong, so that a restart during their repair does not make them usable.
+    REMEMBER_WRONG_ROWS,
+
     /// A command that changes a locked key waits, even if it has not read the key. Protects: serializability.
     WRITE_WAITS_FOR_LOCK,
 

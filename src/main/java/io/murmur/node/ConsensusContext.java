@@ -152,6 +152,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public boolean mayPatchRows() {
+                return features.has(Feature.ROW_PATCHES);
+            }
+
+            @Override
             public boolean hasQuorumShortcuts() {
                 return features.has(Feature.QUORUM_SHORTCUTS);
             }

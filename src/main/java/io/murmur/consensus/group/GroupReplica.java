@@ -14,6 +14,8 @@ import io.murmur.consensus.group.message.GroupMessage.Declined;
 import io.murmur.consensus.group.message.GroupMessage.Page;
 import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.patch.PatchReader;
+import io.murmur.consensus.group.patch.WrongBase;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.snapshot.SnapshotReceiver;
@@ -63,6 +65,7 @@ public final class GroupReplica {
     private final GroupSettings settings;
     private final RandomGenerator random;
     private final LocalReplica local;
+    private final PatchReader patches;
     /// The replies of executed writes, as of the last applied entry. They are replicated so that a retry gets the
     /// same reply.
     private ResultMemory results;
@@ -108,6 +111,10 @@ public final class GroupReplica {
         updateWallMillis(state.wallMillis());
         this.results = state.results().copy();
         this.local = new LocalReplica(raft, engine, rows, settings, random);
+        this.patches = new PatchReader(raft, rows, state.pageTerm(), settings.environment(), settings.safeguards());
+        if (state.hasWrongRows()) {
+            raft.markRowsWrong();
+        }
     }
 
     /// Returns the view of the committed rows on which local reads run.
@@ -131,7 +138,7 @@ public final class GroupReplica {
 
     /// Returns this replica's progress and condition, for comparing it with other replicas.
     public GroupMessage.ReplicaStatus status() {
-        boolean isComplete = raft.isMember() && !raft.needsSnapshot() && !hasSnapshot();
+        boolean isComplete = raft.isMember() && !raft.needsSnapshot() && !hasSnapshot() && !raft.hasWrongRows();
         return new GroupMessage.ReplicaStatus(
                 appliedIndex,
                 isComplete ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING,
@@ -154,7 +161,17 @@ public final class GroupReplica {
         // A complete snapshot has restored what this replica had lost, so the checkpoint records it as a full member
         // again.
         Membership membership = hasSnapshot() ? raft.membership().asMember() : raft.membership();
-        return new Checkpoint(raft.ballot(), membership, appliedIndex, appliedTerm, wallMillis, results.copy());
+        boolean hasWrongRows =
+                raft.hasWrongRows() && !hasSnapshot() && settings.safeguards().has(Safeguard.REMEMBER_WRONG_ROWS);
+        return new Checkpoint(
+                raft.ballot(),
+                membership,
+                appliedIndex,
+                appliedTerm,
+                wallMillis,
+                results.copy(),
+                patches.pageTerm(appliedTerm),
+                hasWrongRows);
     }
 
     /// Continues after the rows as of `index` and their [Checkpoint] have reached the disk. Installs a fetched
@@ -222,7 +239,7 @@ public final class GroupReplica {
             // A transfer that only fills a new replica is paused while the node limits background copying.
             if (!raft.isBeingCopied() || step.mayCopy() || !snapshot.mayPause(step)) {
                 boolean isMember = raft.prepareSnapshotRequest(step);
-                snapshot.tick(leader, isMember, isMember ? appliedIndex : 0, step);
+                snapshot.tick(leader, isMember, isMember && !raft.hasWrongRows() ? appliedIndex : 0, step);
             }
         }
         advance(step);
@@ -296,6 +313,7 @@ public final class GroupReplica {
         if (receiver != null && raft.needsSnapshot() && receiver.term == raft.term()) {
             if (receiver.apply(page, step)) {
                 local.onSnapshotPage(page.end() != null);
+                patches.onSnapshotPage(page.end() == null ? 0 : page.end().indexTerm());
             }
             GroupMessage.SnapshotEnd end = receiver.end();
             if (end != null) {
@@ -438,24 +456,44 @@ public final class GroupReplica {
     /// Brings this replica up to date with its Raft log. Ends or starts a [LeaderTerm] if the role has changed,
     /// applies the newly committed entries, and sends the replies that have become due.
     private void advance(GroupStep step) {
-        boolean wasLeader = leaderTerm != null;
-        if (leaderTerm != null && (!raft.isLeader() || raft.term() != leaderTerm.term())) {
-            leaderTerm.resign(step);
-            leaderTerm = null;
-        }
-        if (leaderTerm == null && raft.isLeader()) {
-            leaderTerm = new LeaderTerm(raft, engine, rows, state(), settings, seenCommands, random, step.now());
-        }
-        // Apply nothing while a fetched snapshot waits to be stored. It may be older than the commit index of the
-        // local log.
-        while (!hasSnapshot() && appliedIndex < raft.commitIndex()) {
-            apply(raft.entry(appliedIndex + 1), wasLeader || leaderTerm != null, step);
+        try {
+            followLog(step);
+        } catch (WrongBase _) {
+            distrustRows(step);
         }
         local.onApplied(appliedIndex, wallMillis);
         if (leaderTerm != null) {
             leaderTerm.sendDue(appliedIndex, wallMillis, results, step);
         }
         earlyReplies.deliverDue(step);
+    }
+
+    /// Stops using the rows until a snapshot has replaced all of them.
+    private void distrustRows(GroupStep step) {
+        raft.markRowsWrong();
+        raft.stepDown(step);
+        leave(step);
+        // An earlier transfer would continue with only the rows that have changed.
+        if (!hasSnapshot()) {
+            snapshot = null;
+        }
+    }
+
+    private void followLog(GroupStep step) {
+        boolean wasLeader = leaderTerm != null;
+        if (leaderTerm != null && (!raft.isLeader() || raft.term() != leaderTerm.term())) {
+            leaderTerm.resign(step);
+            leaderTerm = null;
+        }
+        if (leaderTerm == null && raft.isLeader()) {
+            leaderTerm =
+                    new LeaderTerm(raft, engine, rows, patches, state(), settings, seenCommands, random, step.now());
+        }
+        // Apply nothing while a fetched snapshot waits to be stored. It may be older than the commit index of the
+        // local log.
+        while (!hasSnapshot() && !raft.hasWrongRows() && appliedIndex < raft.commitIndex()) {
+            apply(raft.entry(appliedIndex + 1), wasLeader || leaderTerm != null, step);
+        }
     }
 
     /// Applies a committed entry to the rows and to the logged replies.
@@ -469,7 +507,7 @@ public final class GroupReplica {
             snapshot = null;
         }
         long index = entry.index();
-        Change change = leaderTerm == null ? Change.decode(entry.payload()) : leaderTerm.takeCommitted(entry, step);
+        Change change = leaderTerm == null ? patches.decode(entry) : leaderTerm.takeCommitted(entry, step);
         Map<Key, Long> writers = leaderTerm == null ? Collections.emptyMap() : leaderTerm.takeWriters(index);
         change.items().forEach((key, item) -> {
             if (item == null) {

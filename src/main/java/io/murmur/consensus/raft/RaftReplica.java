@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 ///   own epoch, that is, of the same version of the group's replica list.
 /// - A replica whose disk may have lost data is not a [member][#isMember] but a learner. It neither votes nor
 ///   acknowledges entries until it has installed a snapshot.
+/// - A replica with an intact log and [wrong rows][#markRowsWrong] votes and acknowledges entries, but does not lead.
 ///
 /// `src/docs/design-consensus.md` gives the reasons.
 public final class RaftReplica {
@@ -81,6 +82,12 @@ public final class RaftReplica {
     /// Whether that recovery allows this replica to vote and lead although it is suspended. It is reset when the
     /// suspension ends.
     private boolean isRecovering;
+
+    /// Whether that recovery allows this replica to lead although its rows are wrong. It is reset when the replica
+    /// has caught up and compacts its log.
+    private boolean isLossAccepted;
+
+    private boolean hasWrongRows;
 
     /// Creates a replica from its stored state.
     ///
@@ -164,6 +171,7 @@ public final class RaftReplica {
             case Leader _ -> isReady();
             case Role.Follower followerState ->
                 !needsSnapshot()
+                        && !hasWrongRows
                         && commitIndex >= followerState.firstCommitIndex
                         && entries.termAt(commitIndex) == state.term();
             case Role.Candidate _ -> false;
@@ -176,12 +184,28 @@ public final class RaftReplica {
         return hasLostEntries;
     }
 
-    /// Returns whether this replica has to fetch a snapshot from its leader, because it is a learner or lacks entries
-    /// that the leader has discarded.
+    /// Returns whether this replica has to fetch a snapshot from its leader, because it is a learner, lacks entries
+    /// that the leader has discarded, or has wrong rows.
     public boolean needsSnapshot() {
         return role instanceof Role.Follower followerState
                 && followerState.leader != null
-                && (followerState.isLeftBehind || !state.isMember());
+                && (followerState.isLeftBehind || !state.isMember() || mayReplaceWrongRows());
+    }
+
+    /// Wrong rows are replaced only after the leader has committed an entry. An earlier snapshot could end before this
+    /// replica's checkpoint, and its transfer would pause the entries that the leader may need for its majority.
+    private boolean mayReplaceWrongRows() {
+        return hasWrongRows && entries.termAt(commitIndex) == state.term();
+    }
+
+    /// Returns whether the owner's rows are wrong, see [#markRowsWrong].
+    public boolean hasWrongRows() {
+        return hasWrongRows;
+    }
+
+    /// Returns whether an operator has accepted the loss of data in this group, and the recovery is not over.
+    public boolean isLossAccepted() {
+        return isLossAccepted;
     }
 
     /// Returns whether this replica is a member, and how often it has been suspended.
@@ -348,6 +372,21 @@ public final class RaftReplica {
     public void recover(Set<NodeId> survivingNodes) {
         survivors = new TreeSet<>(survivingNodes);
         isRecovering = !state.isMember();
+        isLossAccepted = isRecovering || !replicas.isMajority(survivors::contains);
+    }
+
+    /// Records that the owner's rows do not match the log, until [#installSnapshot]. The log and the vote are intact
+    /// and may be needed for a majority, so the replica keeps voting and acknowledging entries. It does not
+    /// campaign. If it is the leader or a candidate, the owner must also call [#stepDown].
+    public void markRowsWrong() {
+        hasWrongRows = true;
+    }
+
+    /// Makes this replica a follower, if it is not one.
+    public void stepDown(RaftStep step) {
+        if (!(role instanceof Role.Follower)) {
+            becomeFollower(null, step);
+        }
     }
 
     /// Records a recovery that has already filled this node. Other replicas may still be filling, and their votes
@@ -355,6 +394,7 @@ public final class RaftReplica {
     public void recovered(Set<NodeId> survivingNodes) {
         survivors = new TreeSet<>(survivingNodes);
         isRecovering = false;
+        isLossAccepted = false;
     }
 
     /// Returns the voters whose disks survived the last recovery. If none survived, returns all voters, which then
@@ -398,7 +438,7 @@ public final class RaftReplica {
             requireLeader(false, step);
             sendToAll(new RaftMessage.AskCaughtUp(state.term()), step);
         }
-        return caughtUpEpoch == replicas.epoch();
+        return caughtUpEpoch == replicas.epoch() && !hasWrongRows;
     }
 
     private void handleAskCaughtUp(NodeId from, RaftStep step) {
@@ -431,7 +471,12 @@ public final class RaftReplica {
 
     private boolean mayLead() {
         return (state.isMember() || (isRecovering && survivingVoters().contains(self)))
-                && !self.equals(replicas.joining());
+                && !self.equals(replicas.joining())
+                && hasRowsToLead();
+    }
+
+    private boolean hasRowsToLead() {
+        return !hasWrongRows || isLossAccepted;
     }
 
     /// Makes sure that the group gets a working leader. Starts a pre-vote if this replica may lead and knows no
@@ -494,6 +539,7 @@ public final class RaftReplica {
     /// replicas may still need it.
     public void compact(long index) {
         Invariant.check(index <= commitIndex, "only committed entries may be compacted");
+        isLossAccepted &= !isUpToDate();
         if (role instanceof Leader leaderState) {
             entries.compact(index, leaderState.heldByAll(), settings.lagBytesMax());
         } else {
@@ -529,6 +575,7 @@ public final class RaftReplica {
             commitIndex = index;
         }
         commitIndex = Math.max(commitIndex, index);
+        hasWrongRows = false;
         if (role instanceof Role.Follower followerState) {
             followerState.isLeftBehind = false;
             // During a recovery, a snapshot can end before this replica's previous checkpoint.
@@ -550,7 +597,7 @@ public final class RaftReplica {
     /// Returns whether [#tick] has to be called. An idle replica needs no ticks.
     public boolean needsTicks(RaftStep step) {
         return switch (role) {
-            case Role.Follower followerState -> !state.isMember() && followerState.leader == null;
+            case Role.Follower followerState -> lacksLeaderForSnapshot(followerState);
             case Role.Candidate _ -> true;
             case Leader leaderState -> awaitsFollower(leaderState, step) || successor(leaderState, step) != null;
         };
@@ -590,17 +637,25 @@ public final class RaftReplica {
         }
     }
 
-    /// Sends a pre-vote once in each election timeout while this replica is a learner that knows no leader. A learner
-    /// needs a leader from which to fetch its snapshot.
+    private boolean lacksLeaderForSnapshot(Role.Follower followerState) {
+        return (!state.isMember() || hasWrongRows) && followerState.leader == null;
+    }
+
+    /// Sends a pre-vote once in each election timeout while this replica is a learner or has wrong rows, and knows no
+    /// leader. It needs a leader from which to fetch its snapshot.
     private void searchLeaderAsLearner(Role.Follower followerState, RaftStep step) {
         boolean hasAsked = followerState.leaderSearchNanos != Role.Follower.NEVER
                 && step.now().nanos() - followerState.leaderSearchNanos < settings.electionTimeoutNanos();
-        if (!state.isMember() && followerState.leader == null && !hasAsked) {
+        if (lacksLeaderForSnapshot(followerState) && !hasAsked) {
             followerState.leaderSearchNanos = step.now().nanos();
             if (mayLead()) {
                 becomeCandidate(true, step);
             } else {
                 askForVotes(true, step);
+            }
+            if (hasWrongRows) {
+                // This replica may have been the leader, and the others may see no need for an election.
+                urgeElection(step);
             }
         }
     }
@@ -758,6 +813,8 @@ public final class RaftReplica {
         if (!state.isMember()) {
             write(new RaftRecord.Reinstated(membership().suspensions()), step);
         }
+        // Wrong rows win only in a recovery. They are then the best rows that the group has.
+        hasWrongRows = false;
         role = new Leader(
                 self, replicas, entries.lastIndex() + 1, step.now().nanosAfterMillis(settings.electionTimeoutMillis()));
         step.roleChanged(RaftRole.LEADER, state.term());
@@ -864,6 +921,7 @@ public final class RaftReplica {
         if (replicas.isJoint()
                 && self.equals(replicas.joining())
                 && state.isMember()
+                && hasRowsToLead()
                 && role instanceof Role.Follower followerState
                 && followerState.pendingVoteFor == null) {
             becomeCandidate(true, step);

@@ -86,6 +86,14 @@ public interface CommandEnvironment {
         return false;
     }
 
+    /// Returns whether all nodes can read log entries that contain patches of rows.
+    default boolean mayPatchRows() {
+        return false;
+    }
+
+    /// Records that a replica has applied or skipped a patch of a row.
+    default void recordPatch(boolean isApplied) {}
+
     /// Returns whether replies to other nodes may report how long their commands were queued at the leader.
     default boolean reportsQueueTime() {
         return false;

@@ -44,6 +44,7 @@ final class ReplicaObserver {
 
     private boolean isFetching;
     private boolean hasSnapshot;
+    private boolean hasWrongRows;
 
     ReplicaObserver(GroupId group, RaftReplica raft, RaftObserver observer) {
         this.group = group;
@@ -75,6 +76,13 @@ final class ReplicaObserver {
         } else if (wasCampaigning) {
             recordCampaign(nowNanos);
         }
+        if (raft.hasWrongRows() && !hasWrongRows) {
+            LOG.error(
+                    "The rows of Raft group {} on this node do not match its log. The replica does not lead or answer"
+                            + " reads until it has fetched a snapshot",
+                    group);
+        }
+        hasWrongRows = raft.hasWrongRows();
         if (isFetching || raft.needsSnapshot()) {
             observeSnapshot(hasAllRows);
         }
@@ -134,6 +142,8 @@ final class ReplicaObserver {
     private String snapshotReason() {
         if (raft.isBeingCopied()) {
             return "a plan moves the replica to this node";
+        } else if (raft.hasWrongRows()) {
+            return "the rows on this node do not match the log";
         }
         return raft.isMember()
                 ? "the leader no longer has the log entries that this node missed"
@@ -141,7 +151,7 @@ final class ReplicaObserver {
     }
 
     private boolean isCatchingUp() {
-        return !raft.isMember() || raft.needsSnapshot();
+        return !raft.isMember() || raft.needsSnapshot() || raft.hasWrongRows();
     }
 
     /// Counts a received page of a snapshot.

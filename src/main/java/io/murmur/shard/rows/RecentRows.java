@@ -150,6 +150,11 @@ public final class RecentRows implements Rows {
     }
 
     @Override
+    public @Nullable Row findIfChanged(Key key) {
+        return recent(key);
+    }
+
+    @Override
     public @Nullable Row findIfCached(Key key) {
         long address = cache.search(owner, key);
         return address == RowCache.NONE ? recent(key) : cache.use(owner, key, address);

@@ -37,6 +37,11 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     }
 
     @Override
+    public @Nullable Row findIfChanged(Key key) {
+        return find(key);
+    }
+
+    @Override
     public @Nullable Row find(Key key) {
         return rows.get(key);
     }

@@ -2,6 +2,7 @@ package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.LogState;
@@ -122,6 +123,10 @@ final class RaftDisk {
 
     private static RaftRecord read(byte[] bytes) {
         return RaftFormat.readRecord(new BytesReader(bytes));
+    }
+
+    void overwrite(KeyedRow row) {
+        settledRows.put(row.key(), row.row());
     }
 
     Checkpoint settled() {

@@ -15,6 +15,7 @@ import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Caller;
@@ -52,7 +53,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     private static final long TICK_NANOS = 10 * World.MILLI;
     /// One in this many row lookups finds the row only on disk.
     private static final int ON_DISK_EVERY = 20;
-    private static final long SETTLE_NANOS_MAX = 20 * World.MILLI;
+    static final long SETTLE_NANOS_MAX = 20 * World.MILLI;
     private static final int EXPIRE_EVERY = 20;
     private static final int TICKS_PER_SECOND = 100;
 
@@ -68,6 +69,9 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
 
     /// The number of times that this node has started or dropped a replica, including at each process start.
     private long hostings;
+
+    /// If not 0, the next start finds a wrong row that an entry up to this index patches.
+    private long wrongRowIndex;
 
     private boolean hasLostData;
     private boolean isAlive;
@@ -142,6 +146,15 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         RaftSettings settings = new RaftSettings(60, 150, 200, 64, 400, simulation.safeguards());
         RaftReplica raft = new RaftReplica(
                 members.get(place), replicas, disk.replay(simulation.safeguards()), settings, random.split());
+        if (disk.settled().pageTerm() > 0) {
+            simulation.count(PatchWorkload.INTERRUPTED);
+        }
+        KeyedRow wrong = wrongRowIndex == 0 ? null : WrongRow.find(raft, disk.rows(), wrongRowIndex);
+        wrongRowIndex = 0;
+        if (wrong != null) {
+            simulation.count(PatchWorkload.WRONG_ROWS);
+            disk.overwrite(wrong);
+        }
         MemoryRows table = new MemoryRows(disk.rows(), _ -> random.nextInt(ON_DISK_EVERY) == 0);
         rows = table;
         replica = new GroupReplica(
@@ -149,8 +162,27 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 ENGINE,
                 table,
                 disk.settled(),
-                new GroupSettings(1 << 24, CommandEnvironment.STANDALONE, simulation.safeguards()),
+                new GroupSettings(1 << 24, environment(), simulation.safeguards()),
                 random.split());
+    }
+
+    private CommandEnvironment environment() {
+        return new CommandEnvironment() {
+            @Override
+            public boolean mayPatchRows() {
+                return simulation.hasPatches();
+            }
+
+            @Override
+            public void recordPatch(boolean isApplied) {
+                simulation.count(isApplied ? PatchWorkload.APPLIED : PatchWorkload.SKIPPED);
+            }
+        };
+    }
+
+    /// Makes a row on the disk of this stopped node wrong, if its log has a committed patch for one.
+    void makeRowWrong() {
+        wrongRowIndex = Math.min(replica().log().commitIndex(), replica().log().syncedIndex());
     }
 
     @Override
@@ -304,6 +336,12 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
         }
     }
 
+    void checkpointIfLeader() {
+        if (replica != null && replica.isLeader()) {
+            checkpoint();
+        }
+    }
+
     boolean isMember() {
         return isAlive && replica().state().membership().isMember();
     }
@@ -332,6 +370,9 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
                 case GroupMessage.Page page -> {
                     replica().applySnapshotPage(page, this);
                     checkpoint();
+                    if (page.end() == null) {
+                        simulation.interruptTransfer(from, place);
+                    }
                 }
                 default -> throw new InvariantViolation("nobody takes " + message);
             }

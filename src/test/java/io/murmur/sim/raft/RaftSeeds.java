@@ -34,6 +34,27 @@ public record RaftSeeds(
                     Map.entry(RaftWorkload.EQUAL_ROWS, 2_500L),
                     Map.entry(RaftWorkload.LAST_READS, 150L)));
 
+    static final RaftSeeds WITH_PATCHES = new RaftSeeds(
+            40,
+            seed -> RaftSimulation.runWithPatches(seed, Safeguards.ALL),
+            20,
+            Map.ofEntries(
+                    Map.entry(PatchWorkload.WRITES, 6_000L),
+                    Map.entry(PatchWorkload.APPLIED, 60_000L),
+                    Map.entry(PatchWorkload.SKIPPED, 200L),
+                    Map.entry(PatchWorkload.INTERRUPTED, 60L),
+                    Map.entry(PatchWorkload.WRONG_ROWS, 9L)));
+
+    static final RaftSeeds WITH_PATCHES_ON_SHARDS = new RaftSeeds(
+            12,
+            seed -> ShardSimulation.runWithPatches(seed, Safeguards.ALL),
+            4,
+            Map.ofEntries(
+                    Map.entry(PatchWorkload.WRITES, 4_000L),
+                    Map.entry(PatchWorkload.APPLIED, 17_000L),
+                    Map.entry(PatchWorkload.SKIPPED, 1L),
+                    Map.entry(PatchWorkload.INTERRUPTED, 12L)));
+
     public static final RaftSeeds WITH_MOVES = new RaftSeeds(
             60,
             seed -> RaftSimulation.runWithMoves(seed, Safeguards.ALL),

@@ -41,6 +41,11 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
     private final @Nullable SimEpochs epochs;
     private final List<NodeId> members;
     private boolean mayLoseDisk = true;
+    private @Nullable PatchWorkload patches;
+    private boolean hasPatches;
+
+    /// The node whose rows become wrong, or null. No disk is lost in such a run, so that a majority stays intact.
+    private @Nullable RaftNode unreliable;
 
     private RaftSimulation(long seed, Safeguards safeguards, boolean moves) {
         this.seed = seed;
@@ -89,10 +94,25 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
         return simulation.run();
     }
 
+    /// Runs `seed` with patches in the log, and with restarts during snapshot transfers. In a quarter of the seeds
+    /// replicas move, and in half of them one node has wrong rows.
+    static RaftResult runWithPatches(long seed, Safeguards safeguards) {
+        RaftSimulation simulation = new RaftSimulation(seed, safeguards, seed % 4 == 3);
+        simulation.hasPatches = true;
+        if (seed % 4 < 2 && simulation.nodes.size() > 1) {
+            simulation.unreliable = simulation.nodes.get(simulation.random.nextInt(simulation.nodes.size()));
+        }
+        return simulation.run();
+    }
+
     private RaftResult run() {
         try {
             nodes.forEach(this::start);
-            workload.begin(options.connections());
+            workload.begin(hasPatches ? 0 : options.connections());
+            if (hasPatches) {
+                patches = new PatchWorkload(workload);
+                restartAgain();
+            }
             checkpointAgain();
             scheduleFaults();
             planMoves();
@@ -105,6 +125,9 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
             workload.finish();
             world.runUntil(quiet + QUIET_NANOS);
             workload.judge(holders().stream().map(RaftNode::rows).toList());
+            if (patches != null) {
+                patches.judge(holders().getFirst().rows(), violations::add);
+            }
         } catch (InvariantViolation broken) {
             violations.add(broken.toString());
         }
@@ -112,7 +135,8 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
         verdicts.add(
                 RaftResult.PLACEMENTS,
                 epochs == null ? 0 : (int) epochs.latest().placement().changes());
-        String test = epochs == null ? "RaftSimulationTest" : "MovesSimulationTest";
+        String plainTest = epochs == null ? "RaftSimulationTest" : "MovesSimulationTest";
+        String test = hasPatches ? "RaftSimulationTest#keepsGuaranteesWithPatches" : plainTest;
         return new RaftResult(seed, test, options.toString(), world.traceHash(), violations, verdicts);
     }
 
@@ -153,6 +177,44 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
         world.after(random.nextLong(CHECKPOINT_NANOS), this::checkpointAgain);
     }
 
+    /// Keeps restarting nodes. The leader discards entries meanwhile, so that a follower needs a snapshot.
+    private void restartAgain() {
+        world.after(random.nextLong(2 * CHECKPOINT_NANOS), () -> {
+            if (world.nanos() < FAULTS_NANOS) {
+                long downNanos = random.nextLong(CHECKPOINT_NANOS / 2);
+                restart(nodes.get(random.nextInt(nodes.size())), downNanos);
+                world.after(downNanos / 2, () -> nodes.forEach(RaftNode::checkpointIfLeader));
+                restartAgain();
+            }
+        });
+    }
+
+    private void restart(RaftNode node, long downNanos) {
+        if (node.isAlive() && world.nanos() < FAULTS_NANOS) {
+            node.crash();
+            if (node.equals(unreliable)) {
+                node.makeRowWrong();
+            }
+            world.after(downNanos, () -> {
+                if (!node.isAlive()) {
+                    start(node);
+                }
+            });
+        }
+    }
+
+    /// In a run with patches, may stop the sender of a snapshot, and restart the receiver once its pages are on disk.
+    void interruptTransfer(int sender, int receiver) {
+        if (hasPatches && random.nextBoolean()) {
+            restart(nodes.get(sender), random.nextLong(2 * CHECKPOINT_NANOS));
+            world.after(RaftNode.SETTLE_NANOS_MAX, () -> restart(nodes.get(receiver), World.MILLI));
+        }
+    }
+
+    boolean hasPatches() {
+        return hasPatches;
+    }
+
     private void scheduleFaults() {
         for (int i = 0; i < options.cuts(); i++) {
             world.after(random.nextLong(FAULTS_NANOS), network::partitionRandomly);
@@ -165,6 +227,7 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
                 if (node.isAlive()) {
                     boolean losesDisk = random.nextInt(epochs == null ? 4 : 2) == 0
                             && nodes.size() > 2
+                            && unreliable == null
                             && (epochs == null ? nodes.stream().allMatch(RaftNode::isMember) : mayLoseDisk);
                     node.crash();
                     if (losesDisk) {

@@ -26,6 +26,20 @@ class RaftSimulationTest {
         RaftSeeds.WITHOUT_SHARD.check();
     }
 
+    @Test
+    void keepsGuaranteesWithPatches() {
+        RaftSeeds.WITH_PATCHES.check();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SKIP_PATCH_BEHIND_SNAPSHOT", "WRONG_BASE_NEEDS_SNAPSHOT"})
+    void detectsDisabledSafeguardOfPatches(Safeguard off) {
+        assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
+                .anyMatch(seed -> !RaftSimulation.runWithPatches(seed, Safeguards.without(off))
+                        .violations()
+                        .isEmpty()));
+    }
+
     /// In these seeds, replaying the log ended a suspension of the replica that had begun later.
     @ParameterizedTest
     @ValueSource(longs = {180_853, 202_599})

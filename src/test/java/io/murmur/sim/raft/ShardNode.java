@@ -1,5 +1,6 @@
 package io.murmur.sim.raft;
 
+import io.murmur.bytes.BytesReader;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.Moves;
@@ -9,6 +10,7 @@ import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.consensus.paxos.PaxosNode;
 import io.murmur.consensus.paxos.PaxosSettings;
@@ -80,6 +82,10 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     private long incarnation = 1;
     private boolean hasLostData;
     private long starts;
+
+    /// With rare checkpoints, a node often has the entries that the sender of a snapshot has discarded.
+    private boolean hasRareCheckpoints;
+
     private @Nullable SimProcess process;
     private @Nullable Shard shard;
 
@@ -114,6 +120,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             steward.start();
         }
         starts++;
+        hasRareCheckpoints = simulation.hasPatches() && place % 3 == 1 && !simulation.isQuiet();
+        simulation.verdicts.add(PatchWorkload.INTERRUPTED, hasStoredPartOfSnapshot() ? 1 : 0);
+        disk.rows().onPageRead(() -> simulation.interruptTransfer(this));
         SimProcess threads = new SimProcess(world, random, failed -> stopped(failed.toString()));
         process = threads;
         simulation.network.started(place, starts);
@@ -160,10 +169,10 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 1 << 20,
                 SEGMENT_BYTES / 2,
                 5_000,
-                CHECKPOINT_MILLIS,
-                8 << 10,
+                hasRareCheckpoints ? 10 * CHECKPOINT_MILLIS : CHECKPOINT_MILLIS,
+                hasRareCheckpoints ? 1 << 18 : 8 << 10,
                 // The small cache has three chunks, so that it is often full.
-                random.nextBoolean() ? 3 << 10 : 16 << 10,
+                hasRareCheckpoints ? 1 << 19 : random.nextBoolean() ? 3 << 10 : 16 << 10,
                 1 << 20,
                 1 << 20);
     }
@@ -237,6 +246,13 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
     }
 
+    /// Ends the process if its checkpoints are too rare for comparing the stored rows at the end of the run.
+    void endRareCheckpoints() {
+        if (hasRareCheckpoints) {
+            crash(false);
+        }
+    }
+
     /// Copies what is durable on the disk.
     void takeBackup() {
         backup = disk.copy();
@@ -261,6 +277,15 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         if (process != null) {
             process.pause(nanos);
         }
+    }
+
+    /// Returns whether the checkpoint of a Raft group has rows from an unfinished snapshot transfer.
+    boolean hasStoredPartOfSnapshot() {
+        return simulation.groups.stream()
+                .filter(group -> !simulation.isPaxos(group))
+                .map(disk.rows()::state)
+                .anyMatch(state -> state != null
+                        && Checkpoint.readFrom(new BytesReader(state)).pageTerm() > 0);
     }
 
     /// Returns the rows of a group as of the last checkpoint.
@@ -326,6 +351,16 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             @Override
             public boolean mayCorrectCounts() {
                 return true;
+            }
+
+            @Override
+            public boolean mayPatchRows() {
+                return simulation.hasPatches();
+            }
+
+            @Override
+            public void recordPatch(boolean isApplied) {
+                simulation.verdicts.add(isApplied ? PatchWorkload.APPLIED : PatchWorkload.SKIPPED, 1);
             }
 
             @Override

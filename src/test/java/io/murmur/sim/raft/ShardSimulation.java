@@ -71,6 +71,7 @@ final class ShardSimulation {
     private static final long PURGES_NANOS = 60_000 * World.MILLI;
 
     private static final long STEP_NANOS = 50 * World.MILLI;
+    private static final int PATCH_CRASHES = 4;
     private static final int WRITE_MILLIS = 2_000;
     private static final int MOVING_NODES = 5;
     private static final int PAXOS_SEEDS_PER_BUSY_RAFT = 16;
@@ -102,6 +103,9 @@ final class ShardSimulation {
     private final boolean hasPaxos;
     private @Nullable RetryWorkload retries;
     private @Nullable SessionWorkload sessions;
+    private final Map<GroupId, PatchWorkload> patches = new TreeMap<>();
+    private boolean hasPatches;
+    private boolean isQuiet;
     private boolean mayLoseDisk;
 
     /// The number of places by which the order of each group's voters is rotated.
@@ -178,6 +182,22 @@ final class ShardSimulation {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, commit, false);
         simulation.sessions = new SessionWorkload(simulation, commit);
         return simulation.run("SessionSimulationTest");
+    }
+
+    /// Runs `seed` with patches in the log, and with restarts during snapshot transfers.
+    static RaftResult runWithPatches(long seed, Safeguards safeguards) {
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
+        simulation.hasPatches = true;
+        return simulation.run("ShardSimulationTest#keepsGuaranteesWithPatches");
+    }
+
+    /// Returns whether all faults have ended.
+    boolean isQuiet() {
+        return isQuiet;
+    }
+
+    boolean hasPatches() {
+        return hasPatches;
     }
 
     boolean isPaxos(GroupId group) {
@@ -268,8 +288,14 @@ final class ShardSimulation {
                 registers.put(group, clients);
                 clients.begin(options.connections(), seed + number);
             } else if (transactions == null && (!hasPaxos || seed % PAXOS_SEEDS_PER_BUSY_RAFT == 0)) {
-                workloads.getLast().begin((options.connections() + 1) / 2);
+                workloads.getLast().begin(hasPatches ? 0 : (options.connections() + 1) / 2);
+                if (hasPatches) {
+                    patches.put(group, new PatchWorkload(workloads.getLast()));
+                }
             }
+        }
+        for (int i = 0; hasPatches && i < PATCH_CRASHES; i++) {
+            duringFaults(this::crash);
         }
         if (transactions != null) {
             transactions.begin();
@@ -317,6 +343,19 @@ final class ShardSimulation {
         } else {
             network.isolate(place);
             world.after(random.nextLong(FAULTS_NANOS), network::restoreAllLinks);
+        }
+    }
+
+    /// In a run with patches, may crash a node that has just read a page of rows, as both sides of a snapshot
+    /// transfer do. The receivers restart after their next checkpoint.
+    void interruptTransfer(ShardNode reader) {
+        if (hasPatches && world.nanos() < FAULTS_NANOS && random.nextInt(40) == 0) {
+            world.after(0, () -> crash(reader));
+            world.after(
+                    random.nextLong(8 * STEP_NANOS),
+                    () -> nodes.stream()
+                            .filter(node -> world.nanos() < FAULTS_NANOS && node.hasStoredPartOfSnapshot())
+                            .forEach(this::crash));
         }
     }
 
@@ -406,6 +445,8 @@ final class ShardSimulation {
 
     private void endFaults() {
         network.endFaults();
+        isQuiet = true;
+        nodes.forEach(ShardNode::endRareCheckpoints);
         if (random.nextInt(3) == 0) {
             nodes.forEach(node -> node.crash(true));
         }
@@ -450,6 +491,7 @@ final class ShardSimulation {
             }
             rows.put(group, copies.getFirst());
         }
+        patches.forEach((group, clients) -> clients.judge(Objects.requireNonNull(rows.get(group)), violations::add));
         if (transactions != null) {
             transactions.judge(rows);
         }

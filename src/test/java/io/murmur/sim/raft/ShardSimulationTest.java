@@ -30,6 +30,11 @@ final class ShardSimulationTest {
     }
 
     @Test
+    void keepsGuaranteesWithPatches() {
+        RaftSeeds.WITH_PATCHES_ON_SHARDS.check();
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < 3; seed++) {
             assertEquals(ShardSimulation.run(seed, Safeguards.ALL), ShardSimulation.run(seed, Safeguards.ALL));

@@ -59,6 +59,7 @@ final class SimRows implements StoredRows {
     private int flushed;
     private int unflushedRows;
     private Table table = new Table();
+    private Runnable onPageRead = () -> {};
 
     SimRows(SplittableRandom random) {
         this.random = random;
@@ -71,6 +72,11 @@ final class SimRows implements StoredRows {
         flush();
         table = new Table();
         writes.forEach(write -> write.change().accept(table));
+    }
+
+    /// Sets the action that runs whenever a page of rows is read, as for a snapshot.
+    void onPageRead(Runnable action) {
+        onPageRead = action;
     }
 
     /// Returns another disk with the same content.
@@ -168,6 +174,7 @@ final class SimRows implements StoredRows {
     /// Pages are short, so that a snapshot has several.
     @Override
     public List<KeyedRow> after(GroupId group, WantedRows page) {
+        onPageRead.run();
         Key key = page.key();
         NavigableMap<Key, Row> rows = table.of(group);
         return (key == null ? rows : rows.tailMap(key, false))

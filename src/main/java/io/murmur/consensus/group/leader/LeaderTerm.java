@@ -17,6 +17,9 @@ import io.murmur.consensus.group.message.GroupMessage.Watched;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.message.TransactionStep;
+import io.murmur.consensus.group.patch.PatchReader;
+import io.murmur.consensus.group.patch.PatchWriter;
+import io.murmur.consensus.group.patch.WrongBase;
 import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
@@ -242,12 +245,15 @@ public final class LeaderTerm {
     private final Flushes flushes;
     private final Cuts cuts;
     private final SnapshotSender snapshots;
+    private final PatchReader patchReader;
+    private final PatchWriter patchWriter;
     private final NoLoopWriters writers = new NoLoopWriters();
 
     /// The overlay on the committed rows: the keys that uncommitted entries or the open batch change.
     private final Map<Key, UncommittedItem> uncommittedItems = new LinkedHashMap<>();
 
-    /// The payloads of the uncommitted entries by index, so that they need not be decoded when they are committed.
+    /// The payloads of this term's uncommitted entries by index, so that they need not be decoded when they are
+    /// committed. Inherited entries are decoded twice, because their patches can expand to many times their size.
     private final LookupTable<Long, Change> uncommittedEntries = new LookupTable<>();
 
     /// The replies for retries, including those of uncommitted entries and of the open batch.
@@ -283,10 +289,12 @@ public final class LeaderTerm {
     /// @param rows the committed rows
     /// @param state the checkpoint that describes `rows`. This object takes over its results, and modifies them
     /// @param seenCommands the commands that this replica has received, in this term or before
+    /// @throws WrongBase if an inherited entry proves that the rows are wrong
     public LeaderTerm(
             RaftReplica raft,
             Engine engine,
             Rows rows,
+            PatchReader patchReader,
             Checkpoint state,
             GroupSettings settings,
             SeenCommands seenCommands,
@@ -308,6 +316,8 @@ public final class LeaderTerm {
         this.flushes = new Flushes(raft, rows, locks);
         this.cuts = new Cuts(locks, this::freezeNewest, safeguards);
         this.snapshots = new SnapshotSender(raft, rows, safeguards);
+        this.patchReader = patchReader;
+        this.patchWriter = new PatchWriter(rows, settings.environment());
         this.loggedReplies = state.results();
         this.wallMillis = state.wallMillis();
         if (settings.environment().mayShareTransactions()) {
@@ -326,14 +336,21 @@ public final class LeaderTerm {
     }
 
     private void overlayInheritedEntry(long index) {
-        Change change = Change.decode(raft.entry(index).payload());
-        uncommittedEntries.put(index, change);
+        Change change = patchReader.decode(raft.entry(index), this::newestRowOf);
         change.items().forEach((key, item) -> {
             uncommittedItems.put(key, new UncommittedItem(item, index));
             locks.onRowChanged(key, item, index);
         });
         change.results().forEach(result -> loggedReplies.add(result, index));
         wallMillis = change.timeAfter(wallMillis);
+    }
+
+    private @Nullable Row newestRowOf(Key key) {
+        UncommittedItem latest = uncommittedItems.get(key);
+        if (latest == null) {
+            return rows.find(key);
+        }
+        return latest.item() == null ? null : new Row(latest.item(), latest.index());
     }
 
     public long term() {
@@ -676,7 +693,10 @@ public final class LeaderTerm {
             batchChanges.put(key, item);
             // The map has grown only if this is the batch's first change of the key.
             writers.recordWrite(key, writer, batchChanges.size() > sizeBefore);
-            uncommittedItems.put(key, new UncommittedItem(item, index));
+            UncommittedItem previous = uncommittedItems.put(key, new UncommittedItem(item, index));
+            if (previous != null && previous.index() < index) {
+                patchWriter.setUncommittedBase(key, previous.item(), previous.index());
+            }
             waitQueues.onKeyChanged(key);
             locks.onRowChanged(key, item, index);
             if (item == null && !HiddenKeys.isHidden(key)) {
@@ -727,7 +747,7 @@ public final class LeaderTerm {
     private void appendBatch(GroupStep step) {
         wallMillis = groupTime(step);
         Change change = new Change(wallMillis, batchChanges, batchResults, batchNotices);
-        long index = raft.append(change.encode(), step);
+        long index = raft.append(patchWriter.encode(change), step);
         Invariant.check(index == batchIndex, "no other entry may be appended while a batch is open");
         uncommittedEntries.put(index, change);
         writers.endBatch(index);
@@ -744,7 +764,7 @@ public final class LeaderTerm {
     public Change takeCommitted(LogEntry entry, GroupStep step) {
         isResumeDue |= entry.index() <= lastAwaitedIndex;
         Change cached = uncommittedEntries.remove(entry.index());
-        Change change = cached != null ? cached : Change.decode(entry.payload());
+        Change change = cached != null ? cached : patchReader.decode(entry);
         if (!change.notices().isEmpty() && (entry.term() == term || isRecent(change, step))) {
             step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));
         }

@@ -126,7 +126,7 @@ public final class LocalReplica {
 
     /// Returns whether reads may use the rows.
     boolean isUsable() {
-        return (areRowsWhole && raft.isMember() && !raft.needsSnapshot())
+        return (areRowsWhole && raft.isMember() && !raft.needsSnapshot() && !raft.hasWrongRows())
                 || !safeguards.has(Safeguard.LOCAL_READ_NEEDS_WHOLE_ROWS);
     }
 

@@ -29,6 +29,11 @@ public interface Rows {
     @Nullable
     Row findIfCached(Key key);
 
+    /// Returns the row of a key if it has changed since the last completed checkpoint, and otherwise null. Never reads
+    /// the disk.
+    @Nullable
+    Row findIfChanged(Key key);
+
     /// Returns false if the key's value certainly has no pages, that is, no further rows. Never reads the disk.
     boolean mayHavePages(Key key);
 

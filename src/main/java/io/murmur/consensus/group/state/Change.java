@@ -26,7 +26,27 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
     /// The meaning of an empty payload, such as that of a leader's first entry.
     static final Change EMPTY = new Change(0, Collections.emptyMap(), List.of(), List.of());
 
+    /// Encodes the item of one key, either whole or as a patch.
+    @FunctionalInterface
+    public interface ItemWriter {
+        void write(Key key, Item item, BytesWriter out);
+    }
+
+    /// Decodes what an [ItemWriter] has written.
+    @FunctionalInterface
+    public interface ItemReader {
+
+        /// Returns the new item of a key, or null if its row must stay as it is.
+        @Nullable
+        Item read(Key key, BytesReader in);
+    }
+
+    /// Encodes this change with whole items.
     public Value encode() {
+        return encode((_, item, out) -> item.writeTo(out));
+    }
+
+    public Value encode(ItemWriter writer) {
         BytesWriter out = new BytesWriter(256).i64(wallMillis).varint(items.size());
         items.forEach((key, item) -> {
             out.bytes(key.bytes());
@@ -34,7 +54,7 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
                 // A zero byte marks a deleted key. The encoding of an item never starts with it.
                 out.u8(0);
             } else {
-                item.writeTo(out);
+                writer.write(key, item, out);
             }
         });
         out.varint(results.size());
@@ -57,7 +77,12 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
         return payload.length() == 0 ? 0 : new BytesReader(payload.bytes()).i64();
     }
 
+    /// Decodes a change that has only whole items. A log entry may have patches, and needs a `PatchReader`.
     public static Change decode(Value payload) {
+        return decode(payload, (_, in) -> Item.readFrom(in));
+    }
+
+    public static Change decode(Value payload, ItemReader reader) {
         if (payload.length() == 0) {
             return EMPTY;
         }
@@ -71,7 +96,10 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
                 in.skip(1);
                 items.put(key, null);
             } else {
-                items.put(key, Item.readFrom(in));
+                Item item = reader.read(key, in);
+                if (item != null) {
+                    items.put(key, item);
+                }
             }
         }
         int resultCount = in.count(in.remaining());

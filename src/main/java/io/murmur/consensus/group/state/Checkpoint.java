@@ -19,24 +19,31 @@ import io.murmur.machine.Safeguards;
 /// @param indexTerm the term of that entry
 /// @param wallMillis the time of the last batch up to that entry
 /// @param results the replies that callers may request again by retrying. Must not be modified
+/// @param pageTerm the term of the last snapshot page if some rows may be newer than `index`, and otherwise 0. See
+///     `PatchReader`
+/// @param hasWrongRows whether a patch has proved the rows wrong, and no snapshot has replaced them yet
 public record Checkpoint(
         RaftRecord.Ballot ballot,
         Membership membership,
         long index,
         long indexTerm,
         long wallMillis,
-        ResultMemory results) {
+        ResultMemory results,
+        long pageTerm,
+        boolean hasWrongRows) {
 
     // Flag bits of the stored format.
     private static final int MEMBER = 1;
     private static final int HAS_EARLY_TERM = 2;
+    private static final int HAS_PAGE_TERM = 4;
+    private static final int HAS_WRONG_ROWS = 8;
 
     /// Returns the checkpoint of a replica that has no rows.
     ///
     /// @param isMember true if the group is as new as the replica, so that the replica cannot have missed anything
     public static Checkpoint empty(boolean isMember) {
         return new Checkpoint(
-                new RaftRecord.Ballot(0, null), Membership.initial(isMember), 0, 0, 0, new ResultMemory());
+                new RaftRecord.Ballot(0, null), Membership.initial(isMember), 0, 0, 0, new ResultMemory(), 0, false);
     }
 
     /// Returns an empty Raft log that starts after this checkpoint. The node's log is then replayed into it.
@@ -47,13 +54,20 @@ public record Checkpoint(
     public void writeTo(BytesWriter out) {
         RaftFormat.write(ballot, out);
         boolean hasEarlyTerm = membership.earlyTerm() > 0;
-        out.u8((membership.isMember() ? MEMBER : 0) | (hasEarlyTerm ? HAS_EARLY_TERM : 0))
+        out.u8((membership.isMember() ? MEMBER : 0)
+                        | (hasEarlyTerm ? HAS_EARLY_TERM : 0)
+                        | (pageTerm > 0 ? HAS_PAGE_TERM : 0)
+                        | (hasWrongRows ? HAS_WRONG_ROWS : 0))
                 .varint(membership.suspensions());
         if (hasEarlyTerm) {
             out.varint(membership.earlyTerm());
         }
         out.varint(index).varint(indexTerm).i64(wallMillis);
         results.writeTo(out);
+        // This field is last, because releases before feature level 12 ignore unknown flags and trailing bytes.
+        if (pageTerm > 0) {
+            out.varint(pageTerm);
+        }
     }
 
     public static Checkpoint readFrom(BytesReader in) {
@@ -63,6 +77,14 @@ public record Checkpoint(
         int flags = in.u8();
         Membership membership =
                 new Membership((flags & MEMBER) != 0, in.varint(), (flags & HAS_EARLY_TERM) == 0 ? 0 : in.varint());
-        return new Checkpoint(ballot, membership, in.varint(), in.varint(), in.i64(), ResultMemory.readFrom(in));
+        return new Checkpoint(
+                ballot,
+                membership,
+                in.varint(),
+                in.varint(),
+                in.i64(),
+                ResultMemory.readFrom(in),
+                (flags & HAS_PAGE_TERM) == 0 ? 0 : in.varint(),
+                (flags & HAS_WRONG_ROWS) != 0);
     }
 }

@@ -16,7 +16,7 @@ class CheckpointTest {
     void keepsTermOfEarlySnapshot() {
         Membership early = new Membership(true, 2, 7);
         BytesWriter out = new BytesWriter(64);
-        new Checkpoint(new RaftRecord.Ballot(7, null), early, 40, 6, 0, new ResultMemory()).writeTo(out);
+        new Checkpoint(new RaftRecord.Ballot(7, null), early, 40, 6, 0, new ResultMemory(), 0, false).writeTo(out);
         RaftFormat.write(new RaftRecord.EarlySnapshot(7), out);
 
         BytesReader in = new BytesReader(out.toByteArray());

@@ -1,0 +1,123 @@
+package io.murmur.consensus.group.patch;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.state.Change;
+import io.murmur.consensus.raft.LogEntry;
+import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Decodes the log entries of one replica, and turns their patches into whole items. Not thread-safe.
+///
+/// ## Rows that are ahead of the log
+///
+/// A snapshot transfer writes newer rows among older ones. If it is interrupted, a leader that still has the missing
+/// entries may send those instead, and the replica may even have to lead. A patch then meets a row that is newer than
+/// its base.
+///
+/// Such a patch is skipped. This is correct because the row of every key is the group's row as of some committed index
+/// *p* that is at least the applied index. For the next entry, with index *i*, that stays true:
+///
+/// | the entry has | the key's row is | effect |
+/// |---|---|---|
+/// | a whole row or a deletion | anything | the row is as of *i* |
+/// | a patch | as of *i* - 1, and so the base | the row is as of *i* |
+/// | a patch | as of *p* >= *i*, and so written at *i* or later, or deleted | none: the row includes the patch |
+///
+/// Once the applied index has passed every *p*, all rows are as of that index. A leader has all committed entries, so
+/// its newest state is right at once.
+///
+/// A page from the leader of a term includes no entry of a later term. The replica therefore stores the term of its
+/// last page with its rows ([#pageTerm]), and skips no patch of a later term.
+///
+/// ## Wrong rows
+///
+/// Any other mismatch proves that the rows are wrong, and causes a [WrongBase]. The replica then needs a snapshot, see
+/// [RaftReplica#markRowsWrong].
+public final class PatchReader {
+
+    private final RaftReplica raft;
+    private final Rows rows;
+    private final CommandEnvironment environment;
+    private final Safeguards safeguards;
+    private long pageTerm;
+
+    /// Creates the reader of a replica.
+    ///
+    /// @param rows the committed rows
+    /// @param pageTerm the [#pageTerm] that was stored with `rows`
+    public PatchReader(
+            RaftReplica raft, Rows rows, long pageTerm, CommandEnvironment environment, Safeguards safeguards) {
+        this.raft = raft;
+        this.rows = rows;
+        this.pageTerm = pageTerm;
+        this.environment = environment;
+        this.safeguards = safeguards;
+    }
+
+    /// Returns the last term whose entries the rows may include before they are applied, or 0 if there is none.
+    ///
+    /// @param appliedTerm the term of the last applied entry
+    public long pageTerm(long appliedTerm) {
+        return appliedTerm > pageTerm ? 0 : pageTerm;
+    }
+
+    /// Records that a snapshot page from the current leader has changed the rows.
+    ///
+    /// @param endTerm for the last page, the term of the last entry that the snapshot includes. Otherwise 0
+    public void onSnapshotPage(long endTerm) {
+        // Until a leader has committed an entry of its own term, its rows may be ahead of its applied index too.
+        pageTerm = endTerm == raft.term() ? 0 : raft.term();
+    }
+
+    /// Decodes the entry that follows the committed rows. Waits for the disk if a base is not in memory.
+    ///
+    /// @throws WrongBase if a patch does not fit its row
+    public Change decode(LogEntry entry) {
+        return decode(entry, rows::find);
+    }
+
+    /// Decodes an entry. The result has no item for a patch that is skipped.
+    ///
+    /// @param bases returns the row of a key after the previous entry, or null if there is none
+    /// @throws WrongBase if a patch does not fit its row
+    public Change decode(LogEntry entry, Function<Key, @Nullable Row> bases) {
+        return Change.decode(entry.payload(), (key, in) -> read(key, in, entry, bases));
+    }
+
+    private @Nullable Item read(Key key, BytesReader in, LogEntry entry, Function<Key, @Nullable Row> bases) {
+        if (in.peek() != RowPatch.TAG) {
+            return Item.readFrom(in);
+        }
+        RowPatch patch = RowPatch.readFrom(in);
+        Row base = bases.apply(key);
+        Item item = base == null ? null : patch.applyTo(base);
+        if (item == null) {
+            if (!isAhead(base, entry) && !mustAcceptWrongBase()) {
+                throw new WrongBase(entry.index());
+            }
+            // The caller does not see this key, but clients may have cached its value from before the entry.
+            environment.onKeyChanged(key, 0);
+        }
+        environment.recordPatch(item != null);
+        return item;
+    }
+
+    private boolean isAhead(@Nullable Row row, LogEntry entry) {
+        return entry.term() <= pageTerm
+                && (row == null || row.index() >= entry.index())
+                && safeguards.has(Safeguard.SKIP_PATCH_BEHIND_SNAPSHOT);
+    }
+
+    /// A leader in a recovery has no replica from which it could fetch better rows.
+    private boolean mustAcceptWrongBase() {
+        return (raft.isLeader() && raft.isLossAccepted()) || !safeguards.has(Safeguard.WRONG_BASE_NEEDS_SNAPSHOT);
+    }
+}

@@ -1,0 +1,89 @@
+package io.murmur.consensus.group.patch;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.state.Change;
+import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.Value;
+import org.jspecify.annotations.Nullable;
+
+/// Encodes the batches of a leader, with patches where they are at most half as large as their rows. Not thread-safe.
+///
+/// A row is patched only if it has changed since the leader's last checkpoint. The followers then almost always have
+/// it in memory. The rule also bounds the memory that the results of a run of patches take, because each such row was
+/// logged whole not long before.
+public final class PatchWriter {
+
+    /// Patching a shorter row costs more than it saves.
+    private static final int ROW_BYTES_MIN = 128;
+
+    private final Rows rows;
+    private final CommandEnvironment environment;
+
+    /// Created on first use, because most groups of a spread namespace never need it.
+    private @Nullable BytePatch search;
+
+    /// The bases that earlier entries have written, and that may not be committed yet.
+    private LookupTable<Key, UncommittedBase> uncommittedBases = new LookupTable<>();
+
+    /// The row is null if the entry has deleted it.
+    private record UncommittedBase(@Nullable Row row) {}
+
+    /// Creates the writer for one term.
+    ///
+    /// @param rows the committed rows
+    public PatchWriter(Rows rows, CommandEnvironment environment) {
+        this.rows = rows;
+        this.environment = environment;
+    }
+
+    /// Records that the open batch changes a key whose previous change is not committed. Must be called for every
+    /// such key, because its committed row is not the base.
+    ///
+    /// @param item the item after the previous change, or null if that change deleted the key
+    /// @param index the index of the entry that makes the previous change
+    public void setUncommittedBase(Key key, @Nullable Item item, long index) {
+        uncommittedBases.put(key, new UncommittedBase(item == null ? null : new Row(item, index)));
+    }
+
+    /// Returns the payload of the log entry for a batch, and begins the next batch.
+    public Value encode(Change batch) {
+        Value payload = environment.mayPatchRows() ? batch.encode(this::write) : batch.encode();
+        if (uncommittedBases.size() > 0) {
+            uncommittedBases = new LookupTable<>();
+        }
+        return payload;
+    }
+
+    private void write(Key key, Item item, BytesWriter out) {
+        RowPatch patch = hasSizeForPatch(item) ? patchFor(key, item) : null;
+        if (patch == null) {
+            item.writeTo(out);
+        } else {
+            patch.writeTo(out);
+        }
+    }
+
+    private @Nullable RowPatch patchFor(Key key, Item item) {
+        UncommittedBase uncommitted = uncommittedBases.get(key);
+        Row base = uncommitted == null ? rows.findIfChanged(key) : uncommitted.row();
+        if (base == null || !hasSizeForPatch(base.item())) {
+            return null;
+        }
+        if (search == null) {
+            search = new BytePatch();
+        }
+        byte[] bytes = RowPatch.bytesOf(item);
+        byte[] difference = search.between(RowPatch.bytesOf(base.item()), bytes, bytes.length / 2);
+        return difference == null ? null : RowPatch.of(base, item, difference);
+    }
+
+    private static boolean hasSizeForPatch(Item item) {
+        int length = item.content().value().length();
+        return length >= ROW_BYTES_MIN && length <= BytePatch.RESULT_BYTES_MAX;
+    }
+}
