@@ -10,7 +10,10 @@ import java.nio.ByteOrder;
 /// The methods that skip accept the same input as [BytesReader], and throw the same [MalformedBytes].
 public final class Varints {
 
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    /// A varint of up to this length cannot exceed 64 bits.
+    private static final int SAFE_BYTES_MAX = 9;
 
     private Varints() {}
 
@@ -59,18 +62,30 @@ public final class Varints {
 
     /// Checks a varint, and returns the offset after it.
     public static int skip(byte[] bytes, int offset) {
-        if (offset <= bytes.length - Integer.BYTES) {
-            // A clear high bit marks the last byte. Looking at four bytes at once avoids a branch for each.
-            int lastBytes = ~(int) INTS.get(bytes, offset) & 0x80808080;
-            int last = offset + (Integer.numberOfTrailingZeros(lastBytes) >>> 3);
-            // A last byte of 0 is valid only in the number 0. The reader decides that case.
-            if (lastBytes != 0 && bytes[last] != 0) {
-                return last + 1;
+        for (int at = offset; at < bytes.length && at - offset < SAFE_BYTES_MAX && bytes[at] != 0; at++) {
+            if (bytes[at] > 0) {
+                return at + 1;
             }
         }
         BytesReader in = new BytesReader(bytes).skip(offset);
         in.varint();
         return in.position();
+    }
+
+    /// Checks two consecutive varints, and returns the offset after the second.
+    public static int skipTwo(byte[] bytes, int offset) {
+        if (offset <= bytes.length - Long.BYTES) {
+            // A clear high bit marks the last byte of a varint. One read of eight bytes usually finds both.
+            long lastBytes = ~(long) LONGS.get(bytes, offset) & 0x8080808080808080L;
+            long laterLastBytes = lastBytes & (lastBytes - 1);
+            int first = offset + (Long.numberOfTrailingZeros(lastBytes) >>> 3);
+            int second = offset + (Long.numberOfTrailingZeros(laterLastBytes) >>> 3);
+            // A last byte of 0 is valid only in the number 0. The general method decides that case.
+            if (laterLastBytes != 0 && bytes[first] != 0 && bytes[second] != 0) {
+                return second + 1;
+            }
+        }
+        return skip(bytes, skip(bytes, offset));
     }
 
     /// Checks a length and the presence of that many bytes after it, and returns the offset after those bytes.

@@ -33,6 +33,10 @@ final class VarintsTest {
             int offset = random.nextInt(bytes.length + 1);
             BytesReader number = new BytesReader(bytes).skip(offset);
             BytesReader prefixed = new BytesReader(bytes).skip(offset);
+            BytesReader two = new BytesReader(bytes).skip(offset);
+            assertEquals(
+                    outcomeOf(() -> offset + Varints.sizeOf(two.varint()) + Varints.sizeOf(two.varint())),
+                    outcomeOf(() -> Varints.skipTwo(bytes, offset)));
             assertEquals(
                     outcomeOf(() -> offset + Varints.sizeOf(number.varint())),
                     outcomeOf(() -> Varints.skip(bytes, offset)));

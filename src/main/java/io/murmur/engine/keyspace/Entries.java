@@ -3,6 +3,9 @@ package io.murmur.engine.keyspace;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.Varints;
 import io.murmur.machine.Value;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// A search then compares names in place, and a change splices bytes. A row is never modified: the first change makes
 /// a copy, and that copy usually becomes the new row.
 final class Entries {
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     /// The length of the height and the entry count at the start of a row, if the count takes one byte.
     private static final int HEADER_BYTES = 2;
@@ -57,7 +62,7 @@ final class Entries {
         for (int index = 0; index < size; index++) {
             offsets[index] = at;
             at = Varints.skipPrefixed(row, at);
-            at = isLeaf ? Varints.skipPrefixed(row, at) : Varints.skip(row, Varints.skip(row, at));
+            at = isLeaf ? Varints.skipPrefixed(row, at) : Varints.skipTwo(row, at);
         }
         offsets[size] = at;
         in.skip(at - in.position());
@@ -111,11 +116,12 @@ final class Entries {
     /// Searches the entries from index `first` on for a name. Returns its index, or `-1 - insertionPoint` if the name
     /// is absent.
     int indexOf(byte[] name, int first) {
+        long namePrefix = (long) LONGS.get(name.length < Long.BYTES ? Arrays.copyOf(name, Long.BYTES) : name, 0);
         int from = first;
         int to = size;
         while (from < to) {
             int middle = (from + to) >>> 1;
-            int order = compareName(offsets[middle], name);
+            int order = compareName(offsets[middle], name, namePrefix);
             if (order == 0) {
                 return middle;
             }
@@ -125,12 +131,20 @@ final class Entries {
         return -1 - from;
     }
 
-    private int compareName(int offset, byte[] name) {
+    private int compareName(int offset, byte[] name, long namePrefix) {
         int length = bytes[offset];
         int from = offset + 1;
         if (length < 0) {
             length = (int) Varints.read(bytes, offset);
             from = offset + Varints.sizeOf(length);
+        }
+        if (from <= bytes.length - Long.BYTES) {
+            // Most comparisons are decided by the first eight bytes, which are compared as one number.
+            int unusedBits = Byte.SIZE * (Long.BYTES - Math.min(Long.BYTES, Math.min(length, name.length)));
+            long prefix = (long) LONGS.get(bytes, from);
+            if (unusedBits < Long.SIZE && (prefix ^ namePrefix) >>> unusedBits != 0) {
+                return Long.compareUnsigned(prefix, namePrefix);
+            }
         }
         return Arrays.compareUnsigned(bytes, from, from + length, name, 0, name.length);
     }
