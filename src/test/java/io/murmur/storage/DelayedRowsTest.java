@@ -7,15 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.features.Feature;
+import io.murmur.storage.rocks.ChainOffsets;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
+import io.murmur.storage.rocks.LogAudit;
+import io.murmur.storage.rocks.WriteOperations;
+import io.murmur.storage.rocks.WriteRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a data directory with delayed rows leaves for older releases and for offline copies.
+/// What a data directory with delayed rows leaves after a kill.
 final class DelayedRowsTest {
 
     private final DataDirectories dataDirectories = new DataDirectories();
@@ -57,6 +63,37 @@ final class DelayedRowsTest {
         assertFalse(isInTable(killed, 5));
         var copy = assertInstanceOf(OfflineCopy.Outcome.Intact.class, OfflineCopy.copy(killed, folder.resolve("copy")));
         assertEquals(5, copy.summary().content().keys());
+    }
+
+    /// The row journal shares its family with the chain number, so that number often reaches a table file before the
+    /// other rows do. It must not hide damage in the log that holds those rows, even if no later write follows.
+    @Test
+    void noticesDamagedLogBehindAFlushedRowJournal() throws IOException {
+        Path data = folder.resolve("data");
+        Path killed = folder.resolve("killed");
+        try (DataDirectory directory = dataDirectories.opened(data)) {
+            for (int number = 1; number <= 50; number++) {
+                DataDirectories.append(directory, "a", number).join();
+            }
+            // Reclaiming flushes only the families with a deletion.
+            WriteOperations deletion = new WriteOperations(16);
+            deletion.delete(Family.META, new byte[] {1});
+            directory.submit(WriteRequest.of(deletion, ChainOffsets.NONE, true)).join();
+            assertFalse(directory.database().reclaim(_ -> true));
+            DataDirectories.copy(data, killed);
+        }
+        for (int eighth = 0; eighth < 8; eighth++) {
+            Path damaged = folder.resolve("damaged" + eighth);
+            DataDirectories.copy(killed, damaged);
+            List<Path> logs = LogAudit.listLogs(damaged.resolve(DataDirectory.DATABASE));
+            assertTrue(logs.size() > 1, "the flush has begun a new log");
+            Path log = logs.get(logs.size() - 2);
+            byte[] bytes = Files.readAllBytes(log);
+            bytes[bytes.length / 8 * eighth + 100] ^= 1;
+            Files.write(log, bytes);
+            Opening.Reason reason = dataDirectories.refused(damaged).reason();
+            assertTrue(reason == Opening.Reason.DAMAGED || reason == Opening.Reason.HOLE_IN_LOG, reason.toString());
+        }
     }
 
     /// Returns whether a release that ignores the row journal would find the row of an event.

@@ -54,6 +54,11 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// The size of the base level in memtables, which equals one flush of all of them. With a much larger base level,
     /// each compaction would rewrite a small database completely.
     private static final int LEVEL_BASE_MEMTABLES = 4;
+    private static final long ROW_JOURNAL_MEMTABLE_BYTES = 4L << 20;
+    /// The number of flushed files of the row journal at which they are compacted. Most of their records are deleted
+    /// by then.
+    private static final int ROW_JOURNAL_FILES = 10;
+
     private static final int RECYCLED_LOGS = 4;
     /// Gives the cache four shards. With RocksDB's default, each shard of a small cache would have less than a MiB.
     private static final int CACHE_SHARD_BITS = 2;
@@ -142,13 +147,22 @@ public final class Database implements BatchWriter, AutoCloseable {
         // Each family fills one memtable while another is flushed.
         long memtableBytes = Math.clamp(
                 settings.memtableBytes() / (2 * LEVEL_BASE_MEMTABLES), MEMTABLE_BYTES_MIN, MEMTABLE_BYTES_MAX);
-        return options.setTableFormatConfig(table)
+        options.setTableFormatConfig(table)
                 .setMemtableWholeKeyFiltering(hasPointLookups)
                 .setMemtablePrefixBloomSizeRatio(hasPointLookups ? MEMTABLE_FILTER_SHARE : 0)
                 .setWriteBufferSize(memtableBytes)
                 .setMaxBytesForLevelBase(LEVEL_BASE_MEMTABLES * memtableBytes)
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
+        return family == Family.META ? forRowJournal(options) : options;
+    }
+
+    /// Adapts options to the records of [WriteBack], which are deleted soon and read only at startup. Compressing or
+    /// compacting them early would be wasted, and a small memtable leaves the memory to the tables.
+    private static ColumnFamilyOptions forRowJournal(ColumnFamilyOptions options) {
+        return options.setWriteBufferSize(ROW_JOURNAL_MEMTABLE_BYTES)
+                .setLevel0FileNumCompactionTrigger(ROW_JOURNAL_FILES)
+                .setCompressionType(CompressionType.NO_COMPRESSION);
     }
 
     /// Returns the initial options of a family. Dot rows arrive in the order of each writer's counters, so an insert

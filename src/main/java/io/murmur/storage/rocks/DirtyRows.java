@@ -23,7 +23,7 @@ final class DirtyRows {
     private int size;
     private int count;
 
-    /// Creates an empty buffer, which allocates its memory on first use.
+    /// Creates an empty buffer, which allocates memory as it fills.
     ///
     /// @param number the position among all buffers
     DirtyRows(int number, int capacityBytes) {
@@ -52,7 +52,9 @@ final class DirtyRows {
     /// Appends an operation. The buffer grows beyond its capacity if necessary, until it is cleared.
     void add(Operation operation) {
         if (size + operation.length() > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(capacityBytes, size + size / 2 + operation.length()));
+            int needed = size + operation.length();
+            bytes = Arrays.copyOf(
+                    bytes, needed <= capacityBytes ? Math.min(2 * needed, capacityBytes) : needed + size / 4);
         }
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);

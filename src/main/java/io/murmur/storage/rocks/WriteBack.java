@@ -91,8 +91,8 @@ public final class WriteBack implements BatchWriter {
     /// @throws StorageFailure if the row journal is damaged
     public static WriteBack recover(Database database, StorageSettings settings, Safeguards safeguards)
             throws StorageFailure {
-        // All buffers together take a quarter as much memory as the memtables. Lookups get slow in larger buffers.
-        int bufferBytes = Math.clamp(settings.memtableBytes() / 4 / BUFFERS, 1 << 10, 64 << 10);
+        // All buffers together take half as much memory as the memtables. Lookups get slow in larger buffers.
+        int bufferBytes = Math.clamp(settings.memtableBytes() / 2 / BUFFERS, 1 << 10, 64 << 10);
         WriteBack writeBack = new WriteBack(database, bufferBytes, safeguards);
         try (Rows records = database.rows(Family.META, Keys.rowRecord(Long.MAX_VALUE), ReadMode.ONCE)) {
             records.seek(Keys.rowRecord(0));

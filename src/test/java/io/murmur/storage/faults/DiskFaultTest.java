@@ -124,20 +124,20 @@ class DiskFaultTest {
         assertNextStartHoldsAtLeast(20, 20);
     }
 
-    /// The eighth write fills the buffer of delayed rows, so the ninth begins by writing them to the tables.
+    /// Write 16 fills the buffer of delayed rows, so write 17 begins by writing them to the tables.
     @Test
     void stopsWhenDelayedRowsCannotBeWritten() throws Exception {
         DiskFaults faults = new DiskFaults(folder);
         try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
-            assertEquals("7", process.tell("write 7 900"));
+            assertEquals("15", process.tell("write 15 900"));
             assertEquals("1", process.tell("write 1 900"));
             faults.set("path=.log write_fail=" + EIO);
             assertNoneAcknowledged(process.tell("write 1 0"));
             assertEquals("1", process.tell("fatal"));
-            assertEquals("a:8", process.tell("read 8"));
-            assertEquals("nothing", process.tell("read 9"));
+            assertEquals("a:16", process.tell("read 16"));
+            assertEquals("nothing", process.tell("read 17"));
         }
-        assertNextStartHoldsAtLeast(8, 8);
+        assertNextStartHoldsAtLeast(16, 16);
     }
 
     @Test

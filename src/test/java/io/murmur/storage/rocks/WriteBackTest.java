@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class WriteBackTest {
 
     /// Gives buffers of 1 KiB, and so a limit of 512 KiB for the row journal.
-    private static final StorageSettings SMALL_BUFFERS = new StorageSettings(16 << 20, 1 << 20, 64 << 20, 0, 1024);
+    private static final StorageSettings SMALL_BUFFERS = new StorageSettings(16 << 20, 512 << 10, 64 << 20, 0, 1024);
 
     private static final List<Family> TABLES = List.of(Family.OBJECTS, Family.INDEX, Family.DOTS);
 
