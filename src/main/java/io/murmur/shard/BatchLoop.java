@@ -202,7 +202,7 @@ final class BatchLoop {
             batch.setCurrentMessage(item);
             groups.deliver(item);
             batch.setCurrentMessage(null);
-            if (item.isCommand() && batch.endCommand(item)) {
+            if (item.isCommand() && batch.endCommand(item, groups.hosted())) {
                 isOutOfTime = true;
                 if (batch.isLate(item)) {
                     peers.busy.onBatchOverBudget();

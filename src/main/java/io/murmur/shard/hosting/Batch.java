@@ -8,6 +8,7 @@ import io.murmur.log.LogSettings;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -204,9 +205,15 @@ public final class Batch {
 
     /// Records that a command has been handled. Returns whether it was the last command of this batch, because it has
     /// ended a long turn (see [Turns]) or used up the time budget.
-    public boolean endCommand(Arrivals.AddressedMessage command) {
+    ///
+    /// @param hosted the replicas on this node
+    public boolean endCommand(Arrivals.AddressedMessage command, Map<GroupId, GroupHost> hosted) {
         long nanos = thread.nanos();
-        return turns.endCommand(command, nanos) || nanos - workDeadlineNanos > 0;
+        Turns.Replication replication = roundTripNanosMax -> {
+            GroupHost host = hosted.get(command.group());
+            return host == null ? () -> true : host.group().watchCommit(roundTripNanosMax);
+        };
+        return turns.endCommand(command, nanos, replication) || nanos - workDeadlineNanos > 0;
     }
 
     /// Returns whether a command has been on this node for longer than the time budget of a batch.
@@ -233,8 +240,10 @@ public final class Batch {
         return turns.mayResumeHeldCommands();
     }
 
-    void recordHeldTurn(long nanos) {
-        turns.recordHeldTurn(nanos);
+    void recordHeldTurn(GroupHost host, long nanos) {
+        if (nanos > Turns.TURN_NANOS) {
+            turns.recordHeldTurn(nanos, thread.nanos(), host.group()::watchCommit);
+        }
     }
 
     /// Returns whether a command that has waited for the disk may run in this batch. Such commands get a second time

@@ -169,7 +169,7 @@ public final class GroupHost {
 
     /// Records for how long a leader has been executing the held commands of one connection.
     public void recordHeldTurn(long nanos) {
-        shared.batch().recordHeldTurn(nanos);
+        shared.batch().recordHeldTurn(this, nanos);
     }
 
     /// Returns whether the replica may start a write of its own accord, for example to delete expired keys.

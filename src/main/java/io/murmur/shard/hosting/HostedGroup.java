@@ -12,6 +12,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The replica of a group on this node, as the shard sees it. Each protocol implements this interface. The replica
@@ -137,6 +138,13 @@ public interface HostedGroup {
     }
 
     boolean isLeader();
+
+    /// Returns a test of whether the commands that this replica has executed until now are committed. Only [Turns]
+    /// uses it, and no guarantee depends on it. The test is true at once if the replica is not a leader, or if a
+    /// majority is further away than `roundTripNanosMax`.
+    default BooleanSupplier watchCommit(long roundTripNanosMax) {
+        return () -> true;
+    }
 
     /// See `CallerStep.witness`.
     default @Nullable Witness witness() {

@@ -20,6 +20,7 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.shard.context.ShardView;
 import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
@@ -27,6 +28,7 @@ import io.murmur.storage.rows.StoredRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs one Raft replica on the shard. This adapter passes the shard's calls to [GroupReplica], and passes the
@@ -127,6 +129,18 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public boolean isLeader() {
         return replica.isLeader();
+    }
+
+    @Override
+    public BooleanSupplier watchCommit(long roundTripNanosMax) {
+        List<NodeId> voters = view.votersOf(id());
+        long nearCount = voters.stream()
+                .filter(voter -> voter.equals(view.self()) || roundTripNanos(voter) <= roundTripNanosMax)
+                .count();
+        RaftReplica log = replica.log();
+        // The open batch becomes the next entry, unless it is empty.
+        long index = nearCount < Quorums.majorityOf(voters.size()) ? 0 : log.lastIndex() + 1;
+        return () -> !log.isLeader() || log.commitIndex() >= Math.min(index, log.lastIndex());
     }
 
     @Override

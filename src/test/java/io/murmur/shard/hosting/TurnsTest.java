@@ -19,6 +19,8 @@ final class TurnsTest {
     private final List<Long> timers = new ArrayList<>();
     private final Turns turns = new Turns(arrivals, timers::add, 0);
     private long nanos;
+    private boolean isCommitted = true;
+    private final Turns.Replication replication = _ -> () -> isCommitted;
 
     private void pipeline(long node, long first, int count) {
         for (long number = first; number < first + count; number++) {
@@ -37,7 +39,7 @@ final class TurnsTest {
                     turns.beginTurn(nanos);
                 }
                 nanos += message.bytes() >= BULK ? 20 * MILLI : 10_000;
-                hasTime = !turns.endCommand(message, nanos);
+                hasTime = !turns.endCommand(message, nanos, replication);
             }
         }
         return handled;
@@ -59,7 +61,7 @@ final class TurnsTest {
         assertEquals(List.of(BULK), batch());
         assertEquals(List.of(1L), batch());
         assertFalse(turns.needsBatch(nanos), "the load pauses");
-        assertEquals(List.of(5L), timers);
+        assertEquals(List.of(80L, 5L), timers);
 
         nanos += MILLI;
         arrivals.add(ArrivalsTest.reply(50));
@@ -74,7 +76,29 @@ final class TurnsTest {
     }
 
     @Test
+    void loadWaitsForItsCommitBesideOtherClientsButNotForever() {
+        isCommitted = false;
+        pipeline(1, 1, 1);
+        pipeline(1, BULK, 3);
+        assertEquals(List.of(1L, BULK), batch());
+        assertEquals(List.of(), batch());
+        nanos += 30 * MILLI;
+        assertFalse(turns.needsBatch(nanos));
+        isCommitted = true;
+        assertTrue(turns.needsBatch(nanos));
+        assertEquals(List.of(BULK + 1), batch());
+
+        isCommitted = false;
+        assertEquals(List.of(), batch());
+        nanos += 79 * MILLI;
+        assertEquals(List.of(), batch());
+        nanos += MILLI;
+        assertEquals(List.of(BULK + 2), batch());
+    }
+
+    @Test
     void loadDoesNotPauseWhenItIsAlone() {
+        isCommitted = false;
         pipeline(1, BULK, 3);
         assertEquals(List.of(BULK), batch());
         assertTrue(turns.needsBatch(nanos));
@@ -132,9 +156,9 @@ final class TurnsTest {
 
     @Test
     void heldCommandsWaitAfterALongTurn() {
-        turns.recordHeldTurn(Turns.TURN_NANOS);
+        turns.recordHeldTurn(Turns.TURN_NANOS, nanos, replication);
         assertTrue(turns.mayResumeHeldCommands());
-        turns.recordHeldTurn(20 * MILLI);
+        turns.recordHeldTurn(20 * MILLI, nanos, replication);
         assertFalse(turns.mayResumeHeldCommands());
         pipeline(1, 1, 1);
         assertEquals(List.of(1L), batch());
