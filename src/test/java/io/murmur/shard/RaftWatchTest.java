@@ -171,8 +171,9 @@ final class RaftWatchTest {
         long commits = shards.commits(0).commits();
         long bytes = shards.commits(0).bytes();
         shards.ask(0, 0, 1, "SET", "key", "x".repeat(10_000)).join();
+        // The followers can commit the write while this node still syncs an earlier record.
+        await(0, _ -> shards.commits(0).bytes() >= bytes + 10_000);
         await(0, _ -> syncs.get() > 0 && shards.commits(0).commits() > commits);
-        assertTrue(shards.commits(0).bytes() >= bytes + 10_000);
         assertTrue(shards.figures(0).logBytes() >= 1 << 20);
     }
 }
