@@ -352,10 +352,13 @@ public final class RecentRows implements Rows {
 
     private List<KeyedRow> loadedPage(WantedRows wanted) {
         List<KeyedRow> rows = loadedPages.get(wanted);
-        if (rows == null) {
+        if (rows != null) {
+            return rows;
+        } else if (loadedPages.size() < LOADED_PAGES_MAX) {
             throw new RowOnDisk(wanted);
         }
-        return rows;
+        // Loading one more page would drop the earlier ones, so a listing that needs all of them would never end.
+        return stored.after(group, wanted);
     }
 
     @Override

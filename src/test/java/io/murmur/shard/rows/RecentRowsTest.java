@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.engine.keyspace.Item;
@@ -216,6 +217,30 @@ final class RecentRowsTest {
             page = rows.readPage(new WantedRows(listed.getLast(), 5));
         }
         assertEquals(keys.subList(10, 20), listed);
+    }
+
+    @Test
+    void listingPassesMoreDeletedPagesThanMayBeLoaded() throws IOException {
+        List<Key> keys =
+                IntStream.range(0, 50).mapToObj(i -> Key.of("key" + i)).sorted().toList();
+        keys.forEach(key -> rows.put(key, ending(Item.NEVER, 1)));
+        rows.remove(KEY);
+        settle();
+        keys.subList(0, 49).forEach(rows::remove);
+
+        List<KeyedRow> page = List.of();
+        for (int attempt = 0; attempt < 200 && page.isEmpty(); attempt++) {
+            try {
+                page = rows.readPageInMemory(new WantedRows(null, 1));
+            } catch (RowOnDisk missing) {
+                rows.forgetLoaded(true);
+                RecentRows.BackgroundRead read = rows.read(missing.wanted());
+                read.run();
+                rows.onLoaded(read);
+            }
+        }
+
+        assertEquals(List.of(new KeyedRow(keys.getLast(), ending(Item.NEVER, 1))), page);
     }
 
     @Test
