@@ -25,6 +25,9 @@ public final class KeyPages {
     /// The most rows that one request examines, so that it delays other commands by only a few milliseconds.
     public static final int ROWS_MAX = 2_000;
 
+    /// The size of the examined rows at which a request ends. They all stay in the heap until then.
+    private static final long BYTES_MAX = 16L * Rows.PAGE_BYTES;
+
     /// The fewest rows that are read at a time, even if the request asks for fewer keys.
     private static final int PAGE_ROWS_MIN = 250;
 
@@ -50,10 +53,11 @@ public final class KeyPages {
         long[] counts = new long[Key.DATABASES];
         List<Reply> keys = new ArrayList<>();
         Key position = Key.beforeHash(fromHash);
-        List<KeyedRow> page = List.of();
-        for (int examinedRows = 0; examinedRows < rowsMax && keys.size() < limit; examinedRows += page.size()) {
+        int examinedRows = 0;
+        long examinedBytes = 0;
+        while (examinedRows < rowsMax && examinedBytes < BYTES_MAX && keys.size() < limit) {
             int rowsToRead = (int) Math.min(rowsMax - examinedRows, Math.max(limit, PAGE_ROWS_MIN));
-            page = rows.readPageInMemory(new WantedRows(position, rowsToRead, databases));
+            List<KeyedRow> page = rows.readPageInMemory(new WantedRows(position, rowsToRead, databases));
             if (page.isEmpty()) {
                 // There are no more rows, so this is the last page and the next hash has no meaning.
                 return answer(0, true, isList, keys, counts);
@@ -68,6 +72,8 @@ public final class KeyPages {
                     counts[keyedRow.key().database()]++;
                 }
                 position = keyedRow.key();
+                examinedRows++;
+                examinedBytes += keyedRow.row().item().weight();
                 if (keys.size() >= limit) {
                     break;
                 }
