@@ -50,6 +50,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -86,6 +87,7 @@ public final class RocksRows implements StoredRows {
     private final RocksDB rocks;
     private final WriteOptions syncedWrite;
     private final WriteOptions unloggedWrite;
+    private final WriteOptions nonBlockingWrite;
     private final FlushOptions blockingFlush;
     private final long bufferBytes;
     /// The number of bytes written since the last flush.
@@ -94,7 +96,7 @@ public final class RocksRows implements StoredRows {
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
     private volatile int usedDatabases;
 
-    /// The stale expiry entries that were found during a write or a flush, and are not deleted yet.
+    /// The stale expiry entries that searches have found, and that are not deleted yet.
     private final Queue<byte[]> staleExpiries = new ConcurrentLinkedQueue<>();
 
     private final PagedKeys pagedKeys;
@@ -113,6 +115,7 @@ public final class RocksRows implements StoredRows {
         NativeLibrary.load(directory);
         syncedWrite = closeLater(new WriteOptions().setSync(true));
         unloggedWrite = closeLater(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
+        nonBlockingWrite = closeLater(new WriteOptions().setDisableWAL(true).setNoSlowdown(true));
         // By default a flush waits for lagging compactions, while changed rows fill the row cache. With write stalls
         // allowed, RocksDB slows the checkpoints down gradually instead.
         blockingFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
@@ -599,14 +602,23 @@ public final class RocksRows implements StoredRows {
         return new ExpiredKeys(found, next, examined >= MANY_EXPIRED);
     }
 
-    /// Deletes the stale expiry entries, unless a checkpoint is being written, for which RocksDB would make the caller
-    /// wait. The next search or the next checkpoint then deletes them.
+    /// Deletes the stale expiry entries, unless RocksDB would make the caller wait for a checkpoint or a compaction.
+    /// The next search or the next checkpoint then deletes them.
     private void deleteStaleExpiries() throws RocksDBException {
         if (!staleExpiries.isEmpty() && writeLock.tryLock()) {
             try (WriteBatch batch = new WriteBatch()) {
-                takeStaleExpiries(batch);
+                for (byte[] entry : staleExpiries) {
+                    batch.delete(entry);
+                }
                 // This write needs no log: entries that reappear after a crash are deleted again.
-                rocks.write(unloggedWrite, batch);
+                rocks.write(nonBlockingWrite, batch);
+                // Only this thread adds entries, so all of them are in the batch.
+                staleExpiries.clear();
+            } catch (RocksDBException failure) {
+                Status status = failure.getStatus();
+                if (status == null || status.getCode() != Status.Code.Incomplete) {
+                    throw failure;
+                }
             } finally {
                 writeLock.unlock();
             }
