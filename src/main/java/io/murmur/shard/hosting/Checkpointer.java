@@ -1,8 +1,8 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.shard.rows.RowCache;
 import io.murmur.log.Log;
 import io.murmur.machine.Safeguard;
+import io.murmur.shard.rows.RowCache;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class Checkpointer {
     /// replay the log from the last flush.
     private static final int FLUSH_INTERVAL_MILLIS = 60_000;
 
-    /// The size of the log at which the rows are flushed, if the heap allows that much. It bounds the time of a restart.
+    /// The size of the log at which the rows are flushed, if the heap allows that much. It keeps a restart short.
     private static final long REPLAYED_BYTES_MAX = 24 << 20;
 
     /// A shard is quiet if it has logged less than its limit for replay, divided by this number, since the last tick.

@@ -56,9 +56,8 @@ public final class GroupHost {
     /// set prevents duplicate reads.
     private final Set<WantedRows> loading = new HashSet<>();
 
-    /// Whether the replica has written a log record or released entries since the last checkpoint.
-    /// It starts as true, because the records
-    /// that were replayed at startup may exist only in the log.
+    /// Whether the replica has written a log record or released entries since the last checkpoint. It starts as true,
+    /// because the records that were replayed at startup may exist only in the log.
     private boolean isDirty = true;
 
     GroupHost(GroupId id, GroupProtocol protocol, StoredGroup stored, Shared shared) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A changed row is *dirty* until a checkpoint has written it. Its chunk is held that long, and its replica lists it in
 /// [ChangedRows], because the slot table may forget any key. A further change overwrites the entry, unless it is
-/// *sealed* because a checkpoint or a backup reads it. After the checkpoint the entry stays where it is, as a clean row.
+/// *sealed* because a checkpoint or a backup reads it. After the checkpoint the entry stays, as a clean row.
 ///
 /// A dirty row stays in the heap if it is too large for a chunk, or if all chunks are held.
 public final class RowCache implements AutoCloseable {
@@ -183,7 +183,7 @@ public final class RowCache implements AutoCloseable {
         return true;
     }
 
-    /// Stores a changed row in a new entry. Returns its address, or [#NONE] if the caller must keep the row in the heap.
+    /// Stores a changed row in a new entry. Returns its address, or [#NONE] if the caller must keep it in the heap.
     ///
     /// @param row the new row, or null if the row was deleted
     /// @param oldAddress the result of [#search] for the key
