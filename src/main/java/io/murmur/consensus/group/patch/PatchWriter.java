@@ -5,6 +5,7 @@ import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
@@ -14,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// Encodes the batches of a leader, with patches where they are at most half as large as their rows. Not thread-safe.
 ///
 /// A row is patched only if it has changed since the leader's last checkpoint. The followers then almost always have
-/// it in memory. The rule also bounds the memory that the results of a run of patches take, because each such row was
-/// logged whole not long before.
+/// it in memory. The rule also bounds the memory that the results of a run of patches take, because each such row is
+/// either logged whole in that run, or was among the leader's changed rows when the run began.
+///
+/// The rows of transactions are never patched. A `LockTable` must see their changes in the order of the log, and a
+/// [PatchReader] may skip a patch.
 public final class PatchWriter {
 
     /// Patching a shorter row costs more than it saves.
@@ -60,7 +64,8 @@ public final class PatchWriter {
     }
 
     private void write(Key key, Item item, BytesWriter out) {
-        RowPatch patch = hasSizeForPatch(item) ? patchFor(key, item) : null;
+        boolean mayPatch = hasSizeForPatch(item) && !key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES);
+        RowPatch patch = mayPatch ? patchFor(key, item) : null;
         if (patch == null) {
             item.writeTo(out);
         } else {
