@@ -394,7 +394,8 @@ public final class RaftReplica {
     public void recovered(Set<NodeId> survivingNodes) {
         survivors = new TreeSet<>(survivingNodes);
         isRecovering = false;
-        isLossAccepted = false;
+        // A survivor counts as filled at once, before it has been elected and has applied the entries that it inherits.
+        isLossAccepted &= !isUpToDate();
     }
 
     /// Returns the voters whose disks survived the last recovery. If none survived, returns all voters, which then

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
@@ -178,6 +179,34 @@ class PatchedLogTest {
         group.second.replica.recover(Set.of(group.third.node()));
         group.third.replica.recover(Set.of(group.third.node()));
         group.third.execute("PING");
+        assertEquals(Reply.bulk(VALUE), group.third.execute("GET", "b"));
+        assertEquals(group.third.rows, group.second.rows);
+    }
+
+    /// A surviving node reports the end of its recovery within a second, whether or not its groups have leaders.
+    @Test
+    void lastSurvivorLeadsWithWrongRowsAfterItsNodeIsFilled() {
+        Group group = Group.start(Safeguards.ALL);
+        group.third.rows.remove(Key.of("a"));
+        group.third.pagesAllowed = 0;
+        group.first.execute("APPEND", "a", "1");
+        group.first.isUp = false;
+        group.third.checkpoint();
+        group.third.restart();
+        group.second.loseDisk();
+        group.second.pagesAllowed = 0;
+
+        Set<NodeId> survivors = Set.of(group.third.node());
+        group.second.replica.recover(survivors);
+        group.third.replica.recover(survivors);
+        group.third.replica.recovered(survivors);
+        group.third.campaign();
+        assertTrue(group.third.replica.isLeader());
+
+        // The report can also arrive between the election and the commit of the patch.
+        group.third.replica.recovered(survivors);
+        group.second.pagesAllowed = Integer.MAX_VALUE;
+        IntStream.range(0, 3).forEach(_ -> group.third.settle());
         assertEquals(Reply.bulk(VALUE), group.third.execute("GET", "b"));
         assertEquals(group.third.rows, group.second.rows);
     }
