@@ -182,6 +182,10 @@ public final class GroupReplica {
         if (receiver != null && end != null && index >= end.index()) {
             receiver.onStored();
             raft.installSnapshot(end.index(), end.indexTerm(), step);
+            // An intact log may have committed further entries meanwhile, and an idle leader sends nothing more.
+            if (appliedIndex < raft.commitIndex()) {
+                advance(step);
+            }
         } else {
             raft.compact(Math.max(raft.baseIndex(), index));
         }

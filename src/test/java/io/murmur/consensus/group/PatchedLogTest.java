@@ -111,6 +111,19 @@ class PatchedLogTest {
     }
 
     @Test
+    void appliesEntriesThatWereCommittedWhileRepairedRowsWereStored() {
+        Group group = Group.start(Safeguards.ALL);
+        group.third.rows.remove(Key.of("a"));
+        group.third.storesSnapshots = false;
+        group.first.execute("APPEND", "a", "1");
+        assertTrue(group.third.replica.hasSnapshot());
+
+        group.first.execute("APPEND", "a", "2");
+        group.third.checkpoint();
+        assertEquals(group.first.rows, group.third.rows);
+    }
+
+    @Test
     void replicaWithWrongRowsCountsForMajorityAndDoesNotServe() {
         Group group = Group.start(Safeguards.ALL);
         group.third.rows.remove(Key.of("a"));

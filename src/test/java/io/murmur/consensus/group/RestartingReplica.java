@@ -63,6 +63,7 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     GroupReplica replica;
     boolean isUp = true;
     boolean mayPatchRows = true;
+    boolean storesSnapshots = true;
 
     /// The number of further snapshot pages that reach this replica.
     int pagesAllowed = Integer.MAX_VALUE;
@@ -161,7 +162,7 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
         }
         replica.endBatch(this);
         replica.onSynced(replica.writtenRecordCount(), this);
-        if (replica.hasSnapshot()) {
+        if (storesSnapshots && replica.hasSnapshot()) {
             checkpoint();
         }
     }
