@@ -148,8 +148,12 @@ public final class Batch {
     public void beginWork() {
         workDeadlineNanos = thread.now().nanos() + WORK_BUDGET_NANOS;
         turns.beginBatch(thread.now().nanos());
-        if (!awaitingTurn.isEmpty() && turns.mayResumeHeldCommands()) {
-            awaitingTurn.drain().forEach(GroupHost::touch);
+        if (!awaitingTurn.isEmpty()) {
+            for (GroupHost host : awaitingTurn.drain()) {
+                if (mayResumeHeldCommands(host)) {
+                    host.touch();
+                }
+            }
         }
     }
 
@@ -234,15 +238,16 @@ public final class Batch {
 
     /// Returns whether a leader may execute held commands now. If not, it is touched when it may.
     boolean mayResumeHeldCommands(GroupHost host) {
-        if (!turns.mayResumeHeldCommands()) {
+        boolean mayResume = turns.mayResumeHeldCommands(host.id());
+        if (!mayResume) {
             awaitingTurn.add(host);
         }
-        return turns.mayResumeHeldCommands();
+        return mayResume;
     }
 
     void recordHeldTurn(GroupHost host, long nanos) {
         if (nanos > Turns.TURN_NANOS) {
-            turns.recordHeldTurn(nanos, thread.nanos(), host.group()::watchCommit);
+            turns.recordHeldTurn(host.id(), nanos, thread.nanos(), host.group()::watchCommit);
         }
     }
 

@@ -1,5 +1,8 @@
 package io.murmur.shard.hosting;
 
+import io.murmur.consensus.group.message.GroupId;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +69,9 @@ final class Turns {
     /// Whether the current batch may continue slow pipelines.
     private boolean servesSlow;
 
-    /// Whether the commands that leaders hold must wait, because some of them have had a long turn.
-    private boolean areHeldCommandsSlow;
+    /// The groups whose held commands must wait because some of them have had a long turn, in the order of their next
+    /// turns. Other groups do not wait, or a load in one group could starve their commands that need the disk.
+    private final SequencedSet<GroupId> slowGroups = new LinkedHashSet<>();
 
     /// @param openBatchAfterMillis makes sure that a batch runs after the given delay
     Turns(Arrivals arrivals, LongConsumer openBatchAfterMillis, long nowNanos) {
@@ -87,7 +91,9 @@ final class Turns {
         }
         servesSlow = isPauseOver(nowNanos);
         isCommitted = servesSlow ? null : isCommitted;
-        areHeldCommandsSlow &= !servesSlow;
+        if (servesSlow && !slowGroups.isEmpty()) {
+            slowGroups.removeFirst();
+        }
         arrivals.beginBatch(servesSlow);
     }
 
@@ -105,7 +111,7 @@ final class Turns {
     }
 
     private boolean hasSlowCommands() {
-        return arrivals.hasSlowPipelines() || areHeldCommandsSlow;
+        return arrivals.hasSlowPipelines() || !slowGroups.isEmpty();
     }
 
     /// Returns whether a command belongs to the current turn. If not, [#beginTurn] must be called before it runs.
@@ -134,16 +140,16 @@ final class Turns {
     }
 
     /// Records for how long a leader has been executing the held commands of one connection.
-    void recordHeldTurn(long turnNanos, long nowNanos, Replication replication) {
+    void recordHeldTurn(GroupId group, long turnNanos, long nowNanos, Replication replication) {
         if (turnNanos > TURN_NANOS) {
             planPause(turnNanos, nowNanos, replication);
-            areHeldCommandsSlow = true;
+            slowGroups.add(group);
         }
     }
 
-    /// Returns whether leaders may execute the commands that have waited for the disk or for a lock.
-    boolean mayResumeHeldCommands() {
-        return !areHeldCommandsSlow;
+    /// Returns whether the leader of a group may execute the commands that have waited for the disk or for a lock.
+    boolean mayResumeHeldCommands(GroupId group) {
+        return !slowGroups.contains(group);
     }
 
     /// @param replication null if the pause need not last until the turn is committed

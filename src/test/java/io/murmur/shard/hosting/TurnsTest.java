@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.consensus.group.message.GroupId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /// Runs batches as the shard does, with a clock that only commands advance. A command is identified by its number.
 final class TurnsTest {
     private static final long MILLI = 1_000_000;
+    private static final GroupId GROUP = new GroupId(0);
 
     /// The commands with a number from this one on take 20 ms, and all others 10 microseconds.
     private static final long BULK = 100;
@@ -156,16 +158,32 @@ final class TurnsTest {
 
     @Test
     void heldCommandsWaitAfterALongTurn() {
-        turns.recordHeldTurn(Turns.TURN_NANOS, nanos, replication);
-        assertTrue(turns.mayResumeHeldCommands());
-        turns.recordHeldTurn(20 * MILLI, nanos, replication);
-        assertFalse(turns.mayResumeHeldCommands());
+        turns.recordHeldTurn(GROUP, Turns.TURN_NANOS, nanos, replication);
+        assertTrue(turns.mayResumeHeldCommands(GROUP));
+        turns.recordHeldTurn(GROUP, 20 * MILLI, nanos, replication);
+        assertFalse(turns.mayResumeHeldCommands(GROUP));
         pipeline(1, 1, 1);
         assertEquals(List.of(1L), batch());
-        assertFalse(turns.mayResumeHeldCommands());
+        assertFalse(turns.mayResumeHeldCommands(GROUP));
         nanos += 5 * MILLI;
         assertTrue(turns.needsBatch(nanos));
         assertEquals(List.of(), batch());
-        assertTrue(turns.mayResumeHeldCommands());
+        assertTrue(turns.mayResumeHeldCommands(GROUP));
+    }
+
+    @Test
+    void heldCommandsOfOneGroupDoNotStarveThoseOfAnother() {
+        GroupId other = new GroupId(1);
+        turns.recordHeldTurn(GROUP, 20 * MILLI, nanos, replication);
+        assertTrue(turns.mayResumeHeldCommands(other));
+
+        turns.recordHeldTurn(other, 20 * MILLI, nanos, replication);
+        for (GroupId next : List.of(GROUP, other, GROUP, other)) {
+            assertTrue(turns.needsBatch(nanos));
+            assertEquals(List.of(), batch());
+            assertEquals(next.equals(GROUP), turns.mayResumeHeldCommands(GROUP));
+            assertEquals(next.equals(other), turns.mayResumeHeldCommands(other));
+            turns.recordHeldTurn(next, 20 * MILLI, nanos, replication);
+        }
     }
 }
