@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Every write updates such a map on every replica, so it has to be cheap. Numbers usually arrive in ascending order
 /// and are removed from the front, which makes two sorted arrays faster than a tree.
+///
+/// The free space of the arrays is a *gap* that follows the last insertion. Deep pipelines take turns at the leader, so
+/// a whole turn can belong before tens of thousands of other commands. These move once for the turn, and not once for
+/// each of its commands.
 public final class OpenCommands<V> {
 
     private static final int CAPACITY_MIN = 4;
@@ -20,10 +24,11 @@ public final class OpenCommands<V> {
     private long floor;
     private long[] numbers = new long[CAPACITY_MIN];
     private @Nullable Object[] values = new Object[CAPACITY_MIN];
-    /// The array index of the first command. The commands occupy the indexes from `first` up to, but not including,
-    /// `end`.
+    /// The commands occupy the array indexes from `first` up to, but not including, `gapStart`, and those from `gapEnd`
+    /// on.
     private int first;
-    private int end;
+    private int gapStart;
+    private int gapEnd = CAPACITY_MIN;
 
     public OpenCommands(Caller caller) {
         this.node = caller.node();
@@ -38,76 +43,113 @@ public final class OpenCommands<V> {
     /// Raises the floor to at least `number`, and removes the commands below it.
     public void raiseFloor(long number) {
         floor = Math.max(floor, number);
-        while (first < end && numbers[first] < floor) {
+        while (first < gapStart && numbers[first] < floor) {
             values[first++] = null;
+        }
+        while (gapEnd < numbers.length && numbers[gapEnd] < floor) {
+            values[gapEnd++] = null;
         }
     }
 
     public int size() {
-        return end - first;
+        return gapStart - first + numbers.length - gapEnd;
+    }
+
+    private int arrayIndexOf(int position) {
+        return first + position < gapStart ? first + position : first + position - gapStart + gapEnd;
     }
 
     /// Returns the number of the command at a position. The command with the lowest number is at position 0.
     public long numberAt(int position) {
-        return numbers[first + position];
+        return numbers[arrayIndexOf(position)];
     }
 
-    @SuppressWarnings("unchecked")
-    public // Only put stores values.
-    V valueAt(int position) {
-        return (V) Objects.requireNonNull(values[first + position]);
+    public V valueAt(int position) {
+        return valueAtArrayIndex(arrayIndexOf(position));
+    }
+
+    @SuppressWarnings("unchecked") // Only put stores values.
+    private V valueAtArrayIndex(int arrayIndex) {
+        return (V) Objects.requireNonNull(values[arrayIndex]);
     }
 
     public @Nullable V get(long number) {
         int arrayIndex = search(number);
-        return arrayIndex < 0 ? null : valueAt(arrayIndex - first);
+        return arrayIndex < 0 ? null : valueAtArrayIndex(arrayIndex);
     }
 
     public void put(long number, V value) {
-        if (end == numbers.length) {
-            moveToFront();
+        if (gapStart == gapEnd) {
+            copyFrom(this, Math.max(CAPACITY_MIN, 2 * size()));
         }
         int arrayIndex = search(number);
         if (arrayIndex < 0) {
-            // For a missing number, the search returns `-1 - insertionPoint`. Make space there.
-            arrayIndex = -1 - arrayIndex;
-            System.arraycopy(numbers, arrayIndex, numbers, arrayIndex + 1, end - arrayIndex);
-            System.arraycopy(values, arrayIndex, values, arrayIndex + 1, end - arrayIndex);
-            end++;
+            // For a missing number, the search returns `-1 - insertionPoint`.
+            moveGapTo(-1 - arrayIndex);
+            arrayIndex = gapStart++;
         }
         numbers[arrayIndex] = number;
         values[arrayIndex] = value;
     }
 
-    /// Searches like [Arrays#binarySearch], with shortcuts for a number above all others, and for one after which no
-    /// number is missing.
-    private int search(long number) {
-        if (first == end || numbers[end - 1] < number) {
-            return -1 - end;
-        } else if (number < numbers[first]) {
-            return -1 - first;
+    private void moveGapTo(int arrayIndex) {
+        if (arrayIndex < gapStart) {
+            int count = gapStart - arrayIndex;
+            gapEnd -= count;
+            System.arraycopy(numbers, arrayIndex, numbers, gapEnd, count);
+            System.arraycopy(values, arrayIndex, values, gapEnd, count);
+            Arrays.fill(values, arrayIndex, Math.min(gapStart, gapEnd), null);
+            gapStart = arrayIndex;
+        } else if (arrayIndex > gapEnd) {
+            int count = arrayIndex - gapEnd;
+            System.arraycopy(numbers, gapEnd, numbers, gapStart, count);
+            System.arraycopy(values, gapEnd, values, gapStart, count);
+            gapStart += count;
+            Arrays.fill(values, Math.max(gapStart, gapEnd), arrayIndex, null);
+            gapEnd = arrayIndex;
         }
-        long guess = end - 1 - (numbers[end - 1] - number);
-        return guess >= first && guess < end && numbers[(int) guess] == number
-                ? (int) guess
-                : Arrays.binarySearch(numbers, first, end, number);
     }
 
-    /// Copies the commands to the front of new arrays that have space for as many again.
-    private void moveToFront() {
-        int capacity = Math.max(CAPACITY_MIN, 2 * size());
-        numbers = Arrays.copyOfRange(numbers, first, first + capacity);
-        values = Arrays.copyOfRange(values, first, first + capacity);
-        end -= first;
+    private int search(long number) {
+        boolean isAfterGap = gapEnd < numbers.length && number >= numbers[gapEnd];
+        return isAfterGap ? search(number, gapEnd, numbers.length) : search(number, first, gapStart);
+    }
+
+    /// Searches like [Arrays#binarySearch], with shortcuts for a number above all others, and for one after which no
+    /// number is missing.
+    private int search(long number, int from, int to) {
+        if (from == to || numbers[to - 1] < number) {
+            return -1 - to;
+        } else if (number < numbers[from]) {
+            return -1 - from;
+        }
+        long guess = to - 1 - (numbers[to - 1] - number);
+        return guess >= from && guess < to && numbers[(int) guess] == number
+                ? (int) guess
+                : Arrays.binarySearch(numbers, from, to, number);
+    }
+
+    /// Replaces the arrays with new ones that begin with the commands of `source`, which may be this object.
+    private void copyFrom(OpenCommands<V> source, int capacity) {
+        int countBefore = source.gapStart - source.first;
+        int countAfter = source.numbers.length - source.gapEnd;
+        long[] newNumbers = new long[capacity];
+        @Nullable Object[] newValues = new Object[capacity];
+        System.arraycopy(source.numbers, source.first, newNumbers, 0, countBefore);
+        System.arraycopy(source.values, source.first, newValues, 0, countBefore);
+        System.arraycopy(source.numbers, source.gapEnd, newNumbers, countBefore, countAfter);
+        System.arraycopy(source.values, source.gapEnd, newValues, countBefore, countAfter);
+        numbers = newNumbers;
+        values = newValues;
         first = 0;
+        gapStart = countBefore + countAfter;
+        gapEnd = capacity;
     }
 
     OpenCommands<V> copy() {
         OpenCommands<V> copy = new OpenCommands<>(new Caller(node, start));
         copy.floor = floor;
-        copy.numbers = Arrays.copyOfRange(numbers, first, end);
-        copy.values = Arrays.copyOfRange(values, first, end);
-        copy.end = size();
+        copy.copyFrom(this, size());
         return copy;
     }
 }

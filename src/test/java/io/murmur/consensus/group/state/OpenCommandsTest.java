@@ -40,4 +40,24 @@ class OpenCommandsTest {
             }
         }
     }
+
+    @Test
+    void sortsPipelinesThatTakeTurns() {
+        OpenCommands<Long> table = new OpenCommands<>(new Caller(new NodeId(1), 1));
+        // Ten pipelines of 100 commands each take turns of 20 commands.
+        for (long turn = 0; turn < 50; turn++) {
+            long firstNumber = turn % 10 * 100 + turn / 10 * 20;
+            for (long number = firstNumber; number < firstNumber + 20; number++) {
+                table.put(number, number);
+            }
+            table.raiseFloor(turn / 10 * 20);
+        }
+        assertEquals(920, table.size());
+        for (int position = 0; position < table.size(); position++) {
+            Long number = 80L + position;
+            assertEquals(80L + position, table.numberAt(position));
+            assertEquals(number, table.valueAt(position));
+            assertEquals(number, table.get(number));
+        }
+    }
 }
