@@ -48,6 +48,10 @@ public final class WriteBack implements BatchWriter {
     /// The number of buffers that one batch settles at most because they keep old records alive.
     private static final int OLD_BUFFERS_MAX = 8;
 
+    /// The size at which a write of settled rows takes no further buffer. Sorting and copying the rows takes several
+    /// times their size in the heap.
+    private static final int SETTLE_BYTES_MAX = 1 << 20;
+
     /// The kinds of records: operations on table rows, and the numbers of buffers that were settled.
     private static final int ROWS = 1;
 
@@ -205,8 +209,24 @@ public final class WriteBack implements BatchWriter {
         return dirtySince.size() < dirtyBefore;
     }
 
+    /// Settles any number of buffers, in writes of bounded size.
+    private void settle(Set<DirtyRows> due) throws StorageFailure {
+        Set<DirtyRows> group = new LinkedHashSet<>();
+        int groupBytes = 0;
+        for (DirtyRows buffer : due) {
+            group.add(buffer);
+            groupBytes += buffer.size();
+            if (groupBytes >= SETTLE_BYTES_MAX) {
+                settleInOneWrite(group);
+                group.clear();
+                groupBytes = 0;
+            }
+        }
+        settleInOneWrite(group);
+    }
+
     /// Writes the rows of some buffers to the tables, and deletes the records that no other buffer needs.
-    private void settle(Set<DirtyRows> settled) throws StorageFailure {
+    private void settleInOneWrite(Set<DirtyRows> settled) throws StorageFailure {
         if (settled.isEmpty()) {
             return;
         }

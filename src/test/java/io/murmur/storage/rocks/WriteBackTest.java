@@ -154,6 +154,32 @@ final class WriteBackTest {
     }
 
     @Test
+    void settlesManyBuffersInSeveralWrites() throws StorageFailure {
+        tables = WriteBack.recover(database, StorageSettings.DEFAULT, Safeguards.ALL);
+        tables.enable();
+        // This row is never settled, so all later records stay.
+        put(key(255, 0), 10);
+        write(operations -> {
+            for (int i = 0; i < 10_000; i++) {
+                operations.put(Family.OBJECTS, key(i % 100, i), new byte[400]);
+            }
+        });
+        write(operations -> {
+            for (int partition = 0; partition < 100; partition++) {
+                operations.put(Family.OBJECTS, key(partition, partition), new byte[5_000]);
+            }
+        });
+        // Two records hold the small rows. Settling their 4 MB takes four writes, each with a record.
+        assertNotNull(database.get(Family.META, Keys.rowRecord(6)));
+
+        tables = recover(Safeguards.ALL);
+        for (int i = 0; i < 200; i++) {
+            byte[] expected = new byte[i < 100 ? 5_000 : 400];
+            assertArrayEquals(expected, tables.get(Family.OBJECTS, key(i % 100, i), ReadMode.ONCE));
+        }
+    }
+
+    @Test
     void settlesEverythingIfTheDiskHasSpace() throws StorageFailure {
         put(key(1, 1), 10);
         put(key(2, 1), 10);
