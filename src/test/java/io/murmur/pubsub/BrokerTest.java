@@ -21,7 +21,7 @@ class BrokerTest {
     private static final Topic NEWS = channel("news");
 
     private final SimulatedBrokers nodes =
-            new SimulatedBrokers(1, new BrokerSettings(EventClasses.NONE, 4 << 20, 64 << 10));
+            new SimulatedBrokers(1, new BrokerSettings(EventClasses.NONE, 1, 4 << 20, 64 << 10));
 
     private static Topic channel(String name) {
         return new Topic(Topic.Kind.CHANNEL, Value.of(name));

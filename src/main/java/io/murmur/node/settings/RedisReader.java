@@ -57,12 +57,15 @@ final class RedisReader {
             long capacityBytes = Math.min(
                     Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2),
                     totalBytesMax / CONCURRENT_VALUES_MIN);
+            int threads = redis.integer("threads", 1, 256);
+            // Each thread for subscribers has its own limit of unread messages, which more cores must not multiply.
+            int subscriberThreads = redis.isChosen("threads") ? threads : 1;
             RedisServerSettings settings = new RedisServerSettings(
                     place.bindHost(),
                     place.redisPort(),
                     place.singlePort(),
                     readSentinelNames(redis),
-                    redis.integer("threads", 1, 256),
+                    threads,
                     redis.integer("connections-max", 1, 1_000_000),
                     redis.integer("backlog", 1, 65_535),
                     keyBytesMax,
@@ -76,7 +79,7 @@ final class RedisReader {
                     commandTimeoutMillis,
                     stallTimeoutMillis,
                     slowThresholdMillis,
-                    pubsub(redis.at("pubsub")),
+                    pubsub(redis.at("pubsub"), subscriberThreads),
                     redis.size("tracking-bytes-max", 64 * KIB, TIB));
             return redis.problems().count() == problemsBefore ? settings : null;
         } catch (IllegalArgumentException e) {
@@ -117,7 +120,7 @@ final class RedisReader {
                 (int) pipeline.size("output-high-bytes", KIB, GIB));
     }
 
-    private static BrokerSettings pubsub(ConfigReader pubsub) {
+    private static BrokerSettings pubsub(ConfigReader pubsub, int threads) {
         EventClasses events = EventClasses.NONE;
         String key = "notify-keyspace-events";
         String allowed = "any of the letters KEAg$lshzxetdmn";
@@ -128,6 +131,7 @@ final class RedisReader {
         }
         return new BrokerSettings(
                 events,
+                threads,
                 pubsub.size("unread-bytes-max", 4 * MIB, TIB),
                 pubsub.size("subscription-bytes-max", 64 * KIB, TIB));
     }

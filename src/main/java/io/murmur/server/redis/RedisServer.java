@@ -136,7 +136,7 @@ public final class RedisServer {
                 new WrittenEvents(cluster.current().partitions(), services.namespaces()),
                 new KeyEvents(services.broker()),
                 services.tracking(),
-                newEventLoops("redis-subscribers"),
+                newEventLoops("redis-subscribers", settings.pubsub().threads()),
                 wallClock);
         this.sentinel =
                 new Sentinel(settings.sentinelNames(), services.topology(), services.broker(), dependencies.sessions());
@@ -151,7 +151,7 @@ public final class RedisServer {
         // A single-threaded server with Raft or Paxos groups borrows the shard's thread (see `RaftServices`).
         this.ownsEventLoops = raft == null || raft.plan().get().isEmpty() || settings.threads() > 1;
         this.eventLoops = raft == null || ownsEventLoops
-                ? newEventLoops("redis-door")
+                ? newEventLoops("redis-door", settings.threads())
                 : raft.thread().eventLoopGroup();
         this.gate = new ConnectionGate(settings.connectionsMax(), dependencies, encryption, eventLoops.next());
         try {
@@ -165,9 +165,8 @@ public final class RedisServer {
     }
 
     /// Creates a group of event loops. Each thread starts only when it gets its first connection.
-    private EventLoopGroup newEventLoops(String name) {
-        return new MultiThreadIoEventLoopGroup(
-                settings.threads(), new DefaultThreadFactory(name), NioIoHandler.newFactory());
+    private static EventLoopGroup newEventLoops(String name, int threads) {
+        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name), NioIoHandler.newFactory());
     }
 
     /// Creates the server and binds its ports. Clients can connect at once, but are served only after [#open].

@@ -228,6 +228,8 @@ final class MemorySettingsTest {
     void chosenThreadsWinAndCoresDoNotMultiplyLimits() throws Exception {
         machine = new MachineSize(8, Long.MAX_VALUE);
         assertEquals(10 * MIB, load("").coordinator().limits().readBytesMax());
+        assertEquals(1, load("").redis().pubsub().threads());
+        assertEquals(3, load("redis.threads = 3").redis().pubsub().threads());
         NodeSettings chosen = load("redis.threads = 1, storage.lanes = 1, coordinator.count = 2");
         assertEquals(1, chosen.redis().threads());
         assertEquals(1, chosen.lanes());
