@@ -20,7 +20,6 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
-import io.murmur.machine.dialogue.Quorums;
 import io.murmur.shard.context.ShardView;
 import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
@@ -133,13 +132,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
 
     @Override
     public BooleanSupplier watchCommit(long roundTripNanosMax) {
-        List<NodeId> voters = view.votersOf(id());
-        long nearCount = voters.stream()
-                .filter(voter -> voter.equals(view.self()) || roundTripNanos(voter) <= roundTripNanosMax)
-                .count();
+        boolean hasNearMajority = Replicas.first(view.votersOf(id()))
+                .isMajority(voter -> voter.equals(view.self()) || roundTripNanos(voter) <= roundTripNanosMax);
         RaftReplica log = replica.log();
         // The open batch becomes the next entry, unless it is empty.
-        long index = nearCount < Quorums.majorityOf(voters.size()) ? 0 : log.lastIndex() + 1;
+        long index = hasNearMajority ? log.lastIndex() + 1 : 0;
         return () -> !log.isLeader() || log.commitIndex() >= Math.min(index, log.lastIndex());
     }
 
