@@ -81,11 +81,7 @@ final class Histogram {
     /// @param labels the labels in the Prometheus text format, without braces
     void addTo(HistogramText text, String labels) {
         updateMaximum();
-        text.add(
-                labels,
-                BOUNDS_NANOS,
-                buckets.clone(),
-                sumNanos,
-                Arrays.stream(maxNanos).max().orElseThrow());
+        long recentMaxNanos = Arrays.stream(maxNanos).max().orElseThrow();
+        text.add(labels, BOUNDS_NANOS, buckets, sumNanos, recentMaxNanos);
     }
 }

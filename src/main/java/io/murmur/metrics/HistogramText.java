@@ -1,6 +1,7 @@
 package io.murmur.metrics;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// Formats the [Histogram]s of one metric in the Prometheus text format, with the same series as a Micrometer timer.
@@ -8,16 +9,19 @@ import java.util.List;
 final class HistogramText {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    @SuppressWarnings("ArrayRecordComponent") // Series are never compared.
-    private record Series(String labels, long[] boundsNanos, long[] buckets, double sumNanos, long maxNanos) {}
+    private record Series(String labels, List<Long> boundsNanos, List<Long> buckets, double sumNanos, long maxNanos) {}
 
     private final List<Series> allSeries = new ArrayList<>();
 
-    /// Adds the values of one histogram.
+    /// Adds a copy of the values of one histogram.
     ///
     /// @param buckets the number of durations in each bucket. The last bucket has no bound
     void add(String labels, long[] boundsNanos, long[] buckets, double sumNanos, long maxNanos) {
-        allSeries.add(new Series(labels, boundsNanos, buckets, sumNanos, maxNanos));
+        allSeries.add(new Series(labels, listOf(boundsNanos), listOf(buckets), sumNanos, maxNanos));
+    }
+
+    private static List<Long> listOf(long[] numbers) {
+        return Arrays.stream(numbers).boxed().toList();
     }
 
     /// Returns the lines of the histogram `name` and of the gauge with its maximum.
@@ -25,9 +29,10 @@ final class HistogramText {
         StringBuilder text = new StringBuilder(header(name, description, "histogram"));
         for (Series series : allSeries) {
             long count = 0;
-            for (int i = 0; i < series.buckets().length; i++) {
-                count += series.buckets()[i];
-                String bound = i < series.boundsNanos().length ? seconds((double) series.boundsNanos()[i]) : "+Inf";
+            List<Long> boundsNanos = series.boundsNanos();
+            for (int i = 0; i < series.buckets().size(); i++) {
+                count += series.buckets().get(i);
+                String bound = i < boundsNanos.size() ? seconds((double) boundsNanos.get(i)) : "+Inf";
                 text.append(line(name + "_bucket", series.labels() + ",le=\"" + bound + "\"", Long.toString(count)));
             }
             text.append(line(name + "_count", series.labels(), Long.toString(count)));
