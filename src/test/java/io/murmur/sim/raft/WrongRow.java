@@ -42,14 +42,18 @@ final class WrongRow {
             for (Key key : patched) {
                 Row row = rows.get(key);
                 if (row != null && row.index() < index && !replaced.contains(key)) {
-                    byte[] bytes = row.item().content().value().bytes().clone();
-                    for (int i = 0; i < bytes.length; i++) {
-                        bytes[i] ^= 1;
-                    }
-                    return new KeyedRow(key, new Row(Item.text(bytes), row.index()));
+                    return new KeyedRow(key, withOtherBytes(row));
                 }
             }
         }
         return null;
+    }
+
+    private static Row withOtherBytes(Row row) {
+        byte[] bytes = row.item().content().value().bytes().clone();
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] ^= 1;
+        }
+        return new Row(Item.text(bytes), row.index());
     }
 }
