@@ -43,7 +43,6 @@ final class Checkpointer {
 
     private final ShardThread thread;
     private final ShardFiles files;
-    private final Batch batch;
     private final ShardFiles.Owner owner;
     private final Executor background;
     private final StoredRows stored;
@@ -67,10 +66,9 @@ final class Checkpointer {
     /// The last log record at the time of the previous flush.
     private long flushedRecord;
 
-    Checkpointer(ShardThread thread, ShardFiles files, Batch batch, ShardFiles.Owner owner, Executor background) {
+    Checkpointer(ShardThread thread, ShardFiles files, ShardFiles.Owner owner, Executor background) {
         this.thread = thread;
         this.files = files;
-        this.batch = batch;
         this.owner = owner;
         this.background = background;
         this.stored = files.stored();
@@ -118,12 +116,10 @@ final class Checkpointer {
         return files.currentFreeSpace() != FreeSpace.ENOUGH || log.spaceError() != null;
     }
 
-    /// Begins a checkpoint if one is needed and possible.
+    /// Begins a checkpoint if one is needed and possible. All changes must have been appended to the log, unless the
+    /// log has no space for them. See [ShardFiles#checkpoint].
     void begin() {
-        // Wait for the next call if some changes are not in the log yet, unless the log needs this checkpoint to free
-        // space.
-        boolean isEarly = batch.hasRecord() && log.hasSpace();
-        if (isRunning || isEarly || !files.uses(stored)) {
+        if (isRunning || !files.uses(stored)) {
             return;
         }
         tickCount = 0;

@@ -120,7 +120,7 @@ public final class ShardFiles {
         cache = new RowCache(settings.rowCacheBytes());
         progress.continueIn(stored, log);
         appender = new LogAppender(dependencies, thread, batch, this);
-        checkpointer = new Checkpointer(thread, this, batch, owner, appender::executeAfterSync);
+        checkpointer = new Checkpointer(thread, this, owner, appender::executeAfterSync);
         statistics = new ShardStatistics(stored, this::readInBackground, thread::nanos);
         hosting = new Hosting(thread, this, owner, appender::executeAfterSync);
         isInUse = true;
