@@ -6,8 +6,8 @@ import io.murmur.machine.Safeguard;
 import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The Paxos acceptor for all registers of one group. [PaxosReplica] calls it, and sends a reply only when everything
-/// that the acceptor has logged is on disk. Not thread-safe.
+/// The Paxos acceptor for all registers of one group. [PaxosReplica] calls it, and sends a reply only when the
+/// registers that it describes and the acceptor's own state are on disk. Not thread-safe.
 ///
 /// The ballot of an accepted proposal is also a promise, and is stored in the row of its key. All other promises are
 /// kept only in memory. The disk holds a *ceiling*, which is a ballot at or above all promises. After a restart, the

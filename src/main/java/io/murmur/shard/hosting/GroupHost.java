@@ -103,7 +103,7 @@ public final class GroupHost {
         return shared.batch().arrivedNanos();
     }
 
-    /// Returns the duration of the last sync of the log.
+    /// Returns how long the last sync of the log blocked the shard's thread.
     public long lastSyncNanos() {
         return shared.batch().lastSyncNanos();
     }
@@ -140,7 +140,8 @@ public final class GroupHost {
         shared.context().nodes().forEach(node -> send(node, message));
     }
 
-    /// Adds a record to the log. The record is on disk when [HostedGroup#synced] is called.
+    /// Adds a record to the log. The record is on disk at the first [HostedGroup#synced] after the next
+    /// [HostedGroup#appended].
     public void write(Consumer<BytesWriter> record) {
         isDirty = true;
         shared.batch().write(this, protocol.kind(), record);

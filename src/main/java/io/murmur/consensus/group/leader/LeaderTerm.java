@@ -129,8 +129,8 @@ import org.jspecify.annotations.Nullable;
 /// A command that changes nothing is normally not logged. Its reply waits for two conditions:
 ///
 /// - The uncommitted entries that it read from are committed. Otherwise the client could see a write that is lost
-///   with this leader. `readIndex` tracks the last such entry. A read of keys that are not being written needs no
-///   sync itself, although its reply is queued behind those of earlier reads.
+///   with this leader. `readIndex` tracks the last such entry. A read of keys that are not being written waits for
+///   no sync.
 /// - A majority confirms, after the command has run, that this replica is still the leader. Otherwise a deposed leader
 ///   could miss the writes of its successor. One round of confirmation serves all reads of a batch. There are no
 ///   leases, so safety does not depend on clocks. The round is not needed if the replica on the caller's node has sent

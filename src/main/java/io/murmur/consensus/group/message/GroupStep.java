@@ -24,7 +24,7 @@ public interface GroupStep extends RaftStep {
         return now().nanos();
     }
 
-    /// Returns the duration of the last sync of this node's log. Messages that waited unread during that sync count
+    /// Returns how long the last sync of the log blocked the thread. Messages that waited unread during that sync count
     /// as having arrived before it.
     default long lastSyncNanos() {
         return 0;
