@@ -18,6 +18,8 @@ final class RecentEntries {
     private final List<LogEntry> entries = new ArrayList<>();
     /// The number of placeholders at the front of the list.
     private int discardedCount;
+    /// The total payload size of the entries after the base.
+    private long payloadBytes;
 
     long baseIndex() {
         return baseIndex;
@@ -53,11 +55,13 @@ final class RecentEntries {
     void append(LogEntry entry) {
         Invariant.check(entry.index() == lastIndex() + 1, () -> entry + " does not follow " + this);
         entries.add(entry);
+        payloadBytes += entry.payload().length();
     }
 
     /// Removes the entry at `index` and all later entries.
     void truncateFrom(long index) {
         Invariant.check(index > baseIndex, () -> "cannot truncate at checkpointed entry " + index + ": " + this);
+        payloadBytes -= bytesBetween(index - 1, lastIndex() + 1);
         entries.subList(positionOf(index), entries.size()).clear();
     }
 
@@ -90,21 +94,19 @@ final class RecentEntries {
     /// Discards the entries up to `index`, except for a tail that other replicas may need. The tail contains only
     /// entries after `heldByAll`, and at most `bytesMax` bytes.
     void compact(long index, long heldByAll, long bytesMax) {
-        // Walk back from `index` for as long as the entries are worth keeping.
-        long newBaseIndex = index;
-        long bytes = 0;
-        while (newBaseIndex > Math.max(heldByAll, baseIndex)) {
-            bytes += entryAt(newBaseIndex).payload().length();
-            if (bytes > bytesMax) {
-                break;
-            }
-            newBaseIndex--;
+        // Do not visit the tail. It is long while a follower is down, and this method runs many times a second.
+        long tailBytes = payloadBytes - bytesBetween(index, lastIndex() + 1);
+        long newBaseIndex = baseIndex;
+        while (newBaseIndex < index && (newBaseIndex < heldByAll || tailBytes > bytesMax)) {
+            newBaseIndex++;
+            tailBytes -= entryAt(newBaseIndex).payload().length();
         }
         discardUpTo(newBaseIndex);
     }
 
     private void discardUpTo(long index) {
         baseTerm = termAt(index);
+        payloadBytes -= bytesBetween(baseIndex, index + 1);
         int discardedEnd = positionOf(index) + 1;
         Collections.fill(entries.subList(discardedCount, discardedEnd), DISCARDED);
         discardedCount = discardedEnd;
@@ -119,6 +121,7 @@ final class RecentEntries {
     /// Removes all entries, and makes the last entry of a checkpoint or snapshot the new base.
     void resetTo(long index, long term) {
         entries.clear();
+        payloadBytes = 0;
         discardedCount = 0;
         baseIndex = index;
         baseTerm = term;
