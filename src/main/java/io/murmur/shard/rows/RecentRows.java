@@ -41,6 +41,9 @@ public final class RecentRows implements Rows {
     /// pages were dropped reads them again.
     private static final int LOADED_PAGES_MAX = 32;
 
+    /// The limit for loaded keys. A bulk load can postpone [#forgetLoaded] for as long as it lasts.
+    private static final int LOADED_KEYS_MAX = 4_096;
+
     private final GroupId group;
     private final StoredRows stored;
     private final RowCache cache;
@@ -140,8 +143,8 @@ public final class RecentRows implements Rows {
             return recent(key);
         }
         // A row that was just loaded is missing if it is too large for the cache, or if its read has failed. Read it
-        // here, or it would be loaded forever.
-        if (!stored.areReadsFast() && !loadedKeys.contains(key)) {
+        // here, or it would be loaded forever. If `loadedKeys` is full, that may be true of any key.
+        if (!stored.areReadsFast() && !loadedKeys.contains(key) && loadedKeys.size() < LOADED_KEYS_MAX) {
             throw new RowOnDisk(WantedRows.of(key));
         }
         Row row = stored.find(group, key);
@@ -217,7 +220,11 @@ public final class RecentRows implements Rows {
             if (currentReads.remove(key, backgroundRead) && found != null) {
                 cache.add(owner, key, found.isEmpty() ? null : found.getFirst().row());
             }
-            loadedKeys.add(key);
+            // A cached row needs its key only if it is evicted at once, so leave half of the space to the other rows.
+            boolean isCached = cache.search(owner, key) != RowCache.NONE;
+            if (loadedKeys.size() < (isCached ? LOADED_KEYS_MAX / 2 : LOADED_KEYS_MAX)) {
+                loadedKeys.add(key);
+            }
         } else if (backgroundRead.checkpointsBefore == checkpointCount) {
             List<KeyedRow> page = backgroundRead.found;
             loadedPages.put(wanted, page == null ? stored.after(group, wanted) : page);

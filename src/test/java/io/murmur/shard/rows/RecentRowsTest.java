@@ -3,6 +3,7 @@ package io.murmur.shard.rows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.KeyedRow;
@@ -17,6 +18,8 @@ import io.murmur.machine.Safeguards;
 import io.murmur.storage.rows.RocksRows;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -251,6 +254,42 @@ final class RecentRowsTest {
         assertNull(fresh.findIfCached(KEY));
         fresh.onLoaded(read);
         assertEquals(ending(100, 1), fresh.findIfCached(KEY));
+    }
+
+    @Test
+    void readsDirectlyWhileTooManyLoadedRowsAreNotCached() {
+        RecentRows slow = onSlowDisk();
+        for (int i = 0; i < 5_000; i++) {
+            // A read that has not run counts as failed.
+            slow.onLoaded(slow.read(WantedRows.of(Key.of("failed" + i))));
+        }
+        assertNull(slow.findInMemory(Key.of("failed4999")));
+        assertEquals(ending(100, 1), slow.findInMemory(KEY));
+
+        slow.forgetLoaded(false);
+        assertThrows(RowOnDisk.class, () -> slow.findInMemory(Key.of("other")));
+    }
+
+    @Test
+    void keepsReadingInBackgroundAfterManyCachedLoads() {
+        RecentRows slow = onSlowDisk();
+        for (int i = 0; i < 5_000; i++) {
+            RecentRows.BackgroundRead read = slow.read(WantedRows.of(Key.of("absent" + i)));
+            read.run();
+            slow.onLoaded(read);
+        }
+        assertThrows(RowOnDisk.class, () -> slow.findInMemory(KEY));
+
+        slow.onLoaded(slow.read(WantedRows.of(KEY)));
+        assertEquals(ending(100, 1), slow.findInMemory(KEY));
+    }
+
+    private RecentRows onSlowDisk() {
+        InvocationHandler handler = (_, method, arguments) ->
+                method.getName().equals("areReadsFast") ? Boolean.FALSE : method.invoke(stored, arguments);
+        Class<?>[] types = {StoredRows.class};
+        StoredRows slow = (StoredRows) Proxy.newProxyInstance(StoredRows.class.getClassLoader(), types, handler);
+        return new RecentRows(GROUP, slow, new RowCache(1 << 20), Safeguards.ALL);
     }
 
     @Test
