@@ -142,8 +142,8 @@ public final class RecentRows implements Rows {
         } else if (hasRecentChange(key)) {
             return recent(key);
         }
-        // A row that was just loaded is missing if it is too large for the cache, or if its read has failed. Read it
-        // here, or it would be loaded forever. If `loadedKeys` is full, that may be true of any key.
+        // A row that was just loaded is missing if its reader has dropped it, or if its read has failed. Read it here,
+        // or it would be loaded forever. If `loadedKeys` is full, that may be true of any key.
         if (!stored.areReadsFast() && !loadedKeys.contains(key) && loadedKeys.size() < LOADED_KEYS_MAX) {
             throw new RowOnDisk(WantedRows.of(key));
         }
@@ -168,8 +168,8 @@ public final class RecentRows implements Rows {
 
         private final WantedRows wanted;
         private final int checkpointsBefore = checkpointCount;
-        /// The rows that were read. It is null before the read, after a failed read, and for a single row that is too
-        /// large for the cache.
+        /// The rows that were read. It is null before the read, after a failed read, and for a single row that was
+        /// dropped.
         private volatile @Nullable List<KeyedRow> found;
 
         private BackgroundRead(WantedRows wanted) {
@@ -187,8 +187,8 @@ public final class RecentRows implements Rows {
             if (row == null) {
                 return List.of();
             }
-            // Large rows are dropped, because a pipeline could fill the heap with them.
-            return cache.accepts(key, row) ? List.of(new KeyedRow(key, row)) : null;
+            // Pipelines could fill the heap while the shard is busy. The shard reads a dropped row again, from memory.
+            return cache.accepts(key, row) && cache.reserveIncoming(row) ? List.of(new KeyedRow(key, row)) : null;
         }
     }
 
@@ -217,8 +217,12 @@ public final class RecentRows implements Rows {
         if (!wanted.isPage()) {
             Key key = Objects.requireNonNull(wanted.key());
             List<KeyedRow> found = backgroundRead.found;
+            Row row = found == null || found.isEmpty() ? null : found.getFirst().row();
+            if (row != null) {
+                cache.releaseIncoming(row);
+            }
             if (currentReads.remove(key, backgroundRead) && found != null) {
-                cache.add(owner, key, found.isEmpty() ? null : found.getFirst().row());
+                cache.add(owner, key, row);
             }
             // A cached row needs its key only if it is evicted at once, so leave half of the space to the other rows.
             boolean isCached = cache.search(owner, key) != RowCache.NONE;

@@ -7,6 +7,7 @@ import io.murmur.machine.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// A write-back cache of rows outside the heap, shared by all groups of a shard. Used on the shard's thread.
@@ -44,6 +45,8 @@ public final class RowCache implements AutoCloseable {
     private static final int HEAP_ROW_BYTES = 128;
     /// The number of deletions at which a checkpoint is needed. Listings have to step over them.
     private static final int DELETIONS_MAX = 10_000;
+    /// The limit for the rows that readers have read, and that wait in the heap until the shard's thread caches them.
+    private static final long INCOMING_BYTES_MAX = 4 << 20;
 
     /// The changes of all owners between two checkpoints.
     private static final class Generation {
@@ -60,6 +63,7 @@ public final class RowCache implements AutoCloseable {
     private final BytesWriter encodedRow = new BytesWriter(256);
     private final byte[] buffer;
     private final ArrayDeque<long[]> blockPool = new ArrayDeque<>();
+    private final AtomicLong incomingBytes = new AtomicLong();
 
     private Generation changed = new Generation();
     /// The changes that the running checkpoint is writing.
@@ -133,6 +137,21 @@ public final class RowCache implements AutoCloseable {
     boolean accepts(Key key, @Nullable Row row) {
         long rowBytes = row == null ? 0 : row.item().weight() + ROW_OVERHEAD_BYTES;
         return Chunk.HEADER_BYTES + key.length() + rowBytes <= entryBytesMax;
+    }
+
+    /// Reserves heap for a row on its way from a reader to this cache. Returns false if too many rows are on their
+    /// way. May be called from any thread.
+    boolean reserveIncoming(Row row) {
+        boolean fits = incomingBytes.addAndGet(HEAP_ROW_BYTES + row.item().weight()) <= INCOMING_BYTES_MAX;
+        if (!fits) {
+            releaseIncoming(row);
+        }
+        return fits;
+    }
+
+    /// Ends a reservation of [#reserveIncoming].
+    void releaseIncoming(Row row) {
+        incomingBytes.addAndGet(-(HEAP_ROW_BYTES + row.item().weight()));
     }
 
     /// Caches the stored row of a key that is not dirty, if there is space for it.

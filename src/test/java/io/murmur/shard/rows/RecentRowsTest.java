@@ -257,6 +257,29 @@ final class RecentRowsTest {
     }
 
     @Test
+    void dropsRowsThatAreReadFasterThanTheShardTakesThem() throws IOException {
+        Row large = new Row(Item.text(new byte[30_000]), 1);
+        List<Key> keys = IntStream.range(0, 200).mapToObj(i -> Key.of("k" + i)).toList();
+        keys.forEach(key -> rows.put(key, large));
+        settle();
+        try (RowCache largeCache = new RowCache(16 << 20)) {
+            RecentRows fresh = new RecentRows(GROUP, stored, largeCache, Safeguards.ALL);
+            List<RecentRows.BackgroundRead> reads = new ArrayList<>();
+            keys.forEach(key -> reads.add(fresh.read(WantedRows.of(key))));
+            reads.forEach(Runnable::run);
+            reads.forEach(fresh::onLoaded);
+            assertEquals(large, fresh.findIfCached(keys.getFirst()));
+            assertNull(fresh.findIfCached(keys.getLast()));
+            assertEquals(large, fresh.findInMemory(keys.getLast()));
+
+            RecentRows.BackgroundRead later = fresh.read(WantedRows.of(keys.get(198)));
+            later.run();
+            fresh.onLoaded(later);
+            assertEquals(large, fresh.findIfCached(keys.get(198)));
+        }
+    }
+
+    @Test
     void readsDirectlyWhileTooManyLoadedRowsAreNotCached() {
         RecentRows slow = onSlowDisk();
         for (int i = 0; i < 5_000; i++) {
