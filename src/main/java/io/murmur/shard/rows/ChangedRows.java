@@ -26,9 +26,6 @@ final class ChangedRows implements StoredRows.ChangeSource {
     /// The maximum number of deleted rows of a database that one page includes.
     private static final int PAGE_DELETIONS_MAX = 1_000;
 
-    /// The maximum number of expiry times that one search examines.
-    private static final int EXPIRY_PAIRS_MAX = 4_000;
-
     private record HeapRow(Key key, @Nullable Row row) {}
 
     private final RowCache cache;
@@ -207,13 +204,15 @@ final class ChangedRows implements StoredRows.ChangeSource {
     /// Adds keys that have expired by `wallMillis` to `expired`, until that has `limit` keys. Drops the outdated expiry
     /// times that it passes.
     ///
+    /// @param examinedMax the most expiry times to examine
     /// @param currentExpiry returns the expiry time of the current row of a key
     /// @return whether the search has given up before it reached `wallMillis` or the limit
-    boolean findExpired(long wallMillis, int limit, ToLongFunction<Key> currentExpiry, Set<Key> expired) {
+    boolean findExpired(
+            long wallMillis, int limit, int examinedMax, ToLongFunction<Key> currentExpiry, Set<Key> expired) {
         int at = expiries.first();
         for (int examined = 0; at != SortedPairs.END; examined++) {
             long millis = expiries.orderAt(at);
-            if (examined == EXPIRY_PAIRS_MAX) {
+            if (examined == examinedMax) {
                 return millis <= wallMillis;
             }
             Key key = keyAt(expiries.valueAt(at));

@@ -288,7 +288,7 @@ public final class RecentRows implements Rows {
         Set<Key> dirtyKeys = new LinkedHashSet<>();
         boolean hasGivenUp = false;
         for (ChangedRows changes : List.of(writing, changed)) {
-            hasGivenUp |= changes.findExpired(wallMillis, limit, key -> dueAt(recent(key)), dirtyKeys);
+            hasGivenUp |= changes.findExpired(wallMillis, limit, examinedMax, key -> dueAt(recent(key)), dirtyKeys);
         }
         List<Key> expired = new ArrayList<>(dirtyKeys);
         StoredRows.ExpiredKeys found = stored.findExpired(

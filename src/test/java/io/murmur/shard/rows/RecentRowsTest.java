@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.KeyedRow;
@@ -139,6 +140,17 @@ final class RecentRowsTest {
         settle();
         assertEquals(List.of(), rows.expiredBy(100, 10, 4_000));
         assertEquals(List.of(KEY), rows.expiredBy(500, 10, 4_000));
+    }
+
+    @Test
+    void examinesOnlyTheAllowedNumberOfDirtyExpiryTimes() {
+        Key renewed = Key.of("renewed");
+        for (int millis = 1; millis <= 10; millis++) {
+            rows.put(renewed, ending(millis, 2));
+        }
+        assertEquals(List.of(), rows.expiredBy(50, 10, 6));
+        assertTrue(rows.hasManyExpired());
+        assertEquals(List.of(renewed), rows.expiredBy(50, 10, 6));
     }
 
     /// A follower asks for one key, and under load it nearly always has one among its recent rows.

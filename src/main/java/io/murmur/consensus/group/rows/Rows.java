@@ -49,7 +49,8 @@ public interface Rows {
     /// Returns keys whose expiry time has been reached at `wallMillis`.
     ///
     /// @param limit the most keys to return
-    /// @param examinedMax the most expiry times to examine, including outdated ones. The next call continues there
+    /// @param examinedMax the most expiry times to examine in each index, including outdated ones. The next call
+    ///     continues there
     List<Key> expiredBy(long wallMillis, int limit, int examinedMax);
 
     /// Returns a page of rows in the order of their keys. Large rows make the page shorter than its limit. Only the
