@@ -54,6 +54,9 @@ public final class GroupReplica {
     /// its previous step has deleted, and a follower passes nothing else.
     private static final int EXAMINED_PER_ROW = 3;
 
+    /// The most rows of a step that has to keep up with clients. They can write thousands of keys between two steps.
+    private static final int CATCH_UP_ROWS_MAX = 8_000;
+
     /// The delay with which a follower searches for expired keys. The search also cleans up the index of expiry
     /// times. The delay keeps that work from slowing the follower's acknowledgements while the leader deletes many
     /// keys.
@@ -86,7 +89,7 @@ public final class GroupReplica {
     /// Whether the last call of [#expire] needed a leader and knew of none.
     private boolean hasWantedLeader;
 
-    /// The number of rows with an expiry time that were applied since the last call of [#expire].
+    /// The number of rows with an expiry time that were applied, and for which no step of expiry has grown yet.
     private long newExpiringRows;
 
     /// Creates a replica from its stored state.
@@ -392,9 +395,12 @@ public final class GroupReplica {
         if (!mayExpire(step)) {
             return;
         }
-        // A step grows with the writes since the last one, so that expiry keeps up with busy clients.
-        int stepRows = (int) Math.min(step.stepRows() + newExpiringRows, GroupStep.STEP_ROWS_MAX);
-        newExpiringRows = 0;
+        // A step grows with the writes since the last one, so that expiry keeps up with busy clients however rarely it
+        // gets a turn. Writes at a time without expired keys must not cause long steps later.
+        boolean isBehind = step.hasManyExpired();
+        long wantedRows = step.stepRows() + newExpiringRows;
+        int stepRows = (int) Math.min(wantedRows, isBehind ? CATCH_UP_ROWS_MAX : GroupStep.STEP_ROWS_MAX);
+        newExpiringRows = isBehind ? wantedRows - stepRows : 0;
         long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.environment());
         if (leaderTerm != null) {
             expireAsLeader(leaderTerm, nowMillis, stepRows, step);
@@ -420,9 +426,10 @@ public final class GroupReplica {
     /// Makes sure that the group gets a leader if it has expired keys or orphaned locks.
     private void expireAsFollower(long nowMillis, int stepRows, GroupStep step) {
         long lagMillis = followsReachableLeader(step) ? FOLLOWER_LAG_MILLIS : 0;
-        boolean wantsLeader = !rows.expiredBy(nowMillis - lagMillis, 1, EXAMINED_PER_ROW * stepRows)
-                        .isEmpty()
-                || hasOrphanedLocks(step);
+        // A long step delays acknowledgements, and one expiry time per row is enough to keep up.
+        int examinedMax = Math.max(stepRows, EXAMINED_PER_ROW * Math.min(stepRows, GroupStep.STEP_ROWS_MAX));
+        List<Key> expired = rows.expiredBy(nowMillis - lagMillis, 1, examinedMax);
+        boolean wantsLeader = !expired.isEmpty() || hasOrphanedLocks(step);
         if (wantsLeader) {
             if (hasWantedLeader && raft.leader() == null) {
                 // This replica may lack entries and be unable to win, while the others see no need for a leader.

@@ -277,6 +277,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public boolean hasManyExpired() {
+        return host.hasManyExpired();
+    }
+
+    @Override
     public void appended() {
         appended = replica.writtenRecordCount();
     }

@@ -23,6 +23,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -425,6 +426,30 @@ class GroupReplicaTest {
         TestGroup.settle(a, b, c);
         assertEquals(7, keysInNextExpiry());
         assertEquals(4, keysInNextExpiry());
+    }
+
+    @Test
+    void expiresAsManyKeysAsWereWrittenWhileItIsBehind() {
+        a.lead(b, c);
+        a.stepRows = 4;
+        writeExpiredKeys(1, 1_100);
+        assertEquals(1_000, keysInNextExpiry());
+
+        a.hasManyExpired = true;
+        assertEquals(4, keysInNextExpiry());
+        writeExpiredKeys(2, 9_000);
+        assertEquals(8_000, keysInNextExpiry());
+        assertEquals(1_008, keysInNextExpiry());
+        assertEquals(4, keysInNextExpiry());
+    }
+
+    private void writeExpiredKeys(long number, int count) {
+        Request[] writes = IntStream.range(0, count)
+                .mapToObj(key -> Request.of("SET", number + ":" + key, "v", "PX", "1"))
+                .toArray(Request[]::new);
+        a.transact(1, number, writes);
+        TestGroup.settle(a, b, c);
+        a.wallMillis++;
     }
 
     private int keysInNextExpiry() {

@@ -61,6 +61,7 @@ public final class TestGroup implements GroupStep {
     final List<GroupMessage.Announced> announced = new ArrayList<>();
     long roomBytes = Long.MAX_VALUE;
     public int stepRows = STEP_ROWS_MAX;
+    boolean hasManyExpired;
     boolean mayCopy = true;
     public long nanos;
     /// The time that passes between two clock readings of a running command.
@@ -475,5 +476,10 @@ public final class TestGroup implements GroupStep {
     @Override
     public int stepRows() {
         return stepRows;
+    }
+
+    @Override
+    public boolean hasManyExpired() {
+        return hasManyExpired;
     }
 }

@@ -209,7 +209,8 @@ public final class LeaderTerm {
     /// The running time after which a command reads from disk directly, because a restart would waste too much work.
     private static final int RESTARTABLE_MILLIS_MAX = 10;
 
-    /// The number of changed rows at which a round of expiry ends. One expired row can free many pages of a collection.
+    /// The number of changed rows at which a round of expiry ends, unless it has more than half as many keys. One
+    /// expired row can free many pages of a collection.
     private static final int EXPIRED_ROWS_MAX = 2_000;
 
     /// The age from which the notices of an inherited entry are dropped. After a restart, a leader commits entries
@@ -908,8 +909,9 @@ public final class LeaderTerm {
     /// @param candidates keys that have expired according to the committed rows
     public void expire(List<Key> candidates, GroupStep step) {
         Workspace workspace = openWorkspace(true, Long.MAX_VALUE, step);
+        int rowsMax = Math.max(EXPIRED_ROWS_MAX, 2 * candidates.size());
         for (Key key : candidates) {
-            if (workspace.changes().size() >= EXPIRED_ROWS_MAX || workspace.changedBytes() >= BATCH_BYTES) {
+            if (workspace.changes().size() >= rowsMax || workspace.changedBytes() >= BATCH_BYTES) {
                 break;
             }
             if (locks.holderOf(List.of(key)) == null) {

@@ -65,4 +65,9 @@ public interface GroupStep extends RaftStep {
     default int stepRows() {
         return STEP_ROWS_MAX;
     }
+
+    /// Returns whether the last search for expired keys has probably left some of them.
+    default boolean hasManyExpired() {
+        return false;
+    }
 }
