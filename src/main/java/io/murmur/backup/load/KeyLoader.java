@@ -132,8 +132,9 @@ public final class KeyLoader implements AutoCloseable {
             return;
         }
         List<DumpedKey> keys = List.copyOf(batch.keys);
+        int bytesMin = batch.size.beginBatch() ? BYTES_IN_FLIGHT_MAX : batch.shareBytes;
         // The upper bound lets an oversized batch run, although only when no other batch is in flight.
-        int bytes = Math.clamp(batch.bytes, batch.shareBytes, BYTES_IN_FLIGHT_MAX);
+        int bytes = Math.clamp(batch.bytes, bytesMin, BYTES_IN_FLIGHT_MAX);
         batch.keys.clear();
         batch.bytes = 0;
         throwIfFailed();

@@ -28,10 +28,20 @@ final class BatchSizeTest {
         assertEquals(512, size.keys());
     }
 
+    @Test
+    void forgetsOneFastBatch() {
+        size.record(1_000_000);
+
+        run(100_000_000);
+
+        assertEquals(512, size.keys());
+    }
+
     private long run(long roundTripNanos) {
         long longestNanos = 0;
-        for (int batch = 0; batch < 100; batch++) {
-            long nanos = Math.max(roundTripNanos, 8L * size.keys() * NANOS_PER_KEY);
+        for (int batch = 0; batch < 2_000; batch++) {
+            long batchesInFlight = size.beginBatch() ? 1 : 8;
+            long nanos = Math.max(roundTripNanos, batchesInFlight * size.keys() * NANOS_PER_KEY);
             size.record(nanos);
             longestNanos = Math.max(longestNanos, nanos);
         }
