@@ -328,6 +328,11 @@ public final class ThreeShards implements AutoCloseable {
         return node.scrub;
     }
 
+    /// Keeps the checkpoints and background reads of a node from running until `released` completes.
+    public void holdBackground(int place, CompletableFuture<Boolean> released) {
+        nodes.get(place).background.execute(released::join);
+    }
+
     /// Cuts the network between these two nodes.
     void cut(int place, int other) {
         cut = List.of(nodeAt(place), nodeAt(other));

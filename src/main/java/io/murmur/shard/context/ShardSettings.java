@@ -11,8 +11,8 @@ import io.murmur.machine.Safeguards;
 /// @param changeBytesMax the maximum number of bytes that one command or transaction may change
 /// @param runMillisMax the maximum time that one command or transaction may run
 /// @param checkpointMillis the interval at which a quiet shard writes its changed rows to RocksDB
-/// @param dirtyBytesMax the highest size of the log at which the rows are flushed. At twice this size, or twice this
-///     size of changed rows in the heap, the shard handles no more messages until the checkpoint has ended
+/// @param dirtyBytesMax the highest size of the log at which the rows are flushed. At four times this size, or twice
+///     this size of changed rows in the heap, the shard handles no more messages until the checkpoint has ended
 /// @param cacheBytes the memory for caching rows, which `RowCache` and RocksDB share
 /// @param bufferBytes the memory for RocksDB's write buffers. When half of it is used, the rows are flushed to disk
 ///     and their log records are released

@@ -28,6 +28,10 @@ final class Checkpointer {
     /// The size of the log at which the rows are flushed, if the heap allows that much. It keeps a restart short.
     private static final long REPLAYED_BYTES_MAX = 24 << 20;
 
+    /// The shard waits for a running checkpoint when the log to replay reaches this multiple of `dirtyBytesMax`. That
+    /// log includes the part that is being flushed, and the rest must hold the writes during a whole flush.
+    private static final int FULL_LOG_FACTOR = 4;
+
     /// A shard is quiet if it has logged less than its limit for replay, divided by this number, since the last tick.
     private static final int QUIET_DIVISOR = 64;
 
@@ -88,7 +92,8 @@ final class Checkpointer {
 
     /// Returns whether changes arrive faster than the disk can write them, so that the shard must wait.
     boolean isFull() {
-        return isRunning && (cache.isFull() || Math.max(cache.heapBytes(), replayedBytes) > 2 * dirtyBytesMax);
+        boolean isLogFull = replayedBytes > FULL_LOG_FACTOR * dirtyBytesMax;
+        return isRunning && (isLogFull || cache.isFull() || cache.heapBytes() > 2 * dirtyBytesMax);
     }
 
     /// Begins a checkpoint if enough has been logged or changed since the last one.

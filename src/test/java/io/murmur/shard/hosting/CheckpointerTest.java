@@ -8,6 +8,7 @@ import io.murmur.shard.ThreeShards;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,26 @@ final class CheckpointerTest {
 
             long segments = shards.segments(0);
             assertTrue(segments <= SEGMENTS_MAX, segments + " segments");
+            assertEquals(List.of(), shards.failures);
+        }
+    }
+
+    /// A flush begins after 64 KiB of log, and the test writes nearly twice as much while that flush is held.
+    @Test
+    void keepsServingDuringALongFlush(@TempDir Path folder) {
+        try (ThreeShards shards = new ThreeShards(folder)) {
+            assertEquals(Replies.OK, shards.ask(0, 0, 1, "SET", "hot", "v").join());
+            CompletableFuture<Boolean> released = new CompletableFuture<>();
+            shards.holdBackground(0, released);
+            try {
+                for (int i = 0; i < 170; i++) {
+                    String value = String.valueOf(i % 10).repeat(1_000);
+                    assertEquals(
+                            Replies.OK, shards.ask(0, 0, 1, "SET", "hot", value).join());
+                }
+            } finally {
+                released.complete(true);
+            }
             assertEquals(List.of(), shards.failures);
         }
     }
