@@ -383,6 +383,10 @@ public enum Safeguard {
     /// A checkpoint records that its rows are wrong, so that a restart during their repair does not make them usable.
     REMEMBER_WRONG_ROWS,
 
+    /// The rows of transactions are never logged as patches, which a new leader might skip. Protects: the locks of
+    /// prepared transactions.
+    LOG_TRANSACTION_ROWS_WHOLE,
+
     /// A command that changes a locked key waits, even if it has not read the key. Protects: serializability.
     WRITE_WAITS_FOR_LOCK,
 

@@ -369,6 +369,7 @@ class ActiveReplicationSimulationTest {
                     SKIP_PATCH_BEHIND_SNAPSHOT,
                     WRONG_BASE_NEEDS_SNAPSHOT,
                     REMEMBER_WRONG_ROWS,
+                    LOG_TRANSACTION_ROWS_WHOLE,
                     PROVISIONAL_VOTE_NEEDS_ALL,
                     FILLED_NEEDS_ALL_VOTES,
                     WITNESS_IS_VOTER,

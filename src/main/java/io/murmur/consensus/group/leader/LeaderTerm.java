@@ -318,7 +318,7 @@ public final class LeaderTerm {
         this.cuts = new Cuts(locks, this::freezeNewest, safeguards);
         this.snapshots = new SnapshotSender(raft, rows, safeguards);
         this.patchReader = patchReader;
-        this.patchWriter = new PatchWriter(rows, settings.environment());
+        this.patchWriter = new PatchWriter(rows, settings.environment(), safeguards);
         this.loggedReplies = state.results();
         this.wallMillis = state.wallMillis();
         if (settings.environment().mayShareTransactions()) {

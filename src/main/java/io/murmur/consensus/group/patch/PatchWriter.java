@@ -9,6 +9,8 @@ import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class PatchWriter {
 
     private final Rows rows;
     private final CommandEnvironment environment;
+    private final Safeguards safeguards;
 
     /// Created on first use, because most groups of a spread namespace never need it.
     private @Nullable BytePatch search;
@@ -40,9 +43,10 @@ public final class PatchWriter {
     /// Creates the writer for one term.
     ///
     /// @param rows the committed rows
-    public PatchWriter(Rows rows, CommandEnvironment environment) {
+    public PatchWriter(Rows rows, CommandEnvironment environment, Safeguards safeguards) {
         this.rows = rows;
         this.environment = environment;
+        this.safeguards = safeguards;
     }
 
     /// Records that the open batch changes a key whose previous change is not committed. Must be called for every
@@ -64,13 +68,16 @@ public final class PatchWriter {
     }
 
     private void write(Key key, Item item, BytesWriter out) {
-        boolean mayPatch = hasSizeForPatch(item) && !key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES);
-        RowPatch patch = mayPatch ? patchFor(key, item) : null;
+        RowPatch patch = hasSizeForPatch(item) && !mustStayWhole(key) ? patchFor(key, item) : null;
         if (patch == null) {
             item.writeTo(out);
         } else {
             patch.writeTo(out);
         }
+    }
+
+    private boolean mustStayWhole(Key key) {
+        return key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES) && safeguards.has(Safeguard.LOG_TRANSACTION_ROWS_WHOLE);
     }
 
     private @Nullable RowPatch patchFor(Key key, Item item) {
