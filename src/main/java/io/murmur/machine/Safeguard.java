@@ -380,6 +380,10 @@ public enum Safeguard {
     /// A replica whose row does not fit a patch applies no further entries, and fetches a snapshot.
     WRONG_BASE_NEEDS_SNAPSHOT,
 
+    /// A new leader's reply depends on the inherited entry that wrote a row, even if the leader has skipped that
+    /// entry's patch. Protects: the reads of a local session never go back.
+    READ_AWAITS_SKIPPED_PATCH,
+
     /// A checkpoint records that its rows are wrong, so that a restart during their repair does not make them usable.
     REMEMBER_WRONG_ROWS,
 

@@ -368,6 +368,7 @@ class ActiveReplicationSimulationTest {
                     REFUSE_PAGE_BEHIND_LOG,
                     SKIP_PATCH_BEHIND_SNAPSHOT,
                     WRONG_BASE_NEEDS_SNAPSHOT,
+                    READ_AWAITS_SKIPPED_PATCH,
                     REMEMBER_WRONG_ROWS,
                     LOG_TRANSACTION_ROWS_WHOLE,
                     PROVISIONAL_VOTE_NEEDS_ALL,

@@ -100,6 +100,34 @@ class PatchedLogTest {
         }
     }
 
+    /// An earlier reply would name an index before the row. A local session could then read an older value.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void readOfRowWithSkippedPatchWaitsForCommit(boolean hasRule) {
+        Group group = Group.start(safeguards(hasRule, Safeguard.READ_AWAITS_SKIPPED_PATCH));
+        group.third.isUp = false;
+        group.first.execute("APPEND", "a", "1");
+        group.first.checkpoint();
+        group.third.pagesAllowed = 1;
+        group.third.restart();
+        group.third.campaign();
+        group.third.checkpoint();
+        group.first.isUp = false;
+        group.third.restart();
+        group.second.campaign();
+
+        group.second.isUp = false;
+        group.first.restart();
+        group.third.restart();
+        group.third.syncsAsLeader = false;
+        group.third.campaign();
+        assertEquals(Reply.bulk(VALUE), group.third.execute("GET", "b"));
+        assertEquals(hasRule, group.third.execute("GET", "a") == null);
+
+        group.third.syncsAsLeader = true;
+        assertEquals(Reply.bulk(VALUE + "1"), group.third.execute("GET", "a"));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void replacesAllRowsAfterWrongBase(boolean hasRule) {

@@ -64,6 +64,7 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
     boolean isUp = true;
     boolean mayPatchRows = true;
     boolean storesSnapshots = true;
+    boolean syncsAsLeader = true;
 
     /// The number of further snapshot pages that reach this replica.
     int pagesAllowed = Integer.MAX_VALUE;
@@ -161,7 +162,9 @@ final class RestartingReplica implements GroupStep, CommandEnvironment {
             replica.tick(this);
         }
         replica.endBatch(this);
-        replica.onSynced(replica.writtenRecordCount(), this);
+        if (syncsAsLeader || !replica.isLeader()) {
+            replica.onSynced(replica.writtenRecordCount(), this);
+        }
         if (storesSnapshots && replica.hasSnapshot()) {
             checkpoint();
         }

@@ -229,6 +229,10 @@ public final class LeaderTerm {
     private record UncommittedItem(@Nullable Item item, long index) {}
 
     private final long term;
+
+    /// The index of the last entry that this leader has inherited.
+    private final long inheritedIndex;
+
     private final RaftReplica raft;
     private final Engine engine;
     private final Rows rows;
@@ -302,6 +306,7 @@ public final class LeaderTerm {
             RandomGenerator random,
             Now now) {
         this.term = raft.term();
+        this.inheritedIndex = raft.lastIndex();
         this.raft = raft;
         this.engine = engine;
         this.rows = rows;
@@ -1002,6 +1007,12 @@ public final class LeaderTerm {
         }
     }
 
+    /// Returns whether a stored row is newer than the commit index. The overlay lacks its key if the patches that led
+    /// to it were skipped, but a reply must still name an index that includes the row.
+    private boolean isAheadOfLog(Row row) {
+        return row.index() > raft.commitIndex() && safeguards.has(Safeguard.READ_AWAITS_SKIPPED_PATCH);
+    }
+
     /// Returns the index of the entry that wrote a key's newest row, or [KeyVersions#NO_ROW] if the key has no row.
     private long rowIndexOf(Key key) {
         UncommittedItem latest = uncommittedItems.get(key);
@@ -1064,6 +1075,10 @@ public final class LeaderTerm {
                 return latest.item();
             }
             Row row = committedRowOf(key, readsDisk);
+            if (row != null && isAheadOfLog(row)) {
+                // The row is from an unfinished snapshot transfer. After a recovery, its index can be beyond the log.
+                dependOn(Math.min(row.index(), inheritedIndex));
+            }
             return row == null ? null : row.item();
         }
 
