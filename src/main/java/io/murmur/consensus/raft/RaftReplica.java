@@ -1152,7 +1152,7 @@ public final class RaftReplica {
         Role.Follower followerState = followerState(from, step);
         followerState.probeSentNanos = Role.Follower.NEVER;
         // A learner accepts no entries. It only records who leads, so that it can request a snapshot.
-        if (!state.isMember()) {
+        if (!state.isMember() || isFullDuringRepair()) {
             return;
         }
         followerState.round = Math.max(followerState.round, append.round());
@@ -1173,6 +1173,14 @@ public final class RaftReplica {
             }
             sendTo(step, from, RaftMessage.Appended.mismatch(state.term(), entries.lastIndex()));
         }
+    }
+
+    /// Returns whether this replica must ignore entries until a snapshot has replaced its wrong rows. It can neither
+    /// apply nor discard them, and under load its acknowledgements keep ending the leader's pause.
+    private boolean isFullDuringRepair() {
+        return mayReplaceWrongRows()
+                && entries.bytesBetween(entries.baseIndex(), entries.lastIndex() + 1)
+                        > IN_FLIGHT_MESSAGES_MAX * settings.appendBytesMax();
     }
 
     /// Accepts the buffered messages whose preceding entries have arrived.

@@ -173,6 +173,23 @@ class PatchedLogTest {
     }
 
     @Test
+    void replicaWithWrongRowsKeepsOnlyLimitedEntries() {
+        Group group = Group.start(Safeguards.ALL);
+        group.third.rows.remove(Key.of("a"));
+        group.third.pagesAllowed = 0;
+        group.first.execute("APPEND", "a", "1");
+        String large = "v".repeat(900_000);
+        IntStream.range(0, 25).forEach(i -> group.first.execute("SET", "large", i + large));
+        RaftReplica log = group.third.replica.log();
+        assertTrue(log.lastIndex() < group.first.replica.log().lastIndex());
+
+        group.third.pagesAllowed = Integer.MAX_VALUE;
+        IntStream.range(0, 3).forEach(_ -> group.third.settle());
+        group.first.execute("APPEND", "a", "2");
+        assertEquals(group.first.rows, group.third.rows);
+    }
+
+    @Test
     void newLeaderStepsDownIfInheritedPatchDoesNotFit() {
         Group group = Group.start(Safeguards.ALL);
         group.first.execute("APPEND", "a", "1");
