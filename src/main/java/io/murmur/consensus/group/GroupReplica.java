@@ -149,6 +149,11 @@ public final class GroupReplica {
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
     }
 
+    /// Returns the last term in which this replica has lost a patch, see [PatchReader#lossTerm].
+    public long lossTerm() {
+        return patches.lossTerm();
+    }
+
     /// Returns the latest time of any batch that this replica has or has had, committed or not. Returns 0 if there is
     /// no such batch.
     public long newestMillis() {

@@ -55,6 +55,9 @@ public final class RaftReplica {
     /// keeps some because it may become the next leader.
     private static final int FOLLOWER_LAG_DIVISOR = 8;
 
+    /// The number of election timeouts for which a replica with wrong rows leaves an election to the others.
+    private static final int YIELD_TIMEOUTS = 3;
+
     private final NodeId self;
 
     private final RaftSettings settings;
@@ -88,6 +91,10 @@ public final class RaftReplica {
     private boolean isLossAccepted;
 
     private boolean hasWrongRows;
+
+    /// The time until which a replica with wrong rows leaves the election to the others. It is set by the first
+    /// pre-vote that this replica wins in a recovery.
+    private long yieldEndNanos = Role.Follower.NEVER;
 
     /// Creates a replica from its stored state.
     ///
@@ -372,7 +379,9 @@ public final class RaftReplica {
     public void recover(Set<NodeId> survivingNodes) {
         survivors = new TreeSet<>(survivingNodes);
         isRecovering = !state.isMember();
-        isLossAccepted = isRecovering || !replicas.isMajority(survivors::contains);
+        // Wrong rows can block even a majority of survivors, if they belong to the only replica with the newest log.
+        isLossAccepted = isRecovering || hasWrongRows || !replicas.isMajority(survivors::contains);
+        yieldEndNanos = Role.Follower.NEVER;
     }
 
     /// Records that the owner's rows do not match the log, until [#installSnapshot]. The log and the vote are intact
@@ -757,7 +766,7 @@ public final class RaftReplica {
 
     /// Starts an election without a pre-vote, which the other replicas would refuse while they have a leader.
     private void handleTakeOver(long term, RaftStep step) {
-        if (term == state.term() && role instanceof Role.Follower && state.isMember() && mayLead()) {
+        if (term == state.term() && role instanceof Role.Follower && state.isMember() && mayLead() && !hasWrongRows) {
             becomeCandidate(false, step);
         }
     }
@@ -995,11 +1004,26 @@ public final class RaftReplica {
                 || lacksVotes(campaign)) {
             return;
         }
-        if (campaign.isPreVote) {
-            becomeCandidate(false, step);
-        } else {
+        if (!campaign.isPreVote) {
             becomeLeader(step);
+        } else if (yieldsToIntactRows(step)) {
+            urgeElection(step);
+        } else {
+            becomeCandidate(false, step);
         }
+    }
+
+    /// Returns whether the winner of a pre-vote must first let the other survivors of a recovery try, because its rows
+    /// are wrong. The wait begins only now, because the pre-vote shows that enough replicas are running.
+    private boolean yieldsToIntactRows(RaftStep step) {
+        if (!hasWrongRows || survivingVoters().size() == 1) {
+            return false;
+        }
+        if (yieldEndNanos == Role.Follower.NEVER) {
+            long timeoutNanos = settings.electionTimeoutNanos() + longestAllowanceNanos(step);
+            yieldEndNanos = step.now().nanos() + YIELD_TIMEOUTS * timeoutNanos;
+        }
+        return !step.now().hasReached(yieldEndNanos);
     }
 
     /// Returns whether a candidate with a majority still needs more votes, because a recovery may have left another

@@ -216,6 +216,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         }
         replica.endBatch(this);
         observer.observe(replica.hasSnapshot(), now().nanos());
+        observer.observeLoss(replica.lossTerm());
     }
 
     @Override

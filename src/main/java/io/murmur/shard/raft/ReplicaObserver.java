@@ -45,6 +45,7 @@ final class ReplicaObserver {
     private boolean isFetching;
     private boolean hasSnapshot;
     private boolean hasWrongRows;
+    private long reportedLossTerm;
 
     ReplicaObserver(GroupId group, RaftReplica raft, RaftObserver observer) {
         this.group = group;
@@ -85,6 +86,17 @@ final class ReplicaObserver {
         hasWrongRows = raft.hasWrongRows();
         if (isFetching || raft.needsSnapshot()) {
             observeSnapshot(hasAllRows);
+        }
+    }
+
+    /// Logs an error once for each term in which the replica has skipped patches that did not fit its rows.
+    void observeLoss(long lossTerm) {
+        if (lossTerm != reportedLossTerm) {
+            reportedLossTerm = lossTerm;
+            LOG.error(
+                    "This node leads Raft group {} after a recovery, and has skipped changes that do not fit its rows."
+                            + " Keys may be outdated or damaged, and replicas may differ",
+                    group);
         }
     }
 

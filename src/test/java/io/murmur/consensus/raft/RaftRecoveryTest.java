@@ -119,4 +119,51 @@ final class RaftRecoveryTest {
         only.raft.recover(Set.of(only.node));
         assertTrue(isElected(all, 0));
     }
+
+    @Test
+    void survivorWithWrongRowsYieldsToIntactOneWithEqualLog() {
+        List<TestReplica> all = TestReplica.ofOneLog(3, Safeguards.ALL);
+        TestReplica wrong = all.get(0);
+        TestReplica intact = all.get(1);
+        wrong.restartSuspended();
+        intact.restartSuspended();
+        all.get(2).restartBlank();
+        wrong.raft.markRowsWrong();
+        all.forEach(one -> one.raft.recover(Set.of(wrong.node, intact.node)));
+        assertFalse(isElected(all, 0));
+        assertTrue(intact.raft.isLeader());
+    }
+
+    @Test
+    void survivorWithWrongRowsLeadsIfOnlyItHasTheNewestLog() {
+        List<TestReplica> all = twoWholeAndOneBlank(Safeguards.ALL);
+        TestReplica wrong = all.get(1);
+        wrong.raft.markRowsWrong();
+        wrong.raft.recover(Set.of(all.get(0).node, wrong.node));
+        assertFalse(isElected(all, 1));
+        wrong.pass(10 * TestReplica.PATIENCE_MILLIS);
+        assertTrue(isElected(all, 1));
+    }
+
+    @Test
+    void survivorWithWrongRowsRefusesHandover() {
+        List<TestReplica> all = TestReplica.ofOneLog(3, Safeguards.ALL);
+        TestReplica wrong = all.get(0);
+        TestReplica leader = all.get(1);
+        leader.lead(wrong, all.get(2));
+        wrong.raft.markRowsWrong();
+        wrong.raft.recover(Set.of(wrong.node, leader.node));
+        wrong.raft.receive(leader.node, new RaftMessage.TakeOver(leader.raft.term()), wrong);
+        assertFalse(wrong.raft.isCampaigning());
+    }
+
+    @Test
+    void onlyReplicaLeadsWithWrongRowsAfterRecovery() {
+        List<TestReplica> all = TestReplica.ofOneLog(1, Safeguards.ALL);
+        TestReplica only = all.getFirst();
+        only.raft.markRowsWrong();
+        assertFalse(isElected(all, 0));
+        only.raft.recover(Set.of(only.node));
+        assertTrue(isElected(all, 0));
+    }
 }

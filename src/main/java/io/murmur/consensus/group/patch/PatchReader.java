@@ -48,6 +48,7 @@ public final class PatchReader {
     private final CommandEnvironment environment;
     private final Safeguards safeguards;
     private long pageTerm;
+    private long lossTerm;
 
     /// Creates the reader of a replica.
     ///
@@ -67,6 +68,11 @@ public final class PatchReader {
     /// @param appliedTerm the term of the last applied entry
     public long pageTerm(long appliedTerm) {
         return appliedTerm > pageTerm ? 0 : pageTerm;
+    }
+
+    /// Returns the last term in which this replica has led a recovery and skipped a patch that did not fit, or 0.
+    public long lossTerm() {
+        return lossTerm;
     }
 
     /// Records that a snapshot page from the current leader has changed the rows.
@@ -100,8 +106,8 @@ public final class PatchReader {
         Row base = bases.apply(key);
         Item item = base == null ? null : patch.applyTo(base);
         if (item == null) {
-            if (!isAhead(base, entry) && !mustAcceptWrongBase()) {
-                throw new WrongBase(entry.index());
+            if (!isAhead(base, entry)) {
+                acceptWrongBase(entry);
             }
             // The caller does not see this key, but clients may have cached its value from before the entry.
             environment.onKeyChanged(key, 0);
@@ -114,6 +120,14 @@ public final class PatchReader {
         return entry.term() <= pageTerm
                 && (row == null || row.index() >= entry.index())
                 && safeguards.has(Safeguard.SKIP_PATCH_BEHIND_SNAPSHOT);
+    }
+
+    /// Records that a patch is lost, or throws [WrongBase] unless that loss must be accepted.
+    private void acceptWrongBase(LogEntry entry) {
+        if (!mustAcceptWrongBase()) {
+            throw new WrongBase(entry.index());
+        }
+        lossTerm = raft.term();
     }
 
     /// A leader in a recovery has no replica from which it could fetch better rows.
