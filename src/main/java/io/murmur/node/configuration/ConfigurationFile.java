@@ -176,8 +176,7 @@ public final class ConfigurationFile {
                 EnvironmentOverrides.apply(complete, environment, settablePaths(complete, known.paths()), problems);
         DerivedValues values = new DerivedValues(overridden, reference);
         MemoryPlan memory = MemoryDefaults.fill(values, environment, machine, problems);
-        ThreadDefaults.fill(
-                values, machine.cores(), memory == null ? MemoryDefaults.MEMORY_BYTES_MIN : memory.memoryBytes());
+        ThreadDefaults.fill(values, machine.cores(), memory);
         return new Complete(DependentDefaults.fill(values.config(), reference), memory);
     }
 

@@ -201,10 +201,6 @@ final class MemoryDefaults {
         raise(TOTAL_BYTES, Math.max(Math.max(heapBytes / 3, 64 * MIB), values.size(REPLY_BYTES) + MIB - 1));
         raise("redis.tracking-bytes-max", heapBytes / 16);
         raise("redis.pubsub.subscription-bytes-max", heapBytes / 32);
-        // If the operator has chosen the number of coordinators, this limit applies to each of them.
-        if (!values.isChosen("coordinator.count")) {
-            raise("coordinator.read-bytes-max", heapBytes / 5);
-        }
         raise("transfer.outgoing.bytes-max", heapBytes / 12);
         raise("transfer.incoming.bytes-max", heapBytes / 24);
     }

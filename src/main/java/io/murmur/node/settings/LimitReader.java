@@ -138,10 +138,8 @@ final class LimitReader {
                 replica.integer("elements-max", 1, 10_000));
     }
 
-    CoordinatorSettings coordinator(int count) {
+    CoordinatorSettings coordinator() {
         ConfigReader coordinator = murmurConfig.at("coordinator");
-        // More cores must not multiply the memory that reads can hold.
-        int sharers = coordinator.isChosen("count") ? 1 : count;
         ReplicationLimits limits = new ReplicationLimits(
                 coordinator.integer("in-flight-max", 1, ReplicationLimits.IN_FLIGHT_MAX),
                 coordinator.millis("tick", 1, SECOND),
@@ -150,7 +148,7 @@ final class LimitReader {
                 (int) coordinator.size("whole-object-max", 0, 128 * KIB),
                 coordinator.integer("void-attempts-max", 1, 100_000),
                 (int) coordinator.size("change-saves-min", 0, 16 * MIB),
-                coordinator.size("read-bytes-max", MIB, TIB) / sharers);
+                coordinator.size("read-bytes-max", MIB, TIB));
         return new CoordinatorSettings(limits, Safeguards.ALL);
     }
 

@@ -119,7 +119,7 @@ final class SettingsReader {
         MembershipSettings membership = limits.membership();
         ReplicaLimits replica = limits.replica(membership);
         int coordinators = limits.coordinators();
-        CoordinatorSettings coordinator = limits.coordinator(coordinators);
+        CoordinatorSettings coordinator = limits.coordinator();
         ExchangeSettings exchange = limits.exchange();
         ScrubSettings scrub = limits.scrub();
         FrameLimits frames = limits.frames();

@@ -208,26 +208,28 @@ final class MemorySettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1, null, 1, 2, 1",
-        "2, 64 GiB, 1, 2, 1",
-        "4, null, 2, 4, 2",
-        "64, null, 4, 8, 4",
-        "64, 8 GiB, 8, 16, 4",
+        "1, null, 1, 2, 1, 1",
+        "2, 64 GiB, 1, 2, 1, 1",
+        "4, null, 2, 4, 2, 1",
+        "64, null, 4, 8, 4, 1",
+        "64, 1 GiB, 8, 16, 4, 2",
+        "64, 8 GiB, 8, 16, 4, 4",
     })
-    void threadsFollowTheCores(int cores, String memory, int sockets, int readers, int lanes) throws Exception {
+    void threadsFollowTheCores(int cores, String memory, int sockets, int readers, int lanes, int coordinators)
+            throws Exception {
         machine = new MachineSize(cores, Long.MAX_VALUE);
         NodeSettings settings = load("node.memory = " + memory);
         assertEquals(sockets, settings.redis().threads());
         assertEquals(readers, settings.replicaActors().readers());
         assertEquals(lanes, settings.lanes());
-        assertEquals(lanes, settings.coordinators());
+        assertEquals(coordinators, settings.coordinators());
         assertFalse(settings.resources().areLanesChosen());
     }
 
     @Test
     void chosenThreadsWinAndCoresDoNotMultiplyLimits() throws Exception {
         machine = new MachineSize(8, Long.MAX_VALUE);
-        assertEquals(10 * MIB, load("").coordinator().limits().readBytesMax());
+        assertEquals(40 * MIB, load("").coordinator().limits().readBytesMax());
         assertEquals(1, load("").redis().pubsub().threads());
         assertEquals(3, load("redis.threads = 3").redis().pubsub().threads());
         NodeSettings chosen = load("redis.threads = 1, storage.lanes = 1, coordinator.count = 2");
@@ -235,6 +237,20 @@ final class MemorySettingsTest {
         assertEquals(1, chosen.lanes());
         assertTrue(chosen.resources().areLanesChosen());
         assertEquals(40 * MIB, chosen.coordinator().limits().readBytesMax());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1 GiB, '', 2, 40",
+        "8 GiB, '', 4, 76",
+        "8 GiB, coordinator.read-bytes-max = 200 MiB, 1, 200",
+        "8 GiB, coordinator.in-flight-max = 100, 1, 307",
+    })
+    void coordinatorsKeepTheirLimits(String memory, String more, int count, int readMebibytes) throws Exception {
+        machine = new MachineSize(8, Long.MAX_VALUE);
+        NodeSettings settings = load("node.memory = " + memory + "\n" + more);
+        assertEquals(count, settings.coordinators());
+        assertEquals(readMebibytes * MIB, settings.coordinator().limits().readBytesMax());
     }
 
     private static void assertWarns(NodeSettings settings, String part) {
