@@ -70,6 +70,11 @@ spec:
               valueFrom:
                 resourceFieldRef:
                   resource: limits.memory
+            # Thread counts follow the CPU request, rounded up. Otherwise the node would count all cores of its machine.
+            - name: MURMUR_NODE_CORES
+              valueFrom:
+                resourceFieldRef:
+                  resource: requests.cpu
           ports:
             - name: redis
               containerPort: 7379

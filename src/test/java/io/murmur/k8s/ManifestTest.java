@@ -281,6 +281,10 @@ final class ManifestTest {
                         edit(SET, CONTAINER + "resources/requests/memory", "1Gi"),
                         edit(SET, CONTAINER + "env/2/valueFrom/resourceFieldRef/resource", "limits.cpu")),
                 question(
+                        "the node counts only its own cores",
+                        SemanticChecks::theNodeCountsOnlyItsOwnCores,
+                        edit(SET, CONTAINER + "env/3/valueFrom/resourceFieldRef/resource", "limits.cpu")),
+                question(
                         "there is time to drain",
                         SemanticChecks::thereIsTimeToDrain,
                         edit(SET, POD + "terminationGracePeriodSeconds", 10)),

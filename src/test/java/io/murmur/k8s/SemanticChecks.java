@@ -200,17 +200,25 @@ final class SemanticChecks {
     boolean theNodeUsesTheMemoryOfItsContainer() {
         Quantity asked = container.getResources().getRequests().get("memory");
         Quantity limit = container.getResources().getLimits().get("memory");
-        boolean followsLimit = container.getEnv().stream()
-                .filter(variable -> variable.getName().equals("MURMUR_NODE_MEMORY"))
-                .map(V1EnvVar::getValueFrom)
-                .anyMatch(source -> source != null
-                        && source.getResourceFieldRef() != null
-                        && "limits.memory".equals(source.getResourceFieldRef().getResource()));
+        boolean followsLimit = followsResource("MURMUR_NODE_MEMORY", "limits.memory");
         BigDecimal needed = MEBI.multiply(BigDecimal.valueOf(MEMORY_MEBI_MIN));
         return followsLimit
                 && limit != null
                 && limit.equals(asked)
                 && limit.getNumber().compareTo(needed) >= 0;
+    }
+
+    boolean theNodeCountsOnlyItsOwnCores() {
+        return followsResource("MURMUR_NODE_CORES", "requests.cpu");
+    }
+
+    private boolean followsResource(String name, String resource) {
+        return container.getEnv().stream()
+                .filter(variable -> variable.getName().equals(name))
+                .map(V1EnvVar::getValueFrom)
+                .anyMatch(source -> source != null
+                        && source.getResourceFieldRef() != null
+                        && resource.equals(source.getResourceFieldRef().getResource()));
     }
 
     boolean thereIsTimeToDrain() {

@@ -25,6 +25,8 @@ public final class ConfigurationFile {
 
     private static final String PEKKO = "pekko";
     private static final int TYPO_DISTANCE_MAX = 2;
+    private static final String CORES = "murmur.node.cores";
+    private static final int CORES_MAX = 4096;
     private static final String NAMESPACES = "murmur.namespaces";
     static final String USERS = "murmur.access.users";
     /// The blocks whose entries the user names freely, each with the entry in `reference.conf` that serves as the
@@ -176,7 +178,9 @@ public final class ConfigurationFile {
                 EnvironmentOverrides.apply(complete, environment, settablePaths(complete, known.paths()), problems);
         DerivedValues values = new DerivedValues(overridden, reference);
         MemoryPlan memory = MemoryDefaults.fill(values, environment, machine, problems);
-        ThreadDefaults.fill(values, machine.cores(), memory);
+        int chosenCores = ConfigReader.of(overridden, reference, problems).integer(CORES, 0, CORES_MAX);
+        int cores = chosenCores == 0 ? machine.cores() : Math.min(chosenCores, machine.cores());
+        ThreadDefaults.fill(values, cores, memory);
         return new Complete(DependentDefaults.fill(values.config(), reference), memory);
     }
 

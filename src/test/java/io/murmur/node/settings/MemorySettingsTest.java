@@ -253,6 +253,15 @@ final class MemorySettingsTest {
         assertEquals(readMebibytes * MIB, settings.coordinator().limits().readBytesMax());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 4", "1, 1", "4, 2", "64, 4"})
+    void countsAtMostTheChosenCores(String cores, int threads) throws Exception {
+        machine = new MachineSize(8, Long.MAX_VALUE);
+        NodeSettings settings = load("node.memory = 2 GiB", Map.of("MURMUR_NODE_CORES", cores));
+        assertEquals(threads, settings.redis().threads());
+        assertEquals(threads, settings.lanes());
+    }
+
     private static void assertWarns(NodeSettings settings, String part) {
         assertEquals(1, settings.warnings().size(), settings.warnings()::toString);
         assertTrue(settings.warnings().getFirst().contains(part), settings.warnings()::toString);

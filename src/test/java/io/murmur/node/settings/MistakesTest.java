@@ -50,6 +50,7 @@ final class MistakesTest {
                 Mistake.of("murmur.redis.sentinel-names = [\"my master\"]", "sentinel-names is", "without spaces"),
                 Mistake.of("murmur.storage.cache = 5 s", "murmur.storage.cache is \"5 s\"", "a size from 8 MiB"),
                 Mistake.of("murmur.storage.lanes = 0", "murmur.storage.lanes is 0", "from 1 to 64"),
+                Mistake.of("murmur.node.cores = 0.5", "murmur.node.cores is 0.5", "a whole number from 0 to 4096"),
                 Mistake.of("murmur.log.format = xml", "murmur.log.format is \"xml\"", "one of text, json"),
                 Mistake.of("murmur.log.level = null", "murmur.log.level is not set", "one of error, warn, info"));
     }
