@@ -8,6 +8,10 @@ spec:
     spec:
       containers:
         - name: murmur
+          env:
+            # Half of the pod's memory, which allows values of 8 MiB. The derived heap would allow only 6 MiB.
+            - name: MURMUR_HEAP
+              value: 384m
           resources:
             requests:
               cpu: 100m

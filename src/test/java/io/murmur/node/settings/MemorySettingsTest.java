@@ -262,6 +262,19 @@ final class MemorySettingsTest {
         assertEquals(threads, settings.lanes());
     }
 
+    /// Release `520e5395` gave its heap half of a pod's memory, and so accepted these sizes.
+    @ParameterizedTest
+    @CsvSource({"k8s/base, 16, 1048576", "k8s/components/small, 8, 524288"})
+    void podsAcceptWhatTheirReleaseAccepted(String directory, int valueMebibytes, int arguments) throws Exception {
+        String manifest = Files.readString(Path.of(directory, "statefulset.yaml"));
+        String limit = manifest.replaceFirst("(?s).*limits:\\s+memory: (\\w+).*", "$1");
+        String heap = manifest.replaceFirst("(?s).*MURMUR_HEAP\\s+value: (\\w+).*|.*", "$1");
+        NodeSettings settings = load(MIXED, Map.of(VARIABLE, limit, "MURMUR_HEAP", heap));
+        assertEquals(valueMebibytes * MIB, settings.redis().valueBytesMax());
+        assertEquals(arguments, settings.redis().arguments().consensusMax());
+        assertEquals(List.of(), settings.warnings());
+    }
+
     private static void assertWarns(NodeSettings settings, String part) {
         assertEquals(1, settings.warnings().size(), settings.warnings()::toString);
         assertTrue(settings.warnings().getFirst().contains(part), settings.warnings()::toString);
