@@ -11,13 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// `murmur.node.memory`. The JVM's actual options cannot tell this, because they include the defaults of `bin/murmur`
 /// and of the image.
 ///
-/// @param initialHeap the initial heap, or null if it is not chosen. The same holds for the other sizes
+/// @param initialHeap the initial heap, or null if it is not chosen. The same holds for the maximum
 /// @param hasCollector whether a garbage collector is chosen
-record JvmChoices(
-        @Nullable Size initialHeap,
-        @Nullable Size heapMax,
-        @Nullable Size directMemory,
-        boolean hasCollector) {
+record JvmChoices(@Nullable Size initialHeap, @Nullable Size heapMax, boolean hasCollector) {
 
     /// A size, and the environment variable that sets it.
     record Size(long bytes, String variable) {}
@@ -34,14 +30,12 @@ record JvmChoices(
     private static final String SIZE = "(\\d{1,15})([kKmMgG]?)\\b";
     private static final Pattern INITIAL_HEAP = Pattern.compile("(?:-Xms|-XX:InitialHeapSize=)" + SIZE);
     private static final Pattern HEAP_MAX = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)" + SIZE);
-    private static final Pattern DIRECT_MEMORY = Pattern.compile("-XX:MaxDirectMemorySize=" + SIZE);
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(?:Serial|Parallel|G1|Z|Shenandoah)GC");
 
     static JvmChoices of(Map<String, String> environment) {
         return new JvmChoices(
                 lastSize(INITIAL_HEAP, environment),
                 lastSize(HEAP_MAX, environment),
-                lastSize(DIRECT_MEMORY, environment),
                 VARIABLES.stream()
                         .anyMatch(variable -> COLLECTOR
                                 .matcher(optionsOf(variable, environment))

@@ -273,12 +273,6 @@ final class MemoryDefaults {
         List<String> options = new ArrayList<>();
         options.add("-Xms" + jvmSize(Math.min(initialBytes, heapBytes)));
         options.add("-Xmx" + jvmSize(heapBytes));
-        // The JVM's default is the size of the heap, which would leave no room for a large cache of rows.
-        options.add("-XX:MaxDirectMemorySize="
-                + jvmSize(
-                        choices.directMemory() == null
-                                ? heapBytes + consensusCacheBytes()
-                                : choices.directMemory().bytes()));
         if (heapBytes > SERIAL_HEAP_BYTES_MAX && !choices.hasCollector()) {
             options.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC"));
         }

@@ -157,12 +157,12 @@ final class MemorySettingsTest {
     @Test
     void largeHeapGetsAnotherCollectorUnlessOneIsChosen() throws Exception {
         assertEquals(
-                List.of("-Xms1024m", "-Xmx1024m", "-XX:MaxDirectMemorySize=1088m"),
+                List.of("-Xms1024m", "-Xmx1024m"),
                 planOf(load("node.memory = 4 GiB")).jvmOptions());
         assertTrue(planOf(load("node.memory = 16 GiB")).jvmOptions().contains("-XX:+UseG1GC"));
-        Map<String, String> chosen = Map.of("MURMUR_JVM_OPTS", "-XX:+UseZGC -XX:MaxDirectMemorySize=5G");
+        Map<String, String> chosen = Map.of("MURMUR_JVM_OPTS", "-XX:+UseZGC");
         assertEquals(
-                List.of("-Xms2560m", "-Xmx2560m", "-XX:MaxDirectMemorySize=5120m"),
+                List.of("-Xms2560m", "-Xmx2560m"),
                 planOf(load("node.memory = 16 GiB", chosen)).jvmOptions());
     }
 
