@@ -125,7 +125,10 @@ public record NodeSettings(
     /// warning if a connection limit is lowered.
     public NodeSettings fittedTo(OpenFiles.Allowance allowance) {
         int nodeCount = cluster.addresses().size();
-        OpenFiles budget = OpenFiles.of(allowance.free(), nodeCount, redis.connectionsMax(), http.connectionsMax());
+        int threads = redis.threads() + redis.pubsub().threads();
+        OpenFiles budget =
+                OpenFiles.of(allowance.free(), nodeCount, threads, redis.connectionsMax(), http.connectionsMax());
+        long needed = OpenFiles.descriptorsNeeded(nodeCount, threads, redis.connectionsMax(), http.connectionsMax());
         List<String> allWarnings = new ArrayList<>(warnings);
         if (budget.redisConnections() < redis.connectionsMax() || budget.httpConnections() < http.connectionsMax()) {
             allWarnings.add("this process may have " + allowance.limit() + " files open: it accepts "
@@ -135,8 +138,7 @@ public record NodeSettings(
                     + " HTTP connections instead of "
                     + http.connectionsMax() + " (murmur.http.connections-max). To allow all of them, raise the limit"
                     + " (ulimit -n, LimitNOFILE of systemd) to "
-                    + (allowance.open()
-                            + OpenFiles.descriptorsNeeded(nodeCount, redis.connectionsMax(), http.connectionsMax())));
+                    + (allowance.open() + needed));
         }
         return new NodeSettings(
                 place,

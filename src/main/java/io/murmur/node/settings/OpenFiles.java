@@ -24,9 +24,11 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     private static final Path DESCRIPTORS_DIRECTORY = Path.of("/proc/self/fd");
     private static final String LIMIT_LINE_PREFIX = "Max open files";
 
-    /// The descriptors reserved for the database's log, manifest and lock, for selectors, and for files that the JVM
-    /// opens later.
-    private static final int RESERVED_PERMANENT = 48;
+    /// The descriptors reserved for the database's log, manifest and lock, for the selectors of links and of Pekko,
+    /// and for files that the JVM opens later.
+    private static final int RESERVED_PERMANENT = 44;
+    /// The descriptors of the selector of one thread that serves clients.
+    private static final int PER_THREAD = 2;
     /// The descriptors reserved for short use: output files of compactions, connections that are being refused, and
     /// directory listings.
     private static final int RESERVED_TEMPORARY = 32;
@@ -71,11 +73,12 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     /// Divides the free descriptors.
     ///
     /// @param nodes the number of nodes in the cluster
+    /// @param threads the number of threads that serve Redis clients, including those for subscribers
     /// @param redisMax the configured limit for Redis clients
     /// @param httpMax the configured limit for HTTP clients
-    public static OpenFiles of(long free, int nodes, int redisMax, int httpMax) {
+    public static OpenFiles of(long free, int nodes, int threads, int redisMax, int httpMax) {
         int nodeConnections = nodes * PER_NODE;
-        long available = Math.max(0, free - RESERVED_PERMANENT - RESERVED_TEMPORARY - nodeConnections);
+        long available = Math.max(0, free - reserved(nodes, threads));
         // The database gets a quarter, HTTP an eighth, and Redis clients the rest, each within its bounds.
         int tables = Math.clamp(available / 4, TABLES_MIN, TABLES_MAX);
         int http = Math.clamp(available / 8, 1, httpMax);
@@ -84,12 +87,13 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     }
 
     /// Returns how many free descriptors all configured limits need together.
-    public static long descriptorsNeeded(int nodes, int redisMax, int httpMax) {
+    public static long descriptorsNeeded(int nodes, int threads, int redisMax, int httpMax) {
         // HTTP gets an eighth of the descriptors, so its full limit needs eight times as many.
-        return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax)
-                + RESERVED_PERMANENT
-                + RESERVED_TEMPORARY
-                + (long) nodes * PER_NODE;
+        return Math.max(8L * httpMax, (long) TABLES_MAX + httpMax + redisMax) + reserved(nodes, threads);
+    }
+
+    private static long reserved(int nodes, int threads) {
+        return RESERVED_PERMANENT + RESERVED_TEMPORARY + (long) nodes * PER_NODE + (long) threads * PER_THREAD;
     }
 
     static long parseLimit(List<String> lines) {

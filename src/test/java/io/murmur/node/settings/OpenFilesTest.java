@@ -32,17 +32,24 @@ class OpenFilesTest {
     @Test
     void reservesFilesForNodeItself() {
         for (long limit = OpenFiles.FREE_MIN; limit < 20_000; limit += 7) {
-            OpenFiles shares = OpenFiles.of(limit, 3, REDIS, HTTP);
+            OpenFiles shares = OpenFiles.of(limit, 3, 2, REDIS, HTTP);
             long all = (long) shares.redisConnections() + shares.tables() + shares.channels();
             assertTrue(all + IDLE <= limit, shares + " of " + limit);
         }
     }
 
     @Test
+    void reservesSelectorsOfAddedThreads() {
+        OpenFiles shares = OpenFiles.of(1_024, 3, 2 + 7, REDIS, HTTP);
+        int all = shares.redisConnections() + shares.tables() + shares.channels();
+        assertTrue(all + IDLE + 2 * 7 <= 1_024, shares::toString);
+    }
+
+    @Test
     void neededFilesSufficeForAllClients() {
-        long needed = OpenFiles.descriptorsNeeded(5, REDIS, HTTP);
-        assertEquals(REDIS, OpenFiles.of(needed, 5, REDIS, HTTP).redisConnections());
-        assertEquals(HTTP, OpenFiles.of(needed, 5, REDIS, HTTP).httpConnections());
-        assertTrue(OpenFiles.of(needed - 1, 5, REDIS, HTTP).redisConnections() < REDIS);
+        long needed = OpenFiles.descriptorsNeeded(5, 9, REDIS, HTTP);
+        assertEquals(REDIS, OpenFiles.of(needed, 5, 9, REDIS, HTTP).redisConnections());
+        assertEquals(HTTP, OpenFiles.of(needed, 5, 9, REDIS, HTTP).httpConnections());
+        assertTrue(OpenFiles.of(needed - 1, 5, 9, REDIS, HTTP).redisConnections() < REDIS);
     }
 }
