@@ -240,6 +240,8 @@ public final class WriteBack implements BatchWriter {
         settled.forEach(buffer -> output.out().u8(buffer.number()));
         long firstNeeded = firstRecordNeededWithout(settled);
         if (firstNeeded > firstRecord) {
+            // RocksDB does not count deleted ranges in a memtable. This delete makes `Database.reclaim` flush it.
+            output.delete(Family.META, Keys.rowRecord(firstRecord));
             output.deleteRange(Family.META, Keys.rowRecord(firstRecord), Keys.rowRecord(firstNeeded));
         }
         writeToDatabase(output.toBatch(), false);

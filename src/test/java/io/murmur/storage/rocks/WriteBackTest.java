@@ -192,6 +192,23 @@ final class WriteBackTest {
         assertEquals(0, journalBytes());
     }
 
+    @Test
+    void reclaimingFreesTheRecordsOfSettledRows() throws StorageFailure {
+        tables = WriteBack.recover(database, StorageSettings.DEFAULT, Safeguards.ALL);
+        tables.enable();
+        // These records fill more than a memtable, so most of them reach a table file.
+        for (int i = 0; i < 12_000; i++) {
+            put(key(i % 200, i / 200), 400);
+        }
+        assertTrue(tables.settleAll(_ -> true));
+        // The first round flushes the deletions, and later ones compact.
+        for (int round = 0; round < 3; round++) {
+            database.reclaim(_ -> true);
+        }
+        long bytes = database.estimatedBytes(Family.META);
+        assertTrue(bytes < 1 << 20, bytes + " bytes");
+    }
+
     /// Crashes must not reset the count that limits the journal.
     @Test
     void idlePartitionsDoNotKeepTheJournalGrowing() throws StorageFailure {
