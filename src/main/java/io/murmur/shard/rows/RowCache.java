@@ -221,7 +221,8 @@ public final class RowCache implements AutoCloseable {
                 return address;
             }
         }
-        changed.heapBytes += HEAP_ROW_BYTES + key.length() + (row == null ? 0 : row.item().weight());
+        changed.heapBytes +=
+                HEAP_ROW_BYTES + key.length() + (row == null ? 0 : row.item().weight());
         return NONE;
     }
 
