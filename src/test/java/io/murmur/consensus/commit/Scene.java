@@ -93,6 +93,7 @@ final class Scene {
     private final List<Delivery> stalled = new ArrayList<>();
     private long backupCommands;
     private boolean isDiskStalled;
+    private boolean areTimersPaused;
     private long millis;
     private boolean isPartitioned;
     private boolean isSuspected;
@@ -173,6 +174,16 @@ final class Scene {
         pass(2_000, Map.of());
     }
 
+    /// Keeps the coordinator from noticing timeouts until [#resumeTimers] is called.
+    void pauseTimers() {
+        areTimersPaused = true;
+    }
+
+    void resumeTimers() {
+        areTimersPaused = false;
+        pass(2_000, Map.of());
+    }
+
     /// Resolves the client's transactions at a node, as an operator would. Then gives the home group time to forget
     /// them.
     List<Resolution> resolveAt(int place) {
@@ -220,7 +231,9 @@ final class Scene {
             betweenEvents.run();
             millis += STEP_MILLIS;
             groups.forEach(Group::endBatch);
-            nodes.stream().filter(node -> node.isUp).forEach(Node::tick);
+            nodes.stream()
+                    .filter(node -> node.isUp && !(areTimersPaused && node.place == CLIENT))
+                    .forEach(Node::tick);
         }
         deliver(faults);
     }

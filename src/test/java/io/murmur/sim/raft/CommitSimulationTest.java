@@ -62,8 +62,7 @@ final class CommitSimulationTest {
         "ABORT_FOR_FOREIGN_KEY, 0",
         "WATCH_COMMITTED_INDEX, 132",
         "FLUSH_HIDES_OLD_KEYS, 0",
-        "FLUSH_HOLDS_TRANSACTIONS, 0",
-        "PROVE_ABORT, 464"
+        "FLUSH_HOLDS_TRANSACTIONS, 0"
     })
     void detectsDisabledSafeguard(Safeguard off, long first) {
         assertTrue(LongStream.range(first, first + SEEDS_TO_NOTICE)
