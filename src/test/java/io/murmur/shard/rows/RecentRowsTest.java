@@ -321,7 +321,7 @@ final class RecentRowsTest {
 
     private RecentRows onSlowDisk() {
         InvocationHandler handler = (_, method, arguments) ->
-                method.getName().equals("areReadsFast") ? Boolean.FALSE : method.invoke(stored, arguments);
+                method.getName().equals("areReadsFast") ? false : method.invoke(stored, arguments);
         Class<?>[] types = {StoredRows.class};
         StoredRows slow = (StoredRows) Proxy.newProxyInstance(StoredRows.class.getClassLoader(), types, handler);
         return new RecentRows(GROUP, slow, new RowCache(1 << 20), Safeguards.ALL);
