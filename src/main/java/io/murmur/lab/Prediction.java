@@ -51,7 +51,8 @@ public final class Prediction {
                 .max()
                 .orElse(0);
         return switch (protocol) {
-            case PASSIVE, ACTIVE -> lowerBoundMillis(protocol, client);
+            case PASSIVE -> 0;
+            case ACTIVE -> QuorumCost.majorityMicros(times, nodes.get(client), nodes) / MICROS_PER_MILLI;
             case RAFT, PAXOS -> slowestMillis;
             // A read fetches the versions of its keys, and then their values.
             case TWO_PHASE -> isWrite ? slowestMillis : 2 * slowestMillis;

@@ -45,7 +45,7 @@ final class PredictionTest {
         usa      | 11 11 49       | Ohio
         europe   | 10 10 15       | London
         atlantic | 71 71 73       | Virginia
-        five     | 71 49 73 71 86 | Ohio
+        five     | 60 49 60 71 86 | Ohio
         """)
     void findsTheLowerBoundAndTheBestLeader(String profile, String bounds, String best) throws Exception {
         Network network = Network.requireProfile(profile);

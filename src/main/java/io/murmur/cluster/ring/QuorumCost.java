@@ -13,9 +13,30 @@ public final class QuorumCost {
     private QuorumCost() {}
 
     /// Returns the time that a client at the node `client` needs to hear from a majority of `voters`. No protocol
-    /// that works without clocks can be faster.
+    /// that works without clocks can be faster. A route through other voters counts if it is shorter than the link.
     public static long lowerBoundMicros(LinkTimes times, NodeId client, List<NodeId> voters) {
-        return quorumMicros(times::roundTripMicros, client, voters);
+        long[] shortest = new long[voters.size()];
+        Arrays.setAll(shortest, index -> times.roundTripMicros(client, voters.get(index)));
+        // Each pass finds the routes that have one more hop (Bellman-Ford).
+        for (int pass = 1; pass < voters.size(); pass++) {
+            Arrays.setAll(shortest, index -> withOneMoreHop(times, voters, shortest, index));
+        }
+        return quorumMicros((_, voter) -> shortest[voters.indexOf(voter)], client, voters);
+    }
+
+    private static long withOneMoreHop(LinkTimes times, List<NodeId> voters, long[] shortest, int target) {
+        long micros = shortest[target];
+        for (int via = 0; via < voters.size(); via++) {
+            if (times.isKnown(voters.get(via), voters.get(target))) {
+                micros = Math.min(micros, shortest[via] + times.roundTripMicros(voters.get(via), voters.get(target)));
+            }
+        }
+        return micros;
+    }
+
+    /// Returns the time that the node `from` needs to hear from a majority of `voters` over its own links.
+    public static long majorityMicros(LinkTimes times, NodeId from, List<NodeId> voters) {
+        return quorumMicros(times::roundTripMicros, from, voters);
     }
 
     private static long quorumMicros(ToLongBiFunction<NodeId, NodeId> roundTrips, NodeId from, List<NodeId> voters) {

@@ -48,4 +48,18 @@ final class QuorumCostTest {
         assertEquals(List.of(50L, 40L, 80L, 110L, 230L), waits(NODES));
         assertEquals(List.of(10L, 0L, 40L, 70L, 190L), waits(List.of(NODES.get(1))));
     }
+
+    @Test
+    void takesAShorterRouteThroughAnotherVoterOnlyIfItIsMeasured() {
+        NodeId client = NODES.get(3);
+        LinkTimes.Builder links = LinkTimes.builder()
+                .put(client, THREE.get(0), 11)
+                .put(client, THREE.get(1), 73)
+                .put(client, THREE.get(2), 90);
+        assertEquals(73, QuorumCost.lowerBoundMicros(links.build(), client, THREE));
+
+        LinkTimes times = links.put(THREE.get(0), THREE.get(1), 49).build();
+        assertEquals(60, QuorumCost.lowerBoundMicros(times, client, THREE));
+        assertEquals(73, QuorumCost.majorityMicros(times, client, THREE));
+    }
 }

@@ -117,7 +117,8 @@ final class NetworkTimes {
         }
         return hasShortcuts
                 ? toSeconds(QuorumCost.waitMicros(times, idOf(client), idOf(leader), idsOf(replicas)))
-                : roundTrip(client, leader) + lowerBound(leader, replicas);
+                : roundTrip(client, leader)
+                        + toSeconds(QuorumCost.majorityMicros(times, idOf(leader), idsOf(replicas)));
     }
 
     /// Returns the time of a leaderless command. A node without a replica forwards it to the nearest replica.
