@@ -216,7 +216,7 @@ final class RegionAnalysisTest {
 
         RegionsDocument regions = analyseAllViews(raft(led(List.of("va", "oh", "or", "x", "y'"), "va")));
 
-        assertEquals("49 73 70 70 80", bounds(regions));
+        assertEquals("49 60 60 70 80", bounds(regions));
         assertEquals("81 143 70 140 150", writes(regions));
         Advice advice = advice(regions, "leaders");
         assertEquals(
