@@ -173,6 +173,60 @@ final class LateCommandsTest {
     }
 
     @Test
+    void slowPipelineDoesNotStallOtherConnectionsAtTheLimitOfReplies() {
+        String large = "x".repeat(900 << 10);
+        atOtherNode("SET", "large", large);
+        long[] ids = LongStream.range(0, 20).map(_ -> calls.ask(1, "INCR", "n")).toArray();
+        List<Submit> pipeline = Arrays.stream(ids).mapToObj(_ -> calls.take()).toList();
+        exchange(pipeline.getFirst());
+        long read;
+        do {
+            read = calls.ask(2, "GET", "large");
+            exchange(calls.take());
+        } while (calls.told(read) != null);
+        pipeline.stream().skip(1).forEach(this::exchange);
+
+        calls.pass(10);
+        exchange(calls.take());
+        assertEquals(Reply.bulk(large), calls.told(read));
+        assertNull(calls.told(ids[1]));
+
+        // Duplicates of the declined attempts have no effect, not even at the next leader.
+        pipeline.forEach(this::exchange);
+        while (!calls.sent.isEmpty()) {
+            exchange(calls.take());
+        }
+        elect(1);
+        pipeline.forEach(this::arrive);
+        for (long id : ids) {
+            assertEquals(Reply.number(id), calls.told(id));
+        }
+        assertEquals(Reply.bulk("20"), atOtherNode("GET", "n"));
+    }
+
+    @Test
+    void pipelineKeepsItsNumbersIfAnAttemptMayHaveRun() {
+        assertEquals(Reply.bulk("2"), resendBehindOtherConnection(Safeguards.ALL));
+        assertEquals(
+                Reply.bulk("4"), resendBehindOtherConnection(Safeguards.without(Safeguard.RENUMBER_ONLY_DECLINED)));
+    }
+
+    private @Nullable Reply resendBehindOtherConnection(Safeguards safeguards) {
+        calls = begin(safeguards);
+        for (int i = 0; i < 2; i++) {
+            calls.ask(1, "INCR", "n");
+            arrive(calls.take());
+        }
+        leader().takeReplies(CLIENT);
+        calls.ask(2, "GET", "other");
+        exchange(calls.take());
+        calls.pass(RESEND_MILLIS);
+        exchange(calls.take());
+        exchange(calls.take());
+        return atOtherNode("GET", "n");
+    }
+
+    @Test
     void waitsForABusyLeaderUpToALimitAndSendsNothingElsewhere() {
         calls.isLeaderBusy = true;
         long id = calls.ask(1, "INCR", "n");
