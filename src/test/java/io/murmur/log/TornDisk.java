@@ -204,10 +204,10 @@ public final class TornDisk implements LogDisk {
             // The kernel copies whole pages, so a failed write also leaves whole sectors.
             int length = fails() ? from.remaining() / 2 / Sector.BYTES * Sector.BYTES : from.remaining();
             int end = (int) at + length;
-            long used = names.values().stream()
-                    .mapToLong(other -> other.bytes.length)
-                    .sum();
             if (end > file.bytes.length) {
+                long used = names.values().stream()
+                        .mapToLong(other -> other.bytes.length)
+                        .sum();
                 if (used + end - file.bytes.length > capacity) {
                     throw new IOException("No space left on device");
                 }

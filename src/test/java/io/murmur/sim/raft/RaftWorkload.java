@@ -212,7 +212,12 @@ final class RaftWorkload {
 
     /// See [RaftOrder#intercepts].
     boolean intercepts(Message message, Runnable send) {
-        return orders.stream().anyMatch(order -> order.intercepts(message, send));
+        for (RaftOrder order : orders) {
+            if (order.intercepts(message, send)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     World world() {

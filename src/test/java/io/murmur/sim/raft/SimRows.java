@@ -177,12 +177,16 @@ final class SimRows implements StoredRows {
         onPageRead.run();
         Key key = page.key();
         NavigableMap<Key, Row> rows = table.of(group);
-        return (key == null ? rows : rows.tailMap(key, false))
-                .entrySet().stream()
-                        .filter(row -> row.getKey().isInAnyOf(page.databases()))
-                        .limit(Math.min(page.limit(), 1 + random.nextInt(10)))
-                        .map(row -> new KeyedRow(row.getKey(), row.getValue()))
-                        .toList();
+        int limit = Math.min(page.limit(), 1 + random.nextInt(10));
+        List<KeyedRow> found = new ArrayList<>();
+        for (Map.Entry<Key, Row> row : (key == null ? rows : rows.tailMap(key, false)).entrySet()) {
+            if (found.size() == limit) {
+                break;
+            } else if (row.getKey().isInAnyOf(page.databases())) {
+                found.add(new KeyedRow(row.getKey(), row.getValue()));
+            }
+        }
+        return found;
     }
 
     @Override
