@@ -65,7 +65,7 @@ public final class Compare implements Callable<Integer> {
                     + " ROWS is a comma-separated list of: " + Workload.NAMES + ". Needs redis-server,"
                     + " redis-benchmark, etcd for active, and Kvrocks for large. The rows choose the targets and the"
                     + " load. The defaults become 100000 keys, 3 seconds and 120 seconds of warm-up. The loads"
-                    + " write three members for each key. active and large get half and a quarter of the warm-up.")
+                    + " write three members for each key.")
     private @Nullable String workloads;
 
     @Option(names = "--targets", split = ",", description = TARGETS + " (default: murmur,etcd).")

@@ -139,8 +139,9 @@ final class Workloads {
         for (Target target : targets) {
             fill(target);
         }
+        double warmUpSeconds = (double) settings.warmUpSeconds() / rows.size() / WARM_UP_PASSES;
         Turns.each(WARM_UP_PASSES, rows, targets, (row, target, _) -> {
-            double seconds = target.name().equals(row.peer()) ? PEER_WARM_UP_SECONDS : warmUpSeconds(row);
+            double seconds = target.name().equals(row.peer()) ? PEER_WARM_UP_SECONDS : warmUpSeconds;
             run(row, target, seconds, RoundListener.NONE, "warm-up");
         });
         Results<Workload> results = new Results<>();
@@ -169,16 +170,6 @@ final class Workloads {
 
     private boolean has(Group group) {
         return rows.stream().anyMatch(row -> row.group() == group);
-    }
-
-    /// Returns the time of one pass for one row. A cluster with a single load has less code to compile.
-    private double warmUpSeconds(Workload row) {
-        double share = switch (row.group()) {
-            case PIPELINES, LOADS, RAFT -> 1.0 / rows.size();
-            case ACTIVE -> 0.5;
-            case LARGE -> 0.25;
-        };
-        return settings.warmUpSeconds() * share / WARM_UP_PASSES;
     }
 
     /// Returns the time of a measured turn. A bulk load always runs to its end, so that all stores do the same work.
