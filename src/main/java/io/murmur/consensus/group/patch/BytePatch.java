@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// | the one that continues the previous match | an overwrite |
 /// | the one with the same distance from the end | the last insertion or removal |
 /// | the one that a hash table of the base names | any other insertion or removal |
+///
+/// Most patches have one short change. The search therefore ends shortly before the bytes with which both arrays end,
+/// and the hash table is filled only when it is needed.
 final class BytePatch {
 
     /// The longest result. This is part of the format. It limits the work and the memory that a short patch can cause.
@@ -43,6 +46,12 @@ final class BytePatch {
     /// The search takes longer steps after each this many bytes without a match.
     private static final int BYTES_PER_STEP = 64;
 
+    /// The search ends at this distance from the common end. A match could save only a few bytes there.
+    private static final int UNSEARCHED_BYTES = 40;
+
+    /// The number of bytes without a match after which the hash table is filled. A changed count is shorter.
+    private static final int UNHASHED_BYTES = 4;
+
     /// Positions in the base, by hash. Positions of earlier bases may remain, because every match is verified.
     private final short[] positions = new short[1 << HASH_BITS];
 
@@ -54,23 +63,30 @@ final class BytePatch {
         if (!seemRelated(base, result)) {
             return null;
         }
-        hashPositionsOf(base);
+        int endShift = base.length - result.length;
+        int commonEnd = result.length - commonEndLength(base, result);
+        int searchEnd = commonEnd < result.length ? commonEnd - UNSEARCHED_BYTES : result.length - Long.BYTES;
+        boolean isHashed = false;
         // The checksum is filled in when the patch has turned out to be short enough.
         int checksumPosition = out.reset().varint(result.length).size();
         out.i32(0);
         int encoded = 0;
         int shift = 0;
         int at = 0;
-        while (at <= result.length - Long.BYTES && out.size() + at - encoded <= bytesMax) {
+        while (at <= searchEnd && out.size() + at - encoded <= bytesMax) {
+            if (!isHashed && at - encoded >= UNHASHED_BYTES) {
+                hashPositions(base, encoded + shift, commonEnd + endShift);
+                isHashed = true;
+            }
             int from = at + shift;
             int length = matchLength(base, from, result, at);
-            int fromEnd = at + base.length - result.length;
+            int fromEnd = at + endShift;
             int lengthFromEnd = fromEnd == from ? 0 : matchLength(base, fromEnd, result, at);
             if (lengthFromEnd > length) {
                 from = fromEnd;
                 length = lengthFromEnd;
             }
-            int hashed = at + HASHED_BYTES > result.length ? from : positions[hash(result, at)];
+            int hashed = isHashed && at + HASHED_BYTES <= result.length ? positions[hash(result, at)] : from;
             int hashedLength = hashed == from ? 0 : matchLength(base, hashed, result, at);
             if (hashedLength > length) {
                 from = hashed;
@@ -84,10 +100,12 @@ final class BytePatch {
                 at = encoded;
             }
         }
-        if (out.size() + result.length - encoded > bytesMax) {
+        if (out.size() + commonEnd - encoded > bytesMax) {
             return null;
         }
-        if (encoded < result.length) {
+        if (Math.max(encoded, commonEnd) < result.length) {
+            writeSplice(base, result, encoded, Math.max(encoded, commonEnd), result.length, endShift);
+        } else if (encoded < result.length) {
             writeLiteral(result, encoded, result.length).varint(0);
         }
         return out.size() > bytesMax
@@ -108,9 +126,23 @@ final class BytePatch {
         return false;
     }
 
-    private void hashPositionsOf(byte[] base) {
-        int step = Math.max(Long.BYTES, base.length / HASHED_POSITIONS_MAX);
-        for (int at = 0; at <= base.length - HASHED_BYTES; at += step) {
+    /// Returns the number of bytes with which both arrays end, or 0 if it is less than a word.
+    private static int commonEndLength(byte[] base, byte[] result) {
+        int lengthMax = Math.min(base.length, result.length);
+        int length = 0;
+        for (; length + Long.BYTES <= lengthMax; length += Long.BYTES) {
+            long difference =
+                    word(base, base.length - Long.BYTES - length) ^ word(result, result.length - Long.BYTES - length);
+            if (difference != 0) {
+                return length == 0 ? 0 : length + Long.numberOfLeadingZeros(difference) / Byte.SIZE;
+            }
+        }
+        return length;
+    }
+
+    private void hashPositions(byte[] base, int from, int to) {
+        int step = Math.max(Long.BYTES, (to - from) / HASHED_POSITIONS_MAX);
+        for (int at = from; at < to && at + HASHED_BYTES <= base.length; at += step) {
             positions[hash(base, at)] = (short) at;
         }
     }
