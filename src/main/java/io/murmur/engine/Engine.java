@@ -113,7 +113,7 @@ public final class Engine {
             // too.
             throw new CommandDefect(request.text(0), defect);
         } finally {
-            workspace.lookups().end();
+            workspace.endCommand();
         }
     }
 

@@ -102,22 +102,42 @@ final class Corrections {
     ///
     /// @param childSize the number of children of that page
     Corrections ofChild(int childIndex, int childSize) {
-        int count = 0;
-        for (int from = 0; width > 2 && from < bytes.length; from += width) {
-            count += bytes[from] == childIndex ? 1 : 0;
-        }
-        if (count == 0) {
+        if (width <= 2) {
             return NONE;
         }
-        byte[] selected = new byte[count * (width - 1)];
-        for (int from = 0, to = 0; to < selected.length; from += width) {
-            if (bytes[from] == childIndex) {
-                Objects.checkIndex(bytes[from + 1], childSize);
-                System.arraycopy(bytes, from + 1, selected, to, width - 1);
-                to += width - 1;
-            }
+        byte[] selected = NONE.bytes;
+        for (int from = find(childIndex, 0); from < bytes.length; from = find(childIndex, from + width)) {
+            Objects.checkIndex(bytes[from + 1], childSize);
+            selected = Arrays.copyOf(selected, selected.length + width - 1);
+            System.arraycopy(bytes, from + 1, selected, selected.length - (width - 1), width - 1);
         }
-        return new Corrections(width - 1, selected);
+        return selected.length == 0 ? NONE : new Corrections(width - 1, selected);
+    }
+
+    /// Returns the offset of the next correction for a child, or the length of [#bytes] if there is none.
+    private int find(int childIndex, int fromOffset) {
+        int at = fromOffset;
+        while (at < bytes.length && bytes[at] != childIndex) {
+            at += width;
+        }
+        return at;
+    }
+
+    /// Returns these corrections without those for one child.
+    Corrections without(int childIndex) {
+        int to = find(childIndex, 0);
+        if (to == bytes.length) {
+            return this;
+        }
+        byte[] kept = bytes.clone();
+        int dropped = to;
+        while (dropped < bytes.length) {
+            int from = dropped + width;
+            dropped = find(childIndex, from);
+            System.arraycopy(bytes, from, kept, to, dropped - from);
+            to += dropped - from;
+        }
+        return new Corrections(width, Arrays.copyOf(kept, to));
     }
 
     /// Returns these corrections after the children have moved. Their order is kept, so that few bytes of the row

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// looked up.
 ///
 /// Changes reach the [Workspace] only in [#save], so a command may safely fail at any time before that. Only one
-/// instance per key may be modified at a time.
+/// instance per key may be modified at a time. An instance must not be used after its command has ended, because the
+/// next command may take over its pages; see [OpenTrees].
 public final class Elements {
     private static final byte[] EMPTY_BYTES = {};
 
@@ -54,8 +55,8 @@ public final class Elements {
     private long expiresAt = Item.NEVER;
     private FieldExpiry fieldExpiry = FieldExpiry.NONE;
     private boolean exists;
-    /// The leaf that was read from its row most recently. Other leaves stay in memory only if they have changed.
-    /// Otherwise a full scan would load the whole collection.
+    /// The leaf that was read or written most recently. Other leaves stay in memory only while they have unsaved
+    /// changes. Otherwise a full scan would load the whole collection.
     private @Nullable Page lastReadLeaf;
 
     /// The result of the last search by name, or null if the collection has changed since then.
@@ -63,6 +64,12 @@ public final class Elements {
 
     /// The approximate size of the changed leaves, which stay in memory until they are saved.
     private long unsavedBytes;
+
+    /// An upper estimate of the memory of the attached inner pages.
+    private long innerBytes;
+
+    /// Whether a later command could use the pages: they come from a save, and no change has begun since.
+    private boolean isReusable;
 
     private Elements(Workspace workspace, Key key, CollectionType type, Page root) {
         this.workspace = workspace;
@@ -87,7 +94,13 @@ public final class Elements {
         if (!(item.content() instanceof Content.Head(var found, var head)) || found != type) {
             throw CommandError.wrongType();
         }
-        Elements elements = new Elements(workspace, key, type, Page.of(head));
+        OpenTrees.Tree tree = workspace.takeTree(key, head);
+        Elements elements = new Elements(workspace, key, type, tree == null ? Page.of(head) : tree.root());
+        if (tree != null) {
+            elements.lastReadLeaf = tree.leaf();
+            elements.innerBytes = tree.innerBytes();
+            elements.markReusable();
+        }
         elements.attributes = elements.root.suffix();
         elements.expiresAt = item.expiresAt();
         elements.fieldExpiry = item.fieldExpiry();
@@ -98,6 +111,20 @@ public final class Elements {
     /// Creates an empty collection. When it is saved, it replaces the current value of the key.
     public static Elements replacing(Workspace workspace, Key key, CollectionType type) {
         return new Elements(workspace, key, type, new Page(0));
+    }
+
+    private void markReusable() {
+        isReusable = !root.isLeaf();
+        if (isReusable) {
+            workspace.closeAfterCommand(this);
+        }
+    }
+
+    /// Leaves the pages to later commands, unless they have unsaved changes.
+    void close(OpenTrees trees) {
+        if (isReusable) {
+            trees.keep(key, new OpenTrees.Tree(root, lastReadLeaf, innerBytes));
+        }
     }
 
     public Key key() {
@@ -269,6 +296,7 @@ public final class Elements {
         if (child == null && parent.height > 1) {
             child = pages.read(parent, at);
             parent.attach(at, child);
+            innerBytes += child.takeMemoryGrowth();
         } else if (child == null) {
             if (lastReadLeaf == null || lastReadLeaf.number != parent.numberAt(at)) {
                 lastReadLeaf = pages.read(parent, at);
@@ -286,7 +314,7 @@ public final class Elements {
         if (!page.isChanged && page.parent != null) {
             unsavedBytes += page.bytes();
             page.isChanged = true;
-            page.parent.attach(page.position, page);
+            page.parent.attachChanged(page.position, page);
         }
         return page;
     }
@@ -305,9 +333,9 @@ public final class Elements {
     }
 
     private void put(Page leaf, int at, boolean replaces, byte[] name, byte[] value) {
+        isReusable = false;
         Page page = leaf;
-        if (!replaces && leaf.hasLongElement() && leaf.parent != null) {
-            // A leaf with one oversized element is not rewritten. The new element gets a leaf of its own.
+        if (!replaces && leaf.parent != null && needsNewLeaf(leaf, at)) {
             page = leaf.parent;
             unsavedBytes += page.addLeafBeside(leaf.position, leaf, name, value, at == 0)
                     .bytes();
@@ -325,9 +353,27 @@ public final class Elements {
         finishChange();
     }
 
+    /// Returns whether an element that belongs at index `at` of a leaf gets a leaf of its own instead. That avoids
+    /// rewriting an oversized element. It also keeps the leaves well filled if a collection grows at one end, where
+    /// splits would leave them half empty.
+    private boolean needsNewLeaf(Page leaf, int at) {
+        if (leaf.hasLongElement()) {
+            return true;
+        }
+        boolean isAtEnd = (at == 0 || at == leaf.size()) && leaf.isWellFilled(leafBytesMax());
+        for (Page page = leaf; isAtEnd && page.parent != null; page = page.parent) {
+            isAtEnd = page.position == (at == 0 ? 0 : page.parent.size() - 1);
+        }
+        return isAtEnd;
+    }
+
+    private int leafBytesMax() {
+        return type == CollectionType.LIST ? Page.LIST_LEAF_BYTES_MAX : Page.LEAF_BYTES_MAX;
+    }
+
     private void splitIfOverfull(Page parent, int at) {
         Page page = read(parent, at);
-        while (page.isOverfull()) {
+        while (page.isOverfull(leafBytesMax())) {
             parent.splitChild(at);
             splitIfOverfull(parent, at + 1);
         }
@@ -348,6 +394,7 @@ public final class Elements {
             remove(rank, rank + 1);
             return true;
         }
+        isReusable = false;
         removeFromLeaf(markChanged(place.leaf()), place.index(), place.index() + 1);
         Page page = place.leaf();
         for (Page parent = page.parent; parent != null; page = parent, parent = page.parent) {
@@ -371,6 +418,7 @@ public final class Elements {
     /// range are read.
     public void remove(long from, long to) {
         if (Math.max(0, from) < Math.min(to, size())) {
+            isReusable = false;
             remove(root, Math.max(0, from), Math.min(to, size()));
             finishChange();
         }
@@ -400,6 +448,7 @@ public final class Elements {
     /// Removes the matching elements whose rank is `from` or higher. This method reads each of their leaves once,
     /// which is cheaper than looking up many names.
     public void removeMatching(long from, Predicate<Element> matches) {
+        isReusable = false;
         removeMatching(root, from, matches);
         finishChange();
     }
@@ -502,6 +551,8 @@ public final class Elements {
     ///
     /// @param events the keyspace events to publish
     public void save(String... events) {
+        isReusable = false;
+        lastSearch = null;
         for (FreedPage page : freedPages) {
             // A page with number 0 was never written, so it has no row to free.
             if (page.number() != 0) {
@@ -515,7 +566,9 @@ public final class Elements {
         // not free the old pages again.
         if (keepsKey || exists) {
             pages.writeDescendants(root);
-            Item item = new Item(new Content.Head(type, Value.ofOwned(root.toRow(attributes))), expiresAt, fieldExpiry);
+            root.setStored(root.toRow(attributes), attributes.length);
+            finishSave(root);
+            Item item = new Item(new Content.Head(type, Value.ofOwned(root.stored)), expiresAt, fieldExpiry);
             if (exists) {
                 workspace.write(key, item);
             } else {
@@ -529,5 +582,23 @@ public final class Elements {
             workspace.emitEvent(Notice.GENERIC, "del", key);
         }
         exists = keepsKey;
+        markReusable();
+    }
+
+    /// Marks the pages below `parent` as unchanged, and drops all leaves but the last.
+    private void finishSave(Page parent) {
+        for (int index = parent.changesFrom(); index < parent.changesTo(); index++) {
+            Page child = parent.changedAt(index);
+            if (child != null) {
+                child.isChanged = false;
+                if (child.isLeaf()) {
+                    lastReadLeaf = child;
+                } else {
+                    innerBytes += child.takeMemoryGrowth();
+                    finishSave(child);
+                }
+            }
+        }
+        parent.forgetChanges();
     }
 }

@@ -78,6 +78,12 @@ final class Entries {
         return offsets[size] - offsets[0];
     }
 
+    /// Returns the size of the arrays that this list keeps in memory, unless they are `row`.
+    @SuppressWarnings("ReferenceEquality")
+    long memoryBytesBesides(byte[] row) {
+        return (bytes == row ? 0L : bytes.length) + (longValue == null ? 0 : longValue.length);
+    }
+
     private int offsetOf(int index) {
         return offsets[Objects.checkIndex(index, size)];
     }
@@ -167,7 +173,10 @@ final class Entries {
 
     /// Sets the element count and the page number of a child.
     void updateChild(int index, long count, long number) {
-        if (count != countAt(index) || number != numberAt(index)) {
+        int at = offsetAfterName(index);
+        if (isOwned && Varints.sizeOf(count) + Varints.sizeOf(number) == offsets[index + 1] - at) {
+            Varints.write(bytes, Varints.write(bytes, at, count), number);
+        } else if (count != countAt(index) || number != numberAt(index)) {
             putChild(index, index + 1, nameAt(index), count, number);
         }
     }

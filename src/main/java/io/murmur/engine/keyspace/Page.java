@@ -21,11 +21,20 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Pages are small, because each change writes at least one leaf and the root to the log.
 final class Page {
-    private static final int LEAF_BYTES_MAX = 512;
+    static final int LEAF_BYTES_MAX = 512;
+    /// Lists have larger leaves, and so fewer rows. They mostly change at their ends, where many commands share a leaf.
+    static final int LIST_LEAF_BYTES_MAX = 1_024;
+
     private static final int LEAF_ELEMENTS_MAX = 32;
-    /// A collection stays in the row of its key until it exceeds the limits of a leaf by this factor.
-    private static final int ROOT_SIZE_FACTOR = 2;
     private static final int CHILDREN_MAX = 32;
+
+    // A collection stays in the row of its key until it exceeds one of these limits. Neither may be below the limit of
+    // a leaf, because the root is then split into leaves.
+    private static final int ROOT_BYTES_MAX = 1_024;
+    private static final int ROOT_ELEMENTS_MAX = 64;
+
+    /// The approximate memory of the objects and small arrays of a page.
+    private static final int OVERHEAD_BYTES = 400;
 
     /// A page is merged with a neighbour when it falls below its limits divided by this number.
     private static final int SPARSE_DIVISOR = 4;
@@ -60,11 +69,18 @@ final class Page {
     /// The row that this page was read from or last written to. It is empty for a new page.
     byte[] stored = Value.EMPTY.bytes();
 
-    /// The number of bytes after the page in the row that it was read from.
+    /// The number of bytes after the page in [#stored].
     private int suffixBytes;
 
     /// The attached children by position. The array is empty until the first child is attached.
     private @Nullable Page[] attached = NO_PAGES;
+
+    // The range of positions that contains all changed children. It covers all children if they have moved.
+    private int changesFrom;
+    private int changesTo = Integer.MAX_VALUE;
+
+    /// The part of [#memoryBytes] that [#takeMemoryGrowth] has reported.
+    private long reportedBytes;
 
     /// The corrections that the ancestors store for the counts in [#entries].
     private Corrections inherited = Corrections.NONE;
@@ -103,20 +119,37 @@ final class Page {
         return isLeaf() ? entries.byteCount() : 0;
     }
 
+    /// Returns the approximate memory of this page without its children.
+    long memoryBytes() {
+        return (long) OVERHEAD_BYTES + stored.length + entries.memoryBytesBesides(stored) + pending.encodedLength();
+    }
+
+    /// Returns by how much [#memoryBytes] has grown since the last call.
+    long takeMemoryGrowth() {
+        long growth = memoryBytes() - reportedBytes;
+        reportedBytes += growth;
+        return growth;
+    }
+
     // Limits.
 
     /// Returns whether the page must be split. A leaf with a single element is never split, however long the
     /// element is.
-    boolean isOverfull() {
-        return exceedsLimits(1);
+    boolean isOverfull(int leafBytesMax) {
+        return exceeds(sizeMax(), leafBytesMax);
     }
 
     boolean isOverfullRoot() {
-        return exceedsLimits(isLeaf() ? ROOT_SIZE_FACTOR : 1);
+        return exceeds(isLeaf() ? ROOT_ELEMENTS_MAX : CHILDREN_MAX, ROOT_BYTES_MAX);
     }
 
-    private boolean exceedsLimits(int sizeFactor) {
-        return size() > sizeFactor * sizeMax() || (size() > 1 && bytes() > sizeFactor * LEAF_BYTES_MAX);
+    /// Returns whether a leaf is more than three quarters full. The rest is room for later changes.
+    boolean isWellFilled(int leafBytesMax) {
+        return size() > LEAF_ELEMENTS_MAX / 4 * 3 || bytes() > leafBytesMax / 4 * 3;
+    }
+
+    private boolean exceeds(int sizeMax, int bytesMax) {
+        return size() > sizeMax || (size() > 1 && bytes() > bytesMax);
     }
 
     private int sizeMax() {
@@ -158,6 +191,32 @@ final class Page {
     void attach(int index, Page child) {
         makeRoomForChildren();
         attached[index] = child;
+    }
+
+    /// Keeps a child in memory that has just been marked as changed.
+    void attachChanged(int index, Page child) {
+        attach(index, child);
+        changesFrom = Math.min(changesFrom, index);
+        changesTo = Math.max(changesTo, index + 1);
+    }
+
+    /// Returns a position before which no child has changed.
+    int changesFrom() {
+        return changesFrom;
+    }
+
+    /// Returns a position from which on no child has changed.
+    int changesTo() {
+        return Math.min(changesTo, childCount());
+    }
+
+    /// Records that all children are saved, and detaches them if they are leaves.
+    void forgetChanges() {
+        changesFrom = Integer.MAX_VALUE;
+        changesTo = 0;
+        if (height == 1) {
+            attached = NO_PAGES;
+        }
     }
 
     private void makeRoomForChildren() {
@@ -225,6 +284,8 @@ final class Page {
     private void leaveStoredOrder() {
         applyInherited();
         hasStoredOrder = false;
+        changesFrom = 0;
+        changesTo = Integer.MAX_VALUE;
     }
 
     private void applyInherited() {
@@ -284,20 +345,19 @@ final class Page {
         return Arrays.copyOf(second, Arrays.mismatch(first, second) + 1);
     }
 
-    /// Puts an element into a new leaf next to a leaf that contains one long element. This avoids rewriting the
-    /// long element.
+    /// Puts an element into a new leaf directly before or after another leaf, which stays unchanged.
     ///
-    /// @param longLeaf the leaf with the long element, which is child `index`
+    /// @param neighbour the other leaf, which is child `index`
     /// @return the new leaf
-    Page addLeafBeside(int index, Page longLeaf, byte[] name, byte[] value, boolean isBefore) {
+    Page addLeafBeside(int index, Page neighbour, byte[] name, byte[] value, boolean isBefore) {
         Page leaf = new Page(0);
         leaf.entries.putElement(0, 0, name, value);
         leaf.count = 1;
         if (isBefore) {
             addChild(index, entries.nameAt(index), leaf);
-            entries.renameChild(index + 1, boundBetween(name, longLeaf.entries.nameAt(0)));
+            entries.renameChild(index + 1, boundBetween(name, neighbour.entries.nameAt(0)));
         } else {
-            addChild(index + 1, boundBetween(longLeaf.entries.nameAt(0), name), leaf);
+            addChild(index + 1, boundBetween(neighbour.entries.nameAt(neighbour.size() - 1), name), leaf);
         }
         return leaf;
     }
@@ -344,7 +404,7 @@ final class Page {
 
     /// Records that the row of a child was written. Readers would otherwise apply its corrections a second time.
     void dropCorrectionsOf(int index) {
-        pending = pending.renumbered(at -> at == index ? Corrections.DROPPED : at);
+        pending = pending.without(index);
     }
 
     // The stored form.
@@ -352,8 +412,8 @@ final class Page {
     /// Encodes this page for its row, and appends `suffix`. All attached children must have their numbers.
     byte[] toRow(byte[] suffix) {
         applyInherited();
-        for (int index = 0; index < attached.length; index++) {
-            Page child = attached[index];
+        for (int index = changesFrom; index < changesTo(); index++) {
+            Page child = attachedAt(index);
             if (child != null) {
                 entries.updateChild(index, child.count, child.number);
             }
@@ -366,7 +426,13 @@ final class Page {
         return row;
     }
 
-    /// Returns the bytes after the page in the row that it has just been read from.
+    /// Records the row of this page, which ends with `suffixLength` bytes that do not belong to the page.
+    void setStored(byte[] row, int suffixLength) {
+        stored = row;
+        suffixBytes = suffixLength;
+    }
+
+    /// Returns the bytes after the page in [#stored].
     byte[] suffix() {
         return suffixBytes == 0
                 ? Value.EMPTY.bytes()
@@ -407,8 +473,8 @@ final class Page {
         if (height > 0 && height != heightAndFlags) {
             page.pending = Corrections.readFrom(in, height);
         }
-        page.stored = row;
-        page.suffixBytes = in.remaining();
+        page.setStored(row, in.remaining());
+        page.forgetChanges();
         page.hasStoredOrder = true;
         return page;
     }

@@ -55,14 +55,13 @@ public record Pages(Workspace workspace, Key owner) {
     @Nullable
     Corrections writeDescendants(Page parent) {
         Corrections parentCorrections = parent.hasStoredOrder() ? Corrections.NONE : null;
-        for (int index = 0; index < parent.childCount(); index++) {
+        for (int index = parent.changesFrom(); index < parent.changesTo(); index++) {
             Page child = parent.changedAt(index);
             if (child != null) {
                 Corrections added = child.isLeaf() ? writeLeaf(parent, index, child) : writeInner(parent, index, child);
                 // Null means that the row of the parent must be rewritten. One child that requires this decides for
                 // all.
                 parentCorrections = parentCorrections == null || added == null ? null : parentCorrections.plus(added);
-                child.isChanged = false;
             }
         }
         return parentCorrections;
@@ -90,8 +89,8 @@ public record Pages(Workspace workspace, Key owner) {
         if (page.number == 0 || !Arrays.equals(bytes, page.stored)) {
             page.number = page.number == 0 ? allocateNumbers(1) + 1 : page.number;
             workspace.write(rowOf(page.number), Item.text(bytes));
-            page.stored = bytes;
         }
+        page.setStored(bytes, 0);
     }
 
     /// Allocates `count` page numbers, and returns the number before the first of them.

@@ -64,6 +64,12 @@ public interface StoredKeys {
         return !isAcrossGroups();
     }
 
+    /// Returns the place where commands leave the pages of collections for later commands, or null if each command must
+    /// read its pages with [#find].
+    default @Nullable OpenTrees openTrees() {
+        return null;
+    }
+
     /// Returns the key of a hidden row in the same group as `owner`. Each group numbers its own pages, so a command
     /// whose keys are in several groups needs this mapping.
     default Key inGroupOf(Key owner, Key hidden) {

@@ -1,6 +1,7 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class Workspace {
 
     private static final int LAST_PAGE_ROWS = 500;
 
+    /// The most collections whose pages one command leaves to later commands.
+    private static final int REUSED_COLLECTIONS_MAX = 4;
+
     /// The approximate limit on the bytes that one workspace reads and changes to remove expired fields. The limit
     /// is also capped at a fraction of [#bytesMax], so that a mass expiry does not make commands too large.
     private static final long FIELD_REMOVAL_BYTES_MAX = 256 << 10;
@@ -55,6 +59,8 @@ public final class Workspace {
     private int flushableDatabases;
     private @Nullable Blocked blocked;
     private @Nullable Aborted refusal;
+    /// The collections of the running command whose pages a later command may use, or null if there are none.
+    private @Nullable List<Elements> reusable;
 
     /// Creates a workspace without limits, subscribers or randomness. A random choice always selects the first
     /// element.
@@ -285,6 +291,34 @@ public final class Workspace {
     /// Returns the key of a hidden row in the same group as `owner`.
     Key inGroupOf(Key owner, Key hidden) {
         return stored.inGroupOf(owner, hidden);
+    }
+
+    /// Returns the pages that an earlier command has left for this head of a collection, or null if there are none.
+    OpenTrees.@Nullable Tree takeTree(Key key, Value head) {
+        OpenTrees trees = stored.openTrees();
+        return trees == null ? null : trees.take(key, head);
+    }
+
+    /// Registers a collection for [#endCommand].
+    void closeAfterCommand(Elements elements) {
+        if (reusable == null) {
+            reusable = new ArrayList<>(REUSED_COLLECTIONS_MAX);
+        }
+        if (reusable.size() < REUSED_COLLECTIONS_MAX && !reusable.contains(elements)) {
+            reusable.add(elements);
+        }
+    }
+
+    /// Records the end of a command, even of a failed one. Its [Elements] must not be used afterwards.
+    public void endCommand() {
+        lookups.end();
+        if (reusable != null) {
+            OpenTrees trees = stored.openTrees();
+            if (trees != null) {
+                reusable.forEach(elements -> elements.close(trees));
+            }
+            reusable = null;
+        }
     }
 
     /// Adds the changes and notices of another workspace, without reading any key.

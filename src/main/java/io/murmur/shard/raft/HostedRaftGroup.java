@@ -16,6 +16,7 @@ import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftRole;
 import io.murmur.consensus.raft.Witness;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -45,6 +46,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     private final EntryLocations locations;
     private final ReplicaObserver observer;
     private final HandoverPace handovers;
+    private final OpenTrees openTrees;
 
     /// The number of records that the replica had written when the last batch was appended to the log.
     private long appended;
@@ -66,8 +68,10 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             GroupReplica replica,
             EntryLocations locations,
             ReplicaObserver observer,
-            HandoverPace handovers) {
+            HandoverPace handovers,
+            OpenTrees openTrees) {
         this.handovers = handovers;
+        this.openTrees = openTrees;
         this.host = host;
         this.view = host.view();
         this.replica = replica;
@@ -394,6 +398,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     @Override
     public boolean mayHandOver() {
         return handovers.tryBegin(now());
+    }
+
+    @Override
+    public OpenTrees openTrees() {
+        return openTrees;
     }
 
     @Override

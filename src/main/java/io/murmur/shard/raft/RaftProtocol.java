@@ -6,6 +6,7 @@ import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftMessage;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.machine.Message;
 import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.context.ShardView;
@@ -25,6 +26,7 @@ public final class RaftProtocol implements GroupProtocol {
     private final Predicate<GroupId> runs;
     private final RaftObserver observer;
     private final HandoverPace handovers = new HandoverPace();
+    private final OpenTrees openTrees = new OpenTrees();
 
     /// Creates the protocol for one shard.
     ///
@@ -59,7 +61,7 @@ public final class RaftProtocol implements GroupProtocol {
     @Override
     public StoredGroup restore(BytesReader checkpoint, ShardSettings settings) {
         return new StoredRaftGroup(
-                Checkpoint.readFrom(checkpoint), settings.raft().safeguards(), observer, handovers);
+                Checkpoint.readFrom(checkpoint), settings.raft().safeguards(), observer, handovers, openTrees);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.murmur.consensus.raft.LogState;
 import io.murmur.consensus.raft.RaftFormat;
 import io.murmur.consensus.raft.RaftRecord;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.machine.Safeguards;
 import io.murmur.shard.context.ShardSettings;
 import io.murmur.shard.hosting.GroupHost;
@@ -25,12 +26,19 @@ final class StoredRaftGroup implements StoredGroup {
     private final EntryLocations locations = new EntryLocations();
     private final RaftObserver observer;
     private final HandoverPace handovers;
+    private final OpenTrees openTrees;
 
-    StoredRaftGroup(Checkpoint checkpoint, Safeguards safeguards, RaftObserver observer, HandoverPace handovers) {
+    StoredRaftGroup(
+            Checkpoint checkpoint,
+            Safeguards safeguards,
+            RaftObserver observer,
+            HandoverPace handovers,
+            OpenTrees openTrees) {
         this.checkpoint = checkpoint;
         this.log = checkpoint.toLogState(safeguards);
         this.observer = observer;
         this.handovers = handovers;
+        this.openTrees = openTrees;
     }
 
     @Override
@@ -63,6 +71,7 @@ final class StoredRaftGroup implements StoredGroup {
                 settings.raft().safeguards());
         GroupReplica replica =
                 new GroupReplica(raft, host.engine(), host.rows(), checkpoint, groupSettings, host.random());
-        return new HostedRaftGroup(host, replica, locations, new ReplicaObserver(host.id(), raft, observer), handovers);
+        return new HostedRaftGroup(
+                host, replica, locations, new ReplicaObserver(host.id(), raft, observer), handovers, openTrees);
     }
 }

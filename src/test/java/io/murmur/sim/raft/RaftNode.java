@@ -28,6 +28,7 @@ import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -57,6 +58,7 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     private static final int EXPIRE_EVERY = 20;
     private static final int TICKS_PER_SECOND = 100;
 
+    private final OpenTrees openTrees = new OpenTrees();
     private final RaftSimulation simulation;
     private final World world;
     private final SplittableRandom random;
@@ -432,6 +434,11 @@ final class RaftNode implements GroupStep, CallerStep, SimSteward.Shell {
     @Override
     public void giveUp(long id, boolean mayHaveRun) {
         simulation.workload().gaveUp(id, mayHaveRun);
+    }
+
+    @Override
+    public OpenTrees openTrees() {
+        return openTrees;
     }
 
     @Override

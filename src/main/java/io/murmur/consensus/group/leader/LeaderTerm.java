@@ -45,6 +45,7 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Invariant;
@@ -1103,6 +1104,13 @@ public final class LeaderTerm {
                 }
             }
             return page;
+        }
+
+        /// A command that reuses pages does not look them up. Its reply still waits for them, because it looks up the
+        /// root, which every change of a page has rewritten.
+        @Override
+        public @Nullable OpenTrees openTrees() {
+            return readKeys == null ? step.openTrees() : null;
         }
 
         @Override

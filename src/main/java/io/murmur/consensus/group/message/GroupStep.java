@@ -2,7 +2,9 @@ package io.murmur.consensus.group.message;
 
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.raft.RaftStep;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.machine.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /// The environment of a `GroupReplica` during one step, that is, while it handles one input. It extends [RaftStep]
 /// with background reads, clocks for latency measurements, and the limits of the shard's batch.
@@ -64,6 +66,12 @@ public interface GroupStep extends RaftStep {
     /// step runs, so it must be short.
     default int stepRows() {
         return STEP_ROWS_MAX;
+    }
+
+    /// Returns the pages of collections that commands leave to later commands, or null if none are kept. All groups of
+    /// a shard share them, so that their memory has one limit.
+    default @Nullable OpenTrees openTrees() {
+        return null;
     }
 
     /// Returns whether the last search for expired keys has probably left some of them.

@@ -1,0 +1,220 @@
+package io.murmur.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.OpenTrees;
+import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests that commands which take over the pages of earlier commands have the same effects as if they had read them.
+final class OpenTreesTest {
+
+    private static final Engine ENGINE = new Engine(1 << 20);
+
+    /// Stands for a row that is not in memory.
+    private static final class ReadFailure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private static final class Store implements StoredKeys, CommandEnvironment {
+        private final Map<Key, Item> rows = new TreeMap<>();
+        private final @Nullable OpenTrees trees;
+        private int reads;
+        private int failingRead = -1;
+        private boolean correctsCounts = true;
+        private Map<Key, @Nullable Item> lastChanges = new TreeMap<>();
+
+        private Store(@Nullable OpenTrees trees) {
+            this.trees = trees;
+        }
+
+        @Override
+        public @Nullable Item find(Key key) {
+            if (reads++ == failingRead) {
+                throw new ReadFailure();
+            }
+            return rows.get(key);
+        }
+
+        @Override
+        public @Nullable OpenTrees openTrees() {
+            return trees;
+        }
+
+        @Override
+        public boolean mayCorrectCounts() {
+            return correctsCounts;
+        }
+
+        @Override
+        public boolean ownsKey(Key key) {
+            return true;
+        }
+
+        private Reply runAndDiscard(List<Request> commands) {
+            reads = 0;
+            Workspace workspace = new Workspace(this, 1, this, () -> 0, Long.MAX_VALUE);
+            Reply reply = ENGINE.runAll(commands, workspace, Client.forDatabase(0));
+            lastChanges = workspace.changes();
+            return reply;
+        }
+
+        private Reply run(List<Request> commands) {
+            Reply reply = runAndDiscard(commands);
+            lastChanges.forEach((key, item) -> rows.compute(key, (_, _) -> item));
+            return reply;
+        }
+
+        private Reply run(String command) {
+            return run(List.of(request(command)));
+        }
+    }
+
+    private final Store reusing = new Store(new OpenTrees());
+    private final Store reading = new Store(null);
+
+    private static Request request(String command) {
+        return Request.of(command.split(" ", -1));
+    }
+
+    private static String member(Random random) {
+        int number = random.nextInt(4_000);
+        return number + "x".repeat(number % 200 == 0 ? 1_100 : number % 150);
+    }
+
+    private static String command(Random random, boolean grows) {
+        String member = member(random);
+        int number = random.nextInt(3_000);
+        return switch (random.nextInt(grows ? 14 : 22)) {
+            case 0, 1, 2 -> "ZADD z " + number + " " + member + " " + random.nextInt() + " " + member(random);
+            case 3 -> "ZRANK z " + member;
+            case 4 -> "ZRANGE z " + number + " " + (number + 10);
+            case 5, 6 -> "HSET h " + member + " " + number;
+            case 7 -> "HGET h " + member;
+            case 8, 9 -> (random.nextBoolean() ? "LPUSH l " : "RPUSH l ") + member;
+            case 10 -> "LSET l " + number + " " + member;
+            case 11 -> "LINDEX l " + number;
+            case 12 -> "LMOVE l l LEFT RIGHT";
+            case 13 ->
+                List.of("RENAME z y", "RENAMENX y z", "ZADD y 1 a", "EXPIRE h 100")
+                        .get(number % 4);
+            case 14, 15 -> "ZREM z " + member + " " + member(random);
+            case 16 -> "ZREMRANGEBYRANK z " + number / 10 + " " + (number / 10 + 30);
+            case 17, 18 -> "HDEL h " + member;
+            case 19, 20 -> (random.nextBoolean() ? "LPOP l " : "RPOP l ") + number % 40;
+            default -> "ZPOPMIN z 20";
+        };
+    }
+
+    /// The sorted set gets its name back, so that it keeps growing.
+    private static List<Request> transaction(Random random, boolean grows) {
+        List<Request> commands = new ArrayList<>();
+        IntStream.range(0, 1 + random.nextInt(3)).forEach(_ -> commands.add(request(command(random, grows))));
+        if (commands.stream().anyMatch(command -> command.is(0, "RENAME"))) {
+            commands.add(request("RENAME y z"));
+        }
+        return commands;
+    }
+
+    private void fill() {
+        Random random = new Random(0);
+        StringBuilder pairs = new StringBuilder();
+        IntStream.range(0, 3_000).forEach(i -> pairs.append(" " + i + " " + member(random)));
+        for (String command : List.of("ZADD z", "HSET h", "RPUSH l")) {
+            assertEquals(reading.run(command + pairs), reusing.run(command + pairs));
+        }
+        assertTrue(Pages.levelsBelow(Objects.requireNonNull(reusing.rows.get(Key.of("z")))) >= 3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void hasTheSameEffectsDespiteFailedAndDiscardedCommands(int seed) {
+        fill();
+        Random random = new Random(seed);
+        int failures = 0;
+        for (int round = 0; round < 4_000; round++) {
+            boolean grows = round < 1_500 || round > 3_500;
+            reading.correctsCounts = random.nextInt(30) > 0;
+            reusing.correctsCounts = reading.correctsCounts;
+            if (random.nextInt(10) == 0) {
+                reusing.failingRead = random.nextInt(12);
+                try {
+                    reusing.runAndDiscard(transaction(random, grows));
+                } catch (ReadFailure _) {
+                    failures++;
+                }
+                reusing.failingRead = -1;
+            }
+            List<Request> commands = transaction(random, grows);
+            assertEquals(reading.run(commands), reusing.run(commands), "round " + round);
+        }
+        assertTrue(failures > 50, failures + " failures");
+        // From here on, both stores read the rows.
+        Store reader = new Store(null);
+        reader.rows.putAll(reusing.rows);
+        for (String command : List.of("ZRANGE z 0 -1 WITHSCORES", "HGETALL h", "LRANGE l 0 -1")) {
+            assertEquals(reading.run(command), reader.run(command));
+        }
+    }
+
+    @Test
+    void readsOnlyTheRootAfterAWriteOfTheSameLeaf() {
+        fill();
+        for (String command : List.of("HSET h 7 a", "HGET h 7", "HSET h 7 b")) {
+            assertEquals(reading.run(command), reusing.run(command));
+        }
+        assertEquals(1, reusing.reads);
+        assertTrue(reading.reads >= 3);
+    }
+
+    /// The discarded command replaces a value, so its root has the same bytes as the stored one.
+    @Test
+    void ignoresThePagesOfADiscardedCommand() {
+        fill();
+        reusing.run("HSET h 7 kept");
+        reusing.runAndDiscard(List.of(request("HSET h 7 lost")));
+        assertEquals(reusing.rows.get(Key.of("h")), reusing.lastChanges.get(Key.of("h")));
+        assertEquals(Reply.array(Reply.bulk("kept")), reusing.run("HGET h 7"));
+    }
+
+    /// The command fails at the lookup of its second field, after it has changed the first.
+    @Test
+    void ignoresThePagesOfAnInterruptedCommand() {
+        fill();
+        reusing.run("HSET h 7 kept");
+        reusing.failingRead = 1;
+        assertThrows(ReadFailure.class, () -> reusing.run("HSET h 7 lost 8 lost"));
+        reusing.failingRead = -1;
+        assertEquals(Reply.array(Reply.bulk("kept")), reusing.run("HGET h 7"));
+    }
+
+    @Test
+    void dropsTheOldestPagesAtItsMemoryLimit() {
+        String value = "x".repeat(300_000);
+        IntStream.range(0, 10).forEach(i -> reusing.run("RPUSH l" + i + " a " + value));
+        reusing.run("LINDEX l9 1");
+        assertEquals(1, reusing.reads);
+        reusing.run("LINDEX l0 1");
+        assertEquals(2, reusing.reads);
+    }
+}
