@@ -53,7 +53,7 @@ public final class Fairness implements Callable<Integer> {
         List<Disturbance> chosen = options.checked(this::chosen);
         List<String> conditions = List.of(
                 "each of four clients sends " + FairnessRun.REQUESTS_PER_SECOND + " requests a second on a pool of"
-                        + " connections; latency counts from the moment a request was due",
+                        + " connections; latency includes any wait for a free connection",
                 "a bulk load has " + members + " members; the other parts have " + keys + " keys of 100 bytes, and"
                         + " last until the nodes are idle again");
         return builds.run(options, "Fairness", conditions, (program, folder, report) -> {

@@ -71,9 +71,14 @@ final class FairnessRun {
         List<SmallClient> clients = SmallClients.beside(target, true, REQUESTS_PER_SECOND, POOL, () -> {
             measureIdle();
             for (Disturbance disturbance : disturbances) {
-                System.err.println(disturbance);
+                long startNanos = System.nanoTime();
                 try {
                     periods.add(run(disturbance));
+                    System.err.printf(
+                            Locale.ROOT,
+                            "%s took %.0f s%n",
+                            disturbance,
+                            Window.since(startNanos).seconds());
                 } catch (IOException e) {
                     failures.add("\nNO RESULT for " + disturbance + " and the later parts: " + e.getMessage());
                     return;
@@ -86,11 +91,11 @@ final class FairnessRun {
     }
 
     private void measureIdle() throws IOException {
-        long before = ProcessCpu.ofProcesses(target.pids());
+        long before = workMicros();
         idle.started();
         Pause.millis((long) (seconds * 1_000));
         idle.ended();
-        idleCores = (ProcessCpu.ofProcesses(target.pids()) - before) / 1e6 / idle.seconds();
+        idleCores = (workMicros() - before) / 1e6 / idle.seconds();
     }
 
     private Period run(Disturbance disturbance) throws IOException, InterruptedException {
@@ -153,7 +158,13 @@ final class FairnessRun {
     }
 
     private void awaitIdle() throws IOException {
-        Quiet.await(() -> ProcessCpu.ofProcesses(target.pids()), idleCores + BUSY_CORES, QUIET_SECONDS_MAX);
+        Quiet.await(this::workMicros, idleCores + BUSY_CORES, QUIET_SECONDS_MAX);
+    }
+
+    /// Returns the CPU time of the nodes without that of their compilers. These go on long after a part has ended,
+    /// and waiting for them would dilute the part's period with requests beside no work.
+    private long workMicros() throws IOException {
+        return ProcessCpu.ofProcesses(target.pids()) - CompilerCpu.micros(target.pids());
     }
 
     private boolean judge(List<SmallClient> clients, List<String> report) {

@@ -38,9 +38,7 @@ final class Samples {
 
     /// A request belongs to the period in which it was due, however late its reply was.
     synchronized Seen in(List<Window> windows) {
-        List<Sample> chosen = samples.stream()
-                .filter(sample -> windows.stream().anyMatch(window -> window.contains(sample.dueNanos())))
-                .toList();
+        List<Sample> chosen = dueIn(windows);
         long[] sorted = chosen.stream().mapToLong(Sample::latencyNanos).sorted().toArray();
         String error = chosen.stream()
                 .map(Sample::error)
@@ -48,6 +46,18 @@ final class Samples {
                 .findFirst()
                 .orElse("");
         return new Seen(sorted.length, millis(sorted, 50), millis(sorted, 99), millis(sorted, 100), error);
+    }
+
+    synchronized long countFasterThan(double millis, List<Window> windows) {
+        return dueIn(windows).stream()
+                .filter(sample -> sample.latencyNanos() < millis * 1e6)
+                .count();
+    }
+
+    private List<Sample> dueIn(List<Window> windows) {
+        return samples.stream()
+                .filter(sample -> windows.stream().anyMatch(window -> window.contains(sample.dueNanos())))
+                .toList();
     }
 
     private static double millis(long[] sortedNanos, int percentile) {

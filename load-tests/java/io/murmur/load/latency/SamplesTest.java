@@ -21,6 +21,7 @@ final class SamplesTest {
         Samples.Seen seen = samples.in(List.of(new Window(0, 50), new Window(50, 100)));
         assertEquals(new Samples.Seen(100, 50, 99, 100, ""), seen);
         assertTrue(seen.isWithin(99));
+        assertEquals(9, samples.countFasterThan(60, List.of(new Window(50, 100))));
         assertEquals("MISSED", seen.verdict(98));
     }
 

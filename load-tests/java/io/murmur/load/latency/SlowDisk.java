@@ -1,12 +1,7 @@
 package io.murmur.load.latency;
 
 import io.murmur.load.bench.Builds;
-import io.murmur.load.codec.KeySpace;
 import io.murmur.load.drill.DrillOptions;
-import io.murmur.load.generator.Generator;
-import io.murmur.load.generator.Round;
-import io.murmur.load.generator.RoundListener;
-import io.murmur.load.generator.Tally;
 import io.murmur.load.raft.RaftTarget;
 import io.murmur.load.target.Pause;
 import io.murmur.load.target.Quiet;
@@ -14,9 +9,11 @@ import io.murmur.storage.faults.DiskFaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,13 +30,18 @@ import picocli.CommandLine.Option;
 public final class SlowDisk implements Callable<Integer> {
 
     private static final double LIMIT_MILLIS = 1;
+
+    /// The path matches every file. It is set in all conditions, so that the library always costs the same.
+    private static final String NORMAL_DISK = "path=/";
+
     private static final int READ_CONNECTIONS = 16;
     private static final int WRITE_CONNECTIONS = 50;
     private static final int WARM_UP_FACTOR = 4;
     private static final long LEAD_MILLIS = 300;
     private static final double QUIET_SECONDS_MAX = 10;
 
-    private final KeySpace space = new KeySpace(100_000, 100);
+    /// The nodes are warm when their compilers together use less than this part of a core.
+    private static final double WARM_COMPILER_CORES = 0.03;
 
     @Option(names = "--delay", description = "Milliseconds that are added to each sync (default: ${DEFAULT-VALUE}).")
     private int delayMillis = 2;
@@ -56,8 +58,10 @@ public final class SlowDisk implements Callable<Integer> {
     @Option(names = "--seconds", description = "Recorded seconds of a turn (default: ${DEFAULT-VALUE}).")
     private double seconds = 3;
 
-    @Option(names = "--warm-up", description = "Seconds of warm-up (default: ${DEFAULT-VALUE}).")
-    private double warmUpSeconds = 45;
+    @Option(
+            names = "--warm-up",
+            description = "Seconds after which warm-up ends at the latest (default: ${DEFAULT-VALUE}).")
+    private double warmUpSeconds = 150;
 
     @Mixin
     private Builds builds = new Builds();
@@ -65,15 +69,11 @@ public final class SlowDisk implements Callable<Integer> {
     @Mixin
     private DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/slow-disk.txt");
 
-    /// The periods and the writes of one condition, over all rounds.
-    private record Condition(Windows windows, Tally writes) {
+    /// The periods of the three conditions and the writes, over all rounds.
+    private record Periods(Windows alone, Windows normal, Windows slow, Samples writes) {
 
-        Condition() {
-            this(new Windows(), new Tally());
-        }
-
-        long failedWrites() {
-            return writes.refused() + writes.unanswered();
+        Periods() {
+            this(new Windows(), new Windows(), new Windows(), new Samples());
         }
     }
 
@@ -92,72 +92,82 @@ public final class SlowDisk implements Callable<Integer> {
         }
         return List.of(
                 readsPerSecond + " reads a second at each of two nodes, and " + writesPerSecond + " writes a second of"
-                        + " other keys at the leader; latency counts from the moment a request was due",
+                        + " other keys at the leader; latency includes any wait for a free connection",
                 "all requests of " + rounds + " interleaved rounds of " + seconds + " s");
     }
 
     private boolean measure(Path program, Path folder, List<String> report) throws IOException, InterruptedException {
         DiskFaults disks = new DiskFaults(Files.createDirectories(folder));
-        // The path matches every file. It is set in all conditions, so that the library always costs the same.
-        String normalDisk = "path=/";
-        Condition alone = new Condition();
-        Condition normal = new Condition();
-        Condition slow = new Condition();
-        List<SmallClient> readers;
         try (RaftTarget target = new RaftTarget("raft", program, folder, disks.environment(), "")) {
-            disks.set(normalDisk);
-            SmallClients.beside(
-                    target,
-                    false,
-                    WARM_UP_FACTOR * readsPerSecond,
-                    READ_CONNECTIONS,
-                    () -> write(target, WARM_UP_FACTOR * writesPerSecond, warmUpSeconds, RoundListener.NONE));
-            Quiet.await(target.pids(), QUIET_SECONDS_MAX);
-            readers = SmallClients.beside(target, false, readsPerSecond, READ_CONNECTIONS, () -> {
-                for (int round = 0; round < rounds; round++) {
-                    Pause.millis(LEAD_MILLIS);
-                    alone.windows().started();
-                    Pause.millis((long) (seconds * 1_000));
-                    alone.windows().ended();
-                    normal.writes().add(write(target, writesPerSecond, seconds, normal.windows()));
-                    disks.set(normalDisk + " sync_ms=" + delayMillis);
-                    slow.writes().add(write(target, writesPerSecond, seconds, slow.windows()));
-                    disks.set(normalDisk);
-                }
-            });
+            disks.set(NORMAL_DISK);
+            long startNanos = System.nanoTime();
+            warmUp(target, disks);
+            double warmSeconds = Window.since(startNanos).seconds();
+            Periods periods = new Periods();
+            List<SmallClient> readers = new ArrayList<>();
+            double compilerCores = CompilerCpu.coresDuring(
+                    target.pids(), () -> readers.addAll(run(target, disks, 1, rounds, periods)));
+            boolean areReadsFast = judgeReads(readers, periods, report);
+            boolean areWritesValid = judgeWrites(periods, report);
+            report.add(row("wake-up of a client's thread", readers.getFirst()::wakeUps, periods) + " | |");
+            report.add(String.format(
+                    Locale.ROOT,
+                    "%nWarm-up took %.0f s. During the rounds, the nodes' compilers used %.2f cores.",
+                    warmSeconds,
+                    compilerCores));
+            return areReadsFast && areWritesValid;
         }
-        boolean areReadsFast = judgeReads(readers, alone, normal, slow, report);
-        return judgeWrites(normal, slow, report) && areReadsFast;
     }
 
-    private Tally write(RaftTarget target, int perSecond, double time, RoundListener watch)
+    /// Runs rounds at higher rates until the compilers have finished. The rounds include the delay, because the nodes
+    /// then run other code.
+    private void warmUp(RaftTarget target, DiskFaults disks) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        double cores = Double.POSITIVE_INFINITY;
+        while (cores >= WARM_COMPILER_CORES && Window.since(startNanos).seconds() < warmUpSeconds) {
+            cores = CompilerCpu.coresDuring(target.pids(), () -> run(target, disks, WARM_UP_FACTOR, 1, new Periods()));
+            System.err.printf(Locale.ROOT, "warm-up: the compilers used %.2f cores%n", cores);
+        }
+        Quiet.await(target.pids(), QUIET_SECONDS_MAX);
+    }
+
+    /// Runs rounds of the three conditions at `factor` times the chosen rates, and returns the stopped readers.
+    private List<SmallClient> run(RaftTarget target, DiskFaults disks, int factor, int roundCount, Periods periods)
             throws IOException, InterruptedException {
-        Round round = new Round(
-                List.of(target.primary()),
-                address -> target.codec(address, space),
-                space,
-                1,
-                WRITE_CONNECTIONS,
-                1,
-                0,
-                perSecond,
-                LEAD_MILLIS,
-                Math.max(1, (long) (time * 1_000)),
-                Round.Purpose.MEASURE);
-        return new Generator(System.nanoTime()).run(round, watch).tally();
+        return SmallClients.beside(target, false, factor * readsPerSecond, READ_CONNECTIONS, () -> {
+            for (int round = 0; round < roundCount; round++) {
+                recordTurn(periods.alone());
+                try (SmallClient _ = new SmallClient(
+                        "leader",
+                        target.primary(),
+                        SmallClient.Kind.SET_MANY,
+                        factor * writesPerSecond,
+                        WRITE_CONNECTIONS,
+                        periods.writes())) {
+                    recordTurn(periods.normal());
+                    disks.set(NORMAL_DISK + " sync_ms=" + delayMillis);
+                    recordTurn(periods.slow());
+                }
+                disks.set(NORMAL_DISK);
+            }
+        });
     }
 
-    private static boolean judgeReads(
-            List<SmallClient> readers, Condition alone, Condition normal, Condition slow, List<String> report) {
+    private void recordTurn(Windows windows) {
+        Pause.millis(LEAD_MILLIS);
+        windows.started();
+        Pause.millis((long) (seconds * 1_000));
+        windows.ended();
+    }
+
+    private static boolean judgeReads(List<SmallClient> readers, Periods periods, List<String> report) {
         report.add(
                 "| p50 / p99 ms | without writes | with writes | with writes and the delay | limit of p99 | verdict |");
         report.add("|---|--:|--:|--:|--:|---|");
         boolean passes = true;
         for (SmallClient reader : readers) {
-            Samples.Seen delayed = reader.seen(slow.windows().all());
-            report.add("| " + reader.name() + " | "
-                    + cell(reader.seen(alone.windows().all())) + " | "
-                    + cell(reader.seen(normal.windows().all())) + " | " + cell(delayed) + " | " + LIMIT_MILLIS + " | "
+            Samples.Seen delayed = reader.seen(periods.slow().all());
+            report.add(row(reader.name(), reader::seen, periods) + " " + LIMIT_MILLIS + " | "
                     + delayed.verdict(LIMIT_MILLIS) + " |");
             passes &= delayed.isWithin(LIMIT_MILLIS);
         }
@@ -165,25 +175,27 @@ public final class SlowDisk implements Callable<Integer> {
     }
 
     /// The writes show that the delay was in effect.
-    private boolean judgeWrites(Condition normal, Condition slow, List<String> report) {
-        long failed = normal.failedWrites() + slow.failedWrites();
-        String fault = failed > 0
-                ? "NO RESULT: " + failed + " writes failed"
-                : slow.writes().latencyMillis(1) < delayMillis ? "NO RESULT: writes were faster than the delay" : "";
-        report.add("| SET at the leader | | " + cell(normal.writes()) + " | " + cell(slow.writes()) + " | | " + fault
-                + " |");
+    private boolean judgeWrites(Periods periods, List<String> report) {
+        Samples writes = periods.writes();
+        Samples.Seen normal = writes.in(periods.normal().all());
+        Samples.Seen delayed = writes.in(periods.slow().all());
+        boolean showDelay =
+                100 * writes.countFasterThan(delayMillis, periods.slow().all()) < delayed.requests();
+        String fault = !normal.isValid() || !delayed.isValid()
+                ? "NO RESULT: writes failed"
+                : showDelay ? "" : "NO RESULT: writes were faster than the delay";
+        report.add("| SET at the leader | | " + cell(normal) + " | " + cell(delayed) + " | | " + fault + " |");
         return fault.isEmpty();
     }
 
+    private static String row(String title, Function<List<Window>, Samples.Seen> seenIn, Periods periods) {
+        return "| " + title + " | " + cell(seenIn.apply(periods.alone().all())) + " | "
+                + cell(seenIn.apply(periods.normal().all())) + " | "
+                + cell(seenIn.apply(periods.slow().all())) + " |";
+    }
+
     private static String cell(Samples.Seen seen) {
-        return (cell(seen.p50Millis(), seen.p99Millis()) + " " + seen.error()).strip();
-    }
-
-    private static String cell(Tally tally) {
-        return cell(tally.latencyMillis(50), tally.latencyMillis(99));
-    }
-
-    private static String cell(double p50Millis, double p99Millis) {
-        return String.format(Locale.ROOT, "%.2f / %.2f", p50Millis, p99Millis);
+        return String.format(Locale.ROOT, "%.2f / %.2f %s", seen.p50Millis(), seen.p99Millis(), seen.error())
+                .strip();
     }
 }

@@ -5,39 +5,55 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /// Sends small requests of one kind to one node at a fixed rate, like an application with a pool of connections.
 ///
-/// Latency counts from the time a request was due until its reply has been read. A pause therefore shows in every
-/// request that it delays, and so does a delay in waking this client. Each request takes the next free connection, so
-/// it waits for an earlier request only if all connections are busy.
+/// Each request takes the next free connection, and its latency counts until its reply has been read. If all
+/// connections were busy when it was due, it counts from that time, so a pause of the server shows in every request
+/// that it delays. Otherwise it counts from the moment when its thread has woken up, which is not the server's doing.
 ///
-/// Each connection has its own key in a database that the loads do not use. No key of a reader is ever written again.
+/// The keys are in a database that the loads do not use. No key of a reader is ever written again.
 final class SmallClient implements AutoCloseable {
+
+    enum Kind {
+        /// Each connection reads its own key.
+        GET,
+        /// Each connection writes its own key.
+        SET,
+        /// Writes values of 100 bytes to random keys out of 100,000.
+        SET_MANY
+    }
 
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final String DATABASE = "2";
     private static final String VALUE = "small";
+    private static final int MANY_KEYS = 100_000;
+    private static final int MANY_VALUE_BYTES = 100;
 
     private final String name;
-    private final boolean writes;
+    private final Kind kind;
     private final long intervalNanos;
     private final long startNanos;
     private final List<RespClient> connections = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicLong upcoming = new AtomicLong();
-    private final Samples samples = new Samples();
+    private final Samples samples;
+    private final Samples wakeUps = new Samples();
     private volatile long stopNanos = Long.MAX_VALUE;
 
     /// Connects and starts sending.
     ///
     /// @param place the role of the node, for the report
     /// @param pool the number of connections
-    SmallClient(String place, InetSocketAddress address, boolean writes, int perSecond, int pool) throws IOException {
-        this.writes = writes;
-        name = (writes ? "SET" : "GET") + " at the " + place;
+    /// @param samples receives the requests
+    SmallClient(String place, InetSocketAddress address, Kind kind, int perSecond, int pool, Samples samples)
+            throws IOException {
+        this.samples = samples;
+        this.kind = kind;
+        name = (kind == Kind.GET ? "GET" : "SET") + " at the " + place;
         intervalNanos = 1_000_000_000L / perSecond;
         for (int index = 0; index < pool; index++) {
             RespClient connection = new RespClient(address, TIMEOUT_MILLIS);
@@ -61,14 +77,29 @@ final class SmallClient implements AutoCloseable {
         return samples.in(windows);
     }
 
+    /// Returns how late this client's threads woke up for the requests of these periods. The threads of a node wait
+    /// about as long for a core. Call it after [#close].
+    Samples.Seen wakeUps(List<Window> windows) {
+        return wakeUps.in(windows);
+    }
+
     private String key(int connection) {
         return name + " " + connection;
     }
 
     private void send(int connection) {
-        for (long dueNanos = nextDueNanos(); await(dueNanos); dueNanos = nextDueNanos()) {
+        while (true) {
+            long dueNanos = nextDueNanos();
+            boolean isEarly = System.nanoTime() < dueNanos;
+            if (!await(dueNanos)) {
+                return;
+            }
+            long beginNanos = isEarly ? System.nanoTime() : dueNanos;
             String error = request(connection, dueNanos);
-            samples.add(dueNanos, System.nanoTime(), error);
+            samples.add(beginNanos, System.nanoTime(), error);
+            if (isEarly) {
+                wakeUps.add(dueNanos, beginNanos, "");
+            }
         }
     }
 
@@ -87,10 +118,16 @@ final class SmallClient implements AutoCloseable {
     /// Returns the error or a description of a wrong reply, or an empty string.
     private String request(int connection, long dueNanos) {
         try {
-            if (writes) {
-                connections.get(connection).expect("OK", "SET", key(connection), Long.toString(dueNanos));
-            } else {
-                connections.get(connection).expect(VALUE, "GET", key(connection));
+            RespClient client = connections.get(connection);
+            switch (kind) {
+                case GET -> client.expect(VALUE, "GET", key(connection));
+                case SET -> client.expect("OK", "SET", key(connection), Long.toString(dueNanos));
+                case SET_MANY -> {
+                    String stamp = Long.toString(dueNanos);
+                    String value = stamp + "x".repeat(MANY_VALUE_BYTES - stamp.length());
+                    client.expect(
+                            "OK", "SET", "key:" + ThreadLocalRandom.current().nextInt(MANY_KEYS), value);
+                }
             }
             return "";
         } catch (IOException e) {

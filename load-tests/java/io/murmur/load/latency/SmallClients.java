@@ -1,5 +1,6 @@
 package io.murmur.load.latency;
 
+import io.murmur.load.latency.SmallClient.Kind;
 import io.murmur.load.raft.RaftTarget;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,10 +25,10 @@ final class SmallClients {
             throws IOException, InterruptedException {
         List<SmallClient> clients = new ArrayList<>();
         try {
-            for (boolean writes : withWriters ? List.of(false, true) : List.of(false)) {
-                clients.add(new SmallClient("leader", target.primary(), writes, perSecond, pool));
-                clients.add(
-                        new SmallClient("follower", target.plainAddress(target.follower()), writes, perSecond, pool));
+            for (Kind kind : withWriters ? List.of(Kind.GET, Kind.SET) : List.of(Kind.GET)) {
+                clients.add(new SmallClient("leader", target.primary(), kind, perSecond, pool, new Samples()));
+                clients.add(new SmallClient(
+                        "follower", target.plainAddress(target.follower()), kind, perSecond, pool, new Samples()));
             }
             work.run();
         } finally {
