@@ -1,8 +1,13 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.group.message.GroupOperation;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -11,19 +16,26 @@ import org.jspecify.annotations.Nullable;
 /// shard's thread.
 ///
 /// A *turn* is the time in which the shard executes consecutive commands of one connection. A pipeline of small
-/// commands fits into one turn, and is not affected by this class. A turn that exceeds [#TURN_NANOS] is *long*. It
-/// ends with the running command, and so does its batch. The rest of the pipeline is then *slow*, and waits in
-/// [Arrivals] or at its leader:
+/// commands fits into one turn, and is not affected by this class. A turn is *heavy* if its commands average more than
+/// [#HEAVY_NANOS]. It is *long* if it exceeds [#TURN_NANOS], or if it is a heavy turn of large requests while other
+/// connections are active. A long turn ends with the running command, and so does its batch. The rest of the pipeline
+/// is then *slow*, and waits in [Arrivals] or at its leader:
 ///
 /// 1. The next batch handles the messages that have arrived during the turn.
 /// 2. If other connections have had commands, the slow pipelines pause for a quarter of the long turn. Those commands
 ///    need a round trip to the followers, and the acknowledgement would otherwise wait for another long turn.
-/// 3. After a single long command, the pause also lasts until that command is committed, if other connections have
-///    been active recently. Replicating a command can take longer than executing it. The load would then build up a
-///    backlog on the way to the followers, and every small command would wait for all of it.
+/// 3. After a heavy turn, the pause also lasts until that turn is committed, if other connections are active.
+///    Replicating a command can take longer than executing it. The load would then build up a backlog on the way to
+///    the followers, and every small command would wait for all of it. The commands of step 1 must be committed too,
+///    because their acknowledgement arrives one sync later.
 /// 4. The slow pipeline that has waited longest gets a turn, at the start of a batch.
 final class Turns {
     static final long TURN_NANOS = 2_000_000;
+
+    private static final long HEAVY_NANOS = 500_000;
+
+    /// The size above which a request is large. A smaller one is usually heavy only because the thread lost its core.
+    private static final long LARGE_REQUEST_BYTES = 4 << 10;
 
     private static final int PAUSE_DIVISOR = 4;
     private static final long PAUSE_NANOS_MAX = 10_000_000;
@@ -31,7 +43,13 @@ final class Turns {
     /// The wait for a commit ends after this multiple of the turn, so that a slow disk does not stop a load.
     private static final int COMMIT_WAIT_FACTOR = 4;
 
-    /// The time for which other connections count as active after a short turn.
+    /// The least time that the wait for a commit may last. A command can be much cheaper to execute than to replicate.
+    private static final long COMMIT_WAIT_NANOS_MIN = 20_000_000;
+
+    /// Followers within this round trip count as near, however short the turn.
+    private static final long NEAR_NANOS = 1_000_000;
+
+    /// The time for which other connections count as active after a visit without a long turn.
     private static final long ACTIVE_NANOS = 1_000_000_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -50,12 +68,25 @@ final class Turns {
     private Arrivals.@Nullable AddressedMessage lastCommand;
 
     private long turnStartNanos;
-    private long commandStartNanos;
-    private long lastShortTurnNanos;
+    private int turnCommandCount;
 
-    /// Tests whether the last long command is committed. Null if the slow pipelines do not wait for that.
-    private @Nullable BooleanSupplier isCommitted;
+    /// The number of the last command. A *visit* is a series of commands of one connection without any other command
+    /// between them. It can span several turns, so the short first and last turns of a load do not count as the
+    /// activity of another connection.
+    private long lastNumber;
 
+    private long lastCommandNanos;
+    private boolean isVisitShort;
+    private long lastShortVisitNanos;
+
+    /// The tests of the commits for which the slow pipelines wait.
+    private final List<BooleanSupplier> awaitedCommits = new ArrayList<>();
+
+    /// The groups for which the first batch of a pause has added a test.
+    private final Set<GroupId> watchedGroups = new LinkedHashSet<>();
+
+    private boolean isFirstBatchOfPause;
+    private long nearNanos;
     private long commitDeadlineNanos;
 
     /// The length of the pause that begins with the next batch, or 0.
@@ -78,19 +109,22 @@ final class Turns {
         this.arrivals = arrivals;
         this.openBatchAfterMillis = openBatchAfterMillis;
         this.pauseEndNanos = nowNanos;
-        this.lastShortTurnNanos = nowNanos - ACTIVE_NANOS;
+        this.lastShortVisitNanos = nowNanos - ACTIVE_NANOS;
     }
 
     /// Decides whether a new batch continues the slow pipelines.
     void beginBatch(long nowNanos) {
         lastCommand = null;
-        if (nextPauseNanos > 0) {
+        isFirstBatchOfPause = nextPauseNanos > 0;
+        if (isFirstBatchOfPause) {
             pauseEndNanos = nowNanos + nextPauseNanos;
             openBatchAfterMillis.accept(Math.ceilDiv(nextPauseNanos, NANOS_PER_MILLI));
             nextPauseNanos = 0;
         }
         servesSlow = isPauseOver(nowNanos);
-        isCommitted = servesSlow ? null : isCommitted;
+        if (servesSlow) {
+            awaitedCommits.clear();
+        }
         if (servesSlow && !slowGroups.isEmpty()) {
             slowGroups.removeFirst();
         }
@@ -98,11 +132,15 @@ final class Turns {
     }
 
     private boolean isPauseOver(long nowNanos) {
-        boolean awaitsCommit = isCommitted != null
-                && nowNanos - lastShortTurnNanos < ACTIVE_NANOS
+        boolean awaitsCommit = !awaitedCommits.isEmpty()
+                && areOthersActive(nowNanos)
                 && nowNanos - commitDeadlineNanos < 0
-                && !isCommitted.getAsBoolean();
+                && !awaitedCommits.stream().allMatch(BooleanSupplier::getAsBoolean);
         return !awaitsCommit && (nowNanos - pauseEndNanos >= 0 || (!hasServedOthers && !arrivals.hasMessages()));
+    }
+
+    private boolean areOthersActive(long nowNanos) {
+        return nowNanos - lastShortVisitNanos < ACTIVE_NANOS;
     }
 
     /// Returns whether another batch has work to do at once.
@@ -121,22 +159,43 @@ final class Turns {
 
     void beginTurn(long nowNanos) {
         turnStartNanos = nowNanos;
-        commandStartNanos = nowNanos;
+        turnCommandCount = 0;
     }
 
     /// Records that a command has run, and returns whether it has ended a long turn.
     boolean endCommand(Arrivals.AddressedMessage command, long nowNanos, Replication replication) {
         lastCommand = command;
+        GroupMessage.Submit submit = (GroupMessage.Submit) command.message();
+        recordVisit(submit, nowNanos);
         long turnNanos = nowNanos - turnStartNanos;
-        if (turnNanos <= TURN_NANOS) {
-            hasServedOthers = true;
-            lastShortTurnNanos = nowNanos;
-            commandStartNanos = nowNanos;
-            return false;
+        boolean isHeavy = turnNanos > ++turnCommandCount * HEAVY_NANOS;
+        if (turnNanos > TURN_NANOS || (isHeavy && isLarge(submit) && areOthersActive(nowNanos))) {
+            isVisitShort = false;
+            planPause(turnNanos, nowNanos, isHeavy ? replication : null);
+            arrivals.markSlow(command);
+            return true;
         }
-        planPause(turnNanos, nowNanos, nowNanos - commandStartNanos > TURN_NANOS ? replication : null);
-        arrivals.markSlow(command);
-        return true;
+        hasServedOthers = true;
+        if (isFirstBatchOfPause && !awaitedCommits.isEmpty() && watchedGroups.add(command.group())) {
+            awaitedCommits.add(replication.watchCommit(nearNanos));
+        }
+        return false;
+    }
+
+    private static boolean isLarge(GroupMessage.Submit submit) {
+        return submit.operation() instanceof GroupOperation.Command(var request)
+                && request.weight() > LARGE_REQUEST_BYTES;
+    }
+
+    /// Ends the current visit unless the command continues it. Equal numbers of different nodes or groups can join
+    /// two visits, which is rare and harmless.
+    private void recordVisit(GroupMessage.Submit command, long nowNanos) {
+        if (command.after() == 0 || command.after() != lastNumber) {
+            lastShortVisitNanos = isVisitShort ? lastCommandNanos : lastShortVisitNanos;
+            isVisitShort = true;
+        }
+        lastNumber = command.attemptId().number();
+        lastCommandNanos = nowNanos;
     }
 
     /// Records for how long a leader has been executing the held commands of one connection.
@@ -158,12 +217,15 @@ final class Turns {
         if (servesSlow || !hasSlowCommands()) {
             nextPauseNanos = Math.min(turnNanos / PAUSE_DIVISOR, PAUSE_NANOS_MAX);
             hasServedOthers = false;
-            isCommitted = null;
+            awaitedCommits.clear();
+            watchedGroups.clear();
             if (replication != null) {
                 // Over a long link, waiting would slow the load much more than it helps others.
-                isCommitted = replication.watchCommit(turnNanos / 2);
-                commitDeadlineNanos = nowNanos + COMMIT_WAIT_FACTOR * turnNanos;
-                openBatchAfterMillis.accept(Math.ceilDiv(COMMIT_WAIT_FACTOR * turnNanos, NANOS_PER_MILLI));
+                nearNanos = Math.max(turnNanos / 2, NEAR_NANOS);
+                awaitedCommits.add(replication.watchCommit(nearNanos));
+                long waitNanos = Math.max(COMMIT_WAIT_FACTOR * turnNanos, COMMIT_WAIT_NANOS_MIN);
+                commitDeadlineNanos = nowNanos + waitNanos;
+                openBatchAfterMillis.accept(Math.ceilDiv(waitNanos, NANOS_PER_MILLI));
             }
         }
     }

@@ -25,6 +25,10 @@ final class ArrivalsTest {
     ///
     /// @param after the number of the previous command of its connection, or 0
     static Arrivals.AddressedMessage command(long node, long number, long after) {
+        return command(node, number, after, Request.of("PING"));
+    }
+
+    static Arrivals.AddressedMessage command(long node, long number, long after, Request request) {
         NodeId from = new NodeId(node);
         var submit = new GroupMessage.Submit(
                 new GroupMessage.AttemptId(new Caller(from, 1), number, 1),
@@ -33,7 +37,7 @@ final class ArrivalsTest {
                 false,
                 Client.forDatabase(0),
                 null,
-                new GroupOperation.Command(Request.of("PING")));
+                new GroupOperation.Command(request));
         return new Arrivals.AddressedMessage(from, new GroupId(0), submit, number, 0);
     }
 

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /// Runs batches as the shard does, with a clock that only commands advance. A command is identified by its number.
@@ -14,19 +16,26 @@ final class TurnsTest {
     private static final long MILLI = 1_000_000;
     private static final GroupId GROUP = new GroupId(0);
 
-    /// The commands with a number from this one on take 20 ms, and all others 10 microseconds.
+    /// The commands with a number from this one on take `bulkNanos`, and all others 10 microseconds.
     private static final long BULK = 100;
+
+    private static final Request LARGE = Request.of("ECHO", "x".repeat(10_000));
 
     private final Arrivals arrivals = new Arrivals();
     private final List<Long> timers = new ArrayList<>();
     private final Turns turns = new Turns(arrivals, timers::add, 0);
     private long nanos;
     private boolean isCommitted = true;
-    private final Turns.Replication replication = _ -> () -> isCommitted;
+    private long bulkNanos = 20 * MILLI;
+    private Turns.Replication replication = _ -> () -> isCommitted;
 
     private void pipeline(long node, long first, int count) {
+        pipeline(node, first, count, Request.of("PING"));
+    }
+
+    private void pipeline(long node, long first, int count, Request request) {
         for (long number = first; number < first + count; number++) {
-            arrivals.add(ArrivalsTest.command(node, number, number == first ? 0 : number - 1));
+            arrivals.add(ArrivalsTest.command(node, number, number == first ? 0 : number - 1, request));
         }
     }
 
@@ -40,7 +49,7 @@ final class TurnsTest {
                 if (!turns.continuesTurn(message)) {
                     turns.beginTurn(nanos);
                 }
-                nanos += message.bytes() >= BULK ? 20 * MILLI : 10_000;
+                nanos += message.bytes() >= BULK ? bulkNanos : 10_000;
                 hasTime = !turns.endCommand(message, nanos, replication);
             }
         }
@@ -96,6 +105,60 @@ final class TurnsTest {
         assertEquals(List.of(), batch());
         nanos += MILLI;
         assertEquals(List.of(BULK + 2), batch());
+    }
+
+    @Test
+    void loadAlsoWaitsForTheCommitOfTheCommandsThatWaitedForItButNotOfLaterOnes() {
+        List<AtomicBoolean> commits = new ArrayList<>();
+        replication = _ -> {
+            commits.add(new AtomicBoolean());
+            return commits.getLast()::get;
+        };
+        pipeline(1, 1, 1);
+        pipeline(1, BULK, 2);
+        assertEquals(List.of(1L, BULK), batch());
+        pipeline(1, 2, 1);
+        assertEquals(List.of(2L), batch());
+        pipeline(1, 3, 1);
+        assertEquals(List.of(3L), batch());
+
+        nanos += 10 * MILLI;
+        commits.get(0).set(true);
+        assertEquals(List.of(), batch());
+        commits.get(1).set(true);
+        assertEquals(List.of(BULK + 1), batch());
+    }
+
+    @Test
+    void largeCommandsBelowTheLengthOfATurnRunOneAtATimeBesideOtherClients() {
+        bulkNanos = MILLI;
+        isCommitted = false;
+        pipeline(1, 1, 1);
+        pipeline(1, BULK, 10, LARGE);
+        assertEquals(List.of(1L, BULK), batch());
+        assertEquals(List.of(), batch());
+        nanos += 19 * MILLI;
+        assertEquals(List.of(), batch());
+        isCommitted = true;
+        assertEquals(List.of(BULK + 1), batch());
+    }
+
+    @Test
+    void smallRequestsKeepTheirWholeTurnBesideOtherClients() {
+        bulkNanos = MILLI;
+        pipeline(1, 1, 1);
+        pipeline(1, BULK, 10);
+        assertEquals(List.of(1L, BULK, BULK + 1, BULK + 2), batch());
+    }
+
+    @Test
+    void shortTurnsOfALoadAreNotTheActivityOfAnotherClient() {
+        bulkNanos = MILLI;
+        isCommitted = false;
+        for (long first = BULK; first < BULK + 14; first += 7) {
+            pipeline(1, first, 7, LARGE);
+            assertEquals(List.of(3, 3, 1), List.of(batch().size(), batch().size(), batch().size()));
+        }
     }
 
     @Test
