@@ -116,9 +116,7 @@ public record ConsensusContext(
 
             @Override
             public void recordLookups(int hits, int misses, int expired) {
-                keyStatistics.hits().add(hits);
-                keyStatistics.misses().add(misses);
-                keyStatistics.expired().add(expired);
+                keyStatistics.add(hits, misses, expired);
             }
 
             @Override

@@ -128,6 +128,12 @@ public final class RequestDecoder {
         if (chunk.get(chunk.position()) == '*') {
             chunk.get();
             state = State.COUNT;
+            int position = chunk.position();
+            // A shortcut for the usual count of one digit.
+            if (chunk.remaining() >= 3 && isDigit(chunk.get(position)) && isLineEnd(chunk, position + 1)) {
+                line[lineLength++] = chunk.get(position);
+                return count(chunk.position(position + 3));
+            }
         } else {
             state = State.LINE;
         }
@@ -244,6 +250,10 @@ public final class RequestDecoder {
             }
         }
         return null;
+    }
+
+    private static boolean isDigit(byte letter) {
+        return letter >= '0' && letter <= '9';
     }
 
     private static boolean isLineEnd(ByteBuffer chunk, int position) {

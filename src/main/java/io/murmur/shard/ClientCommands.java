@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the commands of clients from their connections to the shard's thread, and passes the replies back.
@@ -81,9 +81,13 @@ public final class ClientCommands implements ShardClients {
 
     private final Executor loop;
     private final Limits limits;
-    private final AtomicInteger inFlight = new AtomicInteger();
 
-    // The following two fields are guarded by `this`.
+    /// The number of accepted commands that have ended. Only the shard's thread writes it, so it needs no atomic
+    /// increment, which would wait for all earlier writes of that thread to reach the memory.
+    private final AtomicLong endedCount = new AtomicLong();
+
+    // The following three fields are guarded by `this`.
+    private long acceptedCount;
     private List<QueuedCommand> incoming = new ArrayList<>();
     private boolean isWakePending;
 
@@ -131,13 +135,10 @@ public final class ClientCommands implements ShardClients {
     /// @param nowNanos the current value of [System#nanoTime]
     public void submit(
             GroupId group, GroupRequest call, ReadMode mode, int timeoutMillis, long nowNanos, Receiver receiver) {
-        if (inFlight.incrementAndGet() > limits.commands()) {
-            inFlight.decrementAndGet();
-            receiver.onOverloaded();
-            return;
-        }
         long deadlineNanos = nowNanos + timeoutMillis * NANOS_PER_MILLI;
-        wake(new QueuedCommand(group, call, mode, weightOf(call), timeoutMillis, deadlineNanos, receiver));
+        if (!wake(new QueuedCommand(group, call, mode, weightOf(call), timeoutMillis, deadlineNanos, receiver))) {
+            receiver.onOverloaded();
+        }
     }
 
     private static long weightOf(GroupRequest call) {
@@ -152,17 +153,24 @@ public final class ClientCommands implements ShardClients {
     }
 
     /// Makes sure that [#drain] runs, and passes it a new command if there is one.
-    private void wake(@Nullable QueuedCommand command) {
+    ///
+    /// @return false if the command is refused, because too many are in flight
+    private boolean wake(@Nullable QueuedCommand command) {
         synchronized (this) {
             if (command != null) {
+                if (acceptedCount - endedCount.getAcquire() >= limits.commands()) {
+                    return false;
+                }
+                acceptedCount++;
                 incoming.add(command);
             }
             if (isWakePending) {
-                return;
+                return true;
             }
             isWakePending = true;
         }
         loop.execute(this::drain);
+        return true;
     }
 
     /// Returns the commands that have arrived. A command that arrives later wakes the thread again.
@@ -174,8 +182,12 @@ public final class ClientCommands implements ShardClients {
     }
 
     /// Returns the number of commands that are waiting for a reply.
-    public int inFlight() {
-        return inFlight.get();
+    public synchronized int inFlight() {
+        return (int) (acceptedCount - endedCount.getAcquire());
+    }
+
+    private void countEnded() {
+        endedCount.setRelease(endedCount.getPlain() + 1);
     }
 
     /// Starts the queued and the newly arrived commands, as far as the byte limit allows. Runs on the shard's thread.
@@ -216,11 +228,11 @@ public final class ClientCommands implements ShardClients {
 
     private void start(QueuedCommand command, long nowNanos) {
         if (sender == null) {
-            inFlight.decrementAndGet();
+            countEnded();
             // The shard has not opened yet. The command has certainly not run.
             command.receiver().onNoReply(false);
         } else if (nowNanos - command.deadlineNanos() >= 0) {
-            inFlight.decrementAndGet();
+            countEnded();
             // The command has waited in the queue for its whole timeout.
             command.receiver().onOverloaded();
         } else {
@@ -250,7 +262,7 @@ public final class ClientCommands implements ShardClients {
         QueuedCommand first = firstOfRun;
         if (first != null) {
             List<GroupRequest> requests = run;
-            run = new ArrayList<>();
+            run = new ArrayList<>(requests.size());
             firstOfRun = null;
             Objects.requireNonNull(sender).call(first.group(), requests, first.mode(), first.timeoutMillis());
         }
@@ -293,7 +305,7 @@ public final class ClientCommands implements ShardClients {
         } else if (isRecent(id)) {
             started[indexOf(id)] = null;
         }
-        inFlight.decrementAndGet();
+        countEnded();
         bytes -= command.weight();
         if (!queue.isEmpty()) {
             wake(null);

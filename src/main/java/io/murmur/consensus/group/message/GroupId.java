@@ -42,6 +42,17 @@ public record GroupId(int number) implements Comparable<GroupId> {
         return Integer.compare(number, other.number);
     }
 
+    /// Implemented by hand, because the generated method is slow until the JVM has compiled all its parts.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof GroupId that && number == that.number;
+    }
+
+    @Override
+    public int hashCode() {
+        return number;
+    }
+
     @Override
     public String toString() {
         return Integer.toString(number);

@@ -28,9 +28,10 @@ public final class ResultMemory {
     private final List<OpenCommands<LoggedReply>> sessions = new ArrayList<>(3);
 
     private @Nullable OpenCommands<LoggedReply> sessionOf(NodeId node) {
-        for (OpenCommands<LoggedReply> session : sessions) {
-            if (session.node.equals(node)) {
-                return session;
+        // An index instead of an iterator, which the JVM would allocate several times for each command.
+        for (int i = 0; i < sessions.size(); i++) {
+            if (sessions.get(i).node.equals(node)) {
+                return sessions.get(i);
             }
         }
         return null;

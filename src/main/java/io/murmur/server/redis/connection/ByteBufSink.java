@@ -8,6 +8,9 @@ import java.nio.ByteBuffer;
 /// Adapts a pooled Netty buffer to [ByteSink], so that replies are encoded directly into it.
 final class ByteBufSink implements ByteSink {
 
+    /// The length up to which a loop is faster than a copy into native memory. Headers and line ends are that short.
+    private static final int SHORT_BYTES = 8;
+
     private ByteBuf target = Unpooled.EMPTY_BUFFER;
 
     void setTarget(ByteBuf buffer) {
@@ -21,7 +24,15 @@ final class ByteBufSink implements ByteSink {
 
     @Override
     public void put(byte[] bytes, int offset, int length) {
-        target.writeBytes(bytes, offset, length);
+        if (length > SHORT_BYTES) {
+            target.writeBytes(bytes, offset, length);
+            return;
+        }
+        int index = target.ensureWritable(length).writerIndex();
+        for (int i = 0; i < length; i++) {
+            target.setByte(index + i, bytes[offset + i]);
+        }
+        target.writerIndex(index + length);
     }
 
     @Override

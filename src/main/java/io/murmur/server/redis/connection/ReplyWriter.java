@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// connection's event loop.
 final class ReplyWriter {
 
-    private static final int INITIAL_BUFFER_BYTES = 512;
+    private static final int INITIAL_BUFFER_BYTES_MIN = 512;
+    private static final int INITIAL_BUFFER_BYTES_MAX = 8 * 1024;
     private static final int BATCH_BYTES = 64 * 1024;
 
     private final ChannelHandlerContext context;
@@ -25,6 +26,8 @@ final class ReplyWriter {
     private final Runnable onOutputSent;
     private final ByteBufSink sink = new ByteBufSink();
     private @Nullable ByteBuf batch;
+    /// The size of the previous batch. The next buffer starts with that size, so that it is rarely copied to grow.
+    private int lastBatchBytes;
     /// The total number of bytes that were passed to Netty.
     private long forwardedBytes;
     /// The number of unsent bytes that are allowed while the channel is not writable. It is raised for a client that
@@ -92,7 +95,8 @@ final class ReplyWriter {
     ByteSink sink() {
         ByteBuf buffer = batch;
         if (buffer == null) {
-            buffer = context.alloc().ioBuffer(INITIAL_BUFFER_BYTES);
+            buffer = context.alloc()
+                    .ioBuffer(Math.clamp(lastBatchBytes, INITIAL_BUFFER_BYTES_MIN, INITIAL_BUFFER_BYTES_MAX));
             batch = buffer;
         }
         sink.setTarget(buffer);
@@ -113,8 +117,9 @@ final class ReplyWriter {
             filledBuffer.release();
             return;
         }
-        bytesOut.add(filledBuffer.readableBytes());
-        forwardedBytes += filledBuffer.readableBytes();
+        lastBatchBytes = filledBuffer.readableBytes();
+        bytesOut.add(lastBatchBytes);
+        forwardedBytes += lastBatchBytes;
         var _ = context.write(filledBuffer, context.voidPromise());
         needsFlush = true;
     }

@@ -84,7 +84,7 @@ public final class GroupSender {
                         && (mayUseUndeclaredKeys(call.request())
                                 || operation.commands().stream().anyMatch(GroupSender::mayUseUndeclaredKeys))
                 ? new Client(session.database(), isResp3, user.name(), user.text(), writerId)
-                : new Client(session.database(), isResp3, "", "", writerId);
+                : Client.unrestricted(session.database(), isResp3, writerId);
         return new GroupRequest(0, session.id(), client, false, operation);
     }
 

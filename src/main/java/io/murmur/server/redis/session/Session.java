@@ -552,11 +552,13 @@ public final class Session {
     /// Records the last command, for `CLIENT LIST`.
     public void recordCommand(String shownName, long nowMillis) {
         commandCount++;
-        // Reading first avoids a volatile write when the client repeats a command.
+        // Reading first avoids volatile writes for most commands of a pipeline.
         if (!Objects.equals(lastCommand, shownName)) {
             lastCommand = shownName;
         }
-        lastCommandMillis = nowMillis;
+        if (lastCommandMillis != nowMillis) {
+            lastCommandMillis = nowMillis;
+        }
     }
 
     /// Marks the connection as blocked: its command waits for something that may never happen, like `BLPOP` on an

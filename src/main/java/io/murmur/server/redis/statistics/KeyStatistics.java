@@ -11,6 +11,19 @@ public final class KeyStatistics {
     private final LongAdder misses = new LongAdder();
     private final LongAdder expired = new LongAdder();
 
+    /// Adds the counts of one command. Most are 0, and adding those would still cost an atomic operation.
+    public void add(int hitCount, int missCount, int expiredCount) {
+        addUnlessZero(hits, hitCount);
+        addUnlessZero(misses, missCount);
+        addUnlessZero(expired, expiredCount);
+    }
+
+    private static void addUnlessZero(LongAdder counter, int count) {
+        if (count != 0) {
+            counter.add(count);
+        }
+    }
+
     /// Returns the counter of lookups that found their key.
     public LongAdder hits() {
         return hits;
