@@ -95,6 +95,10 @@ public final class Engine {
         if (command == null) {
             throw new IllegalArgumentException("no command " + request.text(0));
         }
+        return run(command, request, workspace, client);
+    }
+
+    private Reply run(Command command, Request request, Workspace workspace, Client client) {
         workspace.lookups().begin(request);
         try {
             return command.run(new Invocation(request, workspace, client, valueBytesMax));
@@ -120,10 +124,11 @@ public final class Engine {
     /// Executes a command like [#run], but throws [Aborted] if the command is unknown. Use this method for commands
     /// from other nodes, which may run a newer version.
     public Reply runOrAbortIfUnknown(Request command, Workspace workspace, Client client) {
-        if (!hasCommand(command.bytesAt(0))) {
+        Command known = commands.get(command.bytesAt(0));
+        if (known == null) {
             throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
         }
-        Reply reply = run(command, workspace, client);
+        Reply reply = run(known, command, workspace, client);
         // In a namespace that commits across groups, a single script is a transaction too.
         if (workspace.environment().commitsAcrossGroups() && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
             workspace.checkTransaction();

@@ -500,6 +500,12 @@ public enum Safeguard {
     LOCAL_READ_RAISES_INDEX,
     /// A session's read waits for the earlier requests of the session that are at the leader. Protects: sessions.
     LOCAL_READ_FOLLOWS_EARLIER,
+    /// Reads form no run while an earlier command of their connection can still take effect. Protects: the order of a
+    /// connection.
+    READ_RUN_FOLLOWS_EARLIER,
+    /// A run of reads is dissolved before a later command of its connection is sent. Protects: the order of a
+    /// connection.
+    READ_RUN_PRECEDES_LATER,
     /// A write does not overtake the waiting local reads of its connection. Protects: the order of a connection.
     WRITE_FOLLOWS_LOCAL_READS,
     /// After a request whose log index is not known, a session's next read goes to the leader. Protects: sessions.

@@ -5,6 +5,7 @@ import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.commit.Coordinator;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.local.ReadOutcome;
@@ -180,15 +181,30 @@ public final class Shard implements AutoCloseable {
         }
         thread.run(() -> {
             groups.keepTicking(calledGroup);
-            for (GroupRequest request : run) {
-                if (request.operation() instanceof CrossGroup
-                        || disk.refuses(request.operation(), calledGroup.voters())) {
-                    forward(group, request, timeoutMillis);
-                } else {
-                    thread.guard(() -> calledGroup.call(request, timeoutMillis));
+            int start = 0;
+            for (int end = 1; end <= run.size(); end++) {
+                if (end == run.size()
+                        || run.get(end).connection() != run.get(start).connection()) {
+                    callPipeline(group, calledGroup, run.subList(start, end), timeoutMillis);
+                    start = end;
                 }
             }
         });
+    }
+
+    /// Passes consecutive requests of one connection to the group's caller.
+    private void callPipeline(GroupId group, CalledGroup calledGroup, List<GroupRequest> pipeline, int timeoutMillis) {
+        if (ReadRun.accepts(pipeline)) {
+            thread.guard(() -> calledGroup.callReads(List.copyOf(pipeline), timeoutMillis));
+            return;
+        }
+        for (GroupRequest request : pipeline) {
+            if (request.operation() instanceof CrossGroup || disk.refuses(request.operation(), calledGroup.voters())) {
+                forward(group, request, timeoutMillis);
+            } else {
+                thread.guard(() -> calledGroup.call(request, timeoutMillis));
+            }
+        }
     }
 
     /// Returns the number of local and stale reads that have had this outcome. May be called from any thread.

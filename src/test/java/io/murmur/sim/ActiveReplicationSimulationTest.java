@@ -391,6 +391,8 @@ class ActiveReplicationSimulationTest {
                     LOCAL_READ_AWAITS_INDEX,
                     LOCAL_READ_RAISES_INDEX,
                     LOCAL_READ_FOLLOWS_EARLIER,
+                    READ_RUN_FOLLOWS_EARLIER,
+                    READ_RUN_PRECEDES_LATER,
                     WRITE_FOLLOWS_LOCAL_READS,
                     UNKNOWN_INDEX_NEEDS_LEADER,
                     LOCAL_READ_AVOIDS_PREPARED,

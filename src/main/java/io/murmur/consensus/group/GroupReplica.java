@@ -1,6 +1,7 @@
 package io.murmur.consensus.group;
 
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.leader.LeaderTerm;
 import io.murmur.consensus.group.leader.LogTime;
@@ -363,6 +364,11 @@ public final class GroupReplica {
             raft.requireLeader(submit.mayHaveRun(), step);
             step.send(attemptId.caller().node(), new Declined(attemptId, false, raft.likelyLeader(step)));
         }
+    }
+
+    /// Executes a run of reads if this replica is the leader, see [LeaderTerm#executeRun].
+    public boolean executeRun(ReadRun run, GroupStep step) {
+        return leaderTerm != null && raft.isLeader() && leaderTerm.executeRun(run, step);
     }
 
     /// Handles a caller's report that the leader has been silent. Probes the leader or starts an election, and

@@ -245,6 +245,11 @@ public final class Batch {
         return mayResume;
     }
 
+    /// Records that a connection has been served outside the queue of arrivals.
+    void recordShortTurn() {
+        turns.recordShortTurn(thread.now().nanos());
+    }
+
     void recordHeldTurn(GroupHost host, long nanos) {
         if (nanos > Turns.TURN_NANOS) {
             turns.recordHeldTurn(host.id(), nanos, thread.nanos(), host.group()::watchCommit);

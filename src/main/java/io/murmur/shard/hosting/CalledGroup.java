@@ -3,6 +3,7 @@ package io.murmur.shard.hosting;
 import io.murmur.consensus.group.caller.CallerStep;
 import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.GroupRequest;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.caller.Requester;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;
@@ -67,6 +68,11 @@ public final class CalledGroup implements CallerStep, Ticking {
         caller.submit(call, timeoutMillis, this);
     }
 
+    /// See [Requester#submitReads].
+    public void callReads(List<GroupRequest> reads, int timeoutMillis) {
+        caller.submitReads(reads, timeoutMillis, this);
+    }
+
     void updateVoters(List<NodeId> newVoters) {
         voters = newVoters;
         caller.updateVoters(newVoters, this);
@@ -125,6 +131,16 @@ public final class CalledGroup implements CallerStep, Ticking {
     public @Nullable NodeId knownLeader() {
         HostedGroup replica = localReplica.get();
         return replica == null ? null : replica.knownLeader();
+    }
+
+    @Override
+    public boolean executeLocally(ReadRun run) {
+        HostedGroup replica = localReplica.get();
+        boolean isExecuted = replica != null && replica.executeRun(run);
+        if (isExecuted) {
+            batch.recordShortTurn();
+        }
+        return isExecuted;
     }
 
     @Override

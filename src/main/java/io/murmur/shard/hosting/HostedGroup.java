@@ -1,6 +1,7 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Rows;
@@ -144,6 +145,11 @@ public interface HostedGroup {
     /// majority is further away than `roundTripNanosMax`.
     default BooleanSupplier watchCommit(long roundTripNanosMax) {
         return () -> true;
+    }
+
+    /// See `CallerStep.executeLocally`.
+    default boolean executeRun(ReadRun run) {
+        return false;
     }
 
     /// See `CallerStep.witness`.

@@ -198,6 +198,12 @@ final class Turns {
         lastCommandNanos = nowNanos;
     }
 
+    /// Records a short turn that [#endCommand] has not seen.
+    void recordShortTurn(long nowNanos) {
+        hasServedOthers = true;
+        lastShortVisitNanos = nowNanos;
+    }
+
     /// Records for how long a leader has been executing the held commands of one connection.
     void recordHeldTurn(GroupId group, long turnNanos, long nowNanos, Replication replication) {
         if (turnNanos > TURN_NANOS) {

@@ -2,6 +2,7 @@ package io.murmur.shard.raft;
 
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupReplica;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
@@ -21,6 +22,7 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.dialogue.Quorums;
 import io.murmur.shard.context.ShardView;
 import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
@@ -142,6 +144,19 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
         // The open batch becomes the next entry, unless it is empty.
         long index = hasNearMajority ? log.lastIndex() + 1 : 0;
         return () -> !log.isLeader() || log.commitIndex() >= Math.min(index, log.lastIndex());
+    }
+
+    /// A leader whose majority is far away takes no runs. A run that is dissolved waits for a second confirmation,
+    /// which would cost much more there than runs save.
+    @Override
+    public boolean executeRun(ReadRun run) {
+        List<NodeId> voters = view.votersOf(id());
+        int nearCount = 0;
+        for (NodeId voter : voters) {
+            nearCount += voter.equals(view.self()) || !replica.log().isFar(voter, this) ? 1 : 0;
+        }
+        host.touch();
+        return nearCount >= Quorums.majorityOf(voters.size()) && replica.executeRun(run, this);
     }
 
     @Override

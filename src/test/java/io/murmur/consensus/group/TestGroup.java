@@ -1,6 +1,7 @@
 package io.murmur.consensus.group;
 
 import io.murmur.cluster.ring.Replicas;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.local.LocalReplica;
 import io.murmur.consensus.group.locks.LockTable;
@@ -237,6 +238,10 @@ public final class TestGroup implements GroupStep {
     void submit(Submit submit) {
         replica.submit(submit, this);
         replica.endBatch(this);
+    }
+
+    boolean executeRun(ReadRun run) {
+        return replica.executeRun(run, this);
     }
 
     /// Removes and returns the messages that were sent to the caller on a node.

@@ -73,4 +73,12 @@ public interface CallerStep {
     default @Nullable NodeId knownLeader() {
         return null;
     }
+
+    /// Offers a run to this node's replica of the group. If that replica leads and has executed the run, it later
+    /// replies to the run's id as to a single read.
+    ///
+    /// @return whether the run has been executed
+    default boolean executeLocally(ReadRun run) {
+        return false;
+    }
 }

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// resent too. Any replies that these later commands already have are discarded, because they may have been executed
 /// before the resent command.
 ///
+/// A pipeline of short reads needs no numbers if this node leads the group, see [ReadRuns].
+///
 /// ## Slow pipelines
 ///
 /// A leader keeps every reply from the floor on, and declines commands while those replies exceed its limit. The rest
@@ -134,6 +136,8 @@ public final class GroupCaller implements Requester {
 
     private final LookupTable<Long, OpenCommand> lastOfConnection = new LookupTable<>();
     private final BlockedCalls blockedCalls;
+    private final ReadRuns readRuns =
+            new ReadRuns((request, timeoutMillis, step) -> begin(request, null, timeoutMillis, step));
 
     /// The most recent entries whose notices were delivered to subscribers.
     private final TreeSet<EntryId> announcedEntries =
@@ -196,15 +200,36 @@ public final class GroupCaller implements Requester {
 
     @Override
     public boolean needsTicks() {
-        return !openCommands.isEmpty() || !blockedCalls.isEmpty() || lastLargeReplyNumber != 0;
+        return !openCommands.isEmpty() || !blockedCalls.isEmpty() || !readRuns.isEmpty() || lastLargeReplyNumber != 0;
     }
 
     @Override
     public void submit(GroupRequest request, int timeoutMillis, CallerStep step) {
+        dissolveRunOf(request.connection(), step);
         if (request.mayBlock()) {
             blockedCalls.begin(request, timeoutMillis, step);
         } else {
             begin(request, null, timeoutMillis, step);
+        }
+    }
+
+    @Override
+    public void submitReads(List<GroupRequest> reads, int timeoutMillis, CallerStep step) {
+        long connection = reads.getFirst().connection();
+        dissolveRunOf(connection, step);
+        // An open command of the connection, or one that has timed out, could take effect after the run.
+        boolean mayOvertake = lastOfConnection.contains(connection) || mustLogThrough != 0;
+        if (self.node().equals(step.knownLeader())
+                && !(mayOvertake && settings.safeguards().has(Safeguard.READ_RUN_FOLLOWS_EARLIER))) {
+            readRuns.begin(self, reads, timeoutMillis, step);
+        } else {
+            reads.forEach(read -> begin(read, null, timeoutMillis, step));
+        }
+    }
+
+    private void dissolveRunOf(long connection, CallerStep step) {
+        if (settings.safeguards().has(Safeguard.READ_RUN_PRECEDES_LATER)) {
+            readRuns.dissolveRunOf(connection, step);
         }
     }
 
@@ -290,6 +315,9 @@ public final class GroupCaller implements Requester {
             lastMessageNanos = step.now().nanos();
         }
         switch (message) {
+            case Answered answered when ReadRuns.isRun(answered.attemptId()) -> readRuns.onConfirmed(answered, step);
+            case Declined declined
+            when ReadRuns.isRun(declined.attemptId()) -> readRuns.onDeclined(declined.attemptId(), step);
             case Answered answered -> handleReply(from, answered, step);
             case Declined declined -> handleDeclined(from, declined, step);
             case GroupMessage.Outdated outdated -> handleOutdated(outdated, step);
@@ -496,6 +524,7 @@ public final class GroupCaller implements Requester {
         if (step.isDelayed(target)) {
             lastBusyNanos = step.now().nanos();
         }
+        readRuns.dissolveOverdue(step);
         abandonOverdue(step);
         markLostForResend(step);
         if (!step.isReachable(target)) {

@@ -12,6 +12,12 @@ public interface Requester {
     /// Sends a client's request. The reply or the timeout is reported through a later [CallerStep].
     void submit(GroupRequest request, int timeoutMillis, CallerStep step);
 
+    /// Sends consecutive requests of one connection that [ReadRun#accepts]. The result is the same as that of a
+    /// [#submit] for each.
+    default void submitReads(List<GroupRequest> reads, int timeoutMillis, CallerStep step) {
+        reads.forEach(read -> submit(read, timeoutMillis, step));
+    }
+
     /// Handles a message from a replica.
     void receive(NodeId from, GroupMessage.ToCaller message, CallerStep step);
 

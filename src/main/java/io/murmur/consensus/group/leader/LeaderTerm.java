@@ -1,6 +1,7 @@
 package io.murmur.consensus.group.leader;
 
 import io.murmur.consensus.group.caller.BlockedCalls;
+import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.leader.HeldCommands.ArrivedCommand;
 import io.murmur.consensus.group.leader.PendingReplies.Pending;
 import io.murmur.consensus.group.locks.KeyLocked;
@@ -140,6 +141,8 @@ import org.jspecify.annotations.Nullable;
 /// A command that finds an expired key deletes it, and so becomes a write. The key then stays deleted even if the
 /// group's time goes back ([LogTime]).
 ///
+/// A pipeline of short reads from this node's own clients is executed and confirmed as one read ([#executeRun]).
+///
 /// ## Early replies
 ///
 /// Over a long link, the replica on the caller's node can know before the leader that an entry is committed: it has the
@@ -220,6 +223,9 @@ public final class LeaderTerm {
 
     /// The longest wait for a lock. Soon after this time the caller would consider the command lost, and resend it.
     private static final long LOCK_WAIT_NANOS = 2_500_000_000L;
+
+    /// The time that one step may spend on runs of reads. Further reads wait for their turn as ordinary commands.
+    private static final long READ_RUNS_NANOS_MAX = 10_000_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -424,6 +430,29 @@ public final class LeaderTerm {
         return operation instanceof GroupOperation.Watch
                 || operation instanceof TransactionStep.Observe
                 || operation instanceof FlushStep;
+    }
+
+    /// Executes a run of reads from the caller on this node, and queues one reply for all of them.
+    ///
+    /// @return false if the reads have to be sent as ordinary commands. The attempt then had no effect
+    public boolean executeRun(ReadRun run, GroupStep step) {
+        long startNanos = step.runningNanos();
+        long arrivedNanos = step.now().nanos();
+        if (raft.isHandingOver(step) || !locks.isIdle() || startNanos - arrivedNanos > READ_RUNS_NANOS_MAX) {
+            return false;
+        }
+        readIndex = 0;
+        try {
+            Workspace workspace = openWorkspace(false, settings.changeBytesMax(), step);
+            if (!run.execute(engine, workspace, startNanos, step::runningNanos)) {
+                return false;
+            }
+        } catch (RowOnDisk | Aborted | CommandDefect _) {
+            // The ordinary command waits for the row, or gets the error.
+            return false;
+        }
+        replies.addRead(new Pending(run.id(), null, arrivedNanos, Replies.OK, startNanos, step), readIndex, step);
+        return true;
     }
 
     // Step 2: admit it.

@@ -61,10 +61,26 @@ final class PendingReplies {
         ///
         /// @param startNanos the time at which the execution started
         Pending(HeldCommands.ArrivedCommand command, Reply reply, long startNanos, GroupStep step) {
-            this.attemptId = command.submit().attemptId();
-            this.witness = command.submit().witness();
+            this(
+                    command.submit().attemptId(),
+                    command.submit().witness(),
+                    command.arrivedNanos(),
+                    reply,
+                    startNanos,
+                    step);
+        }
+
+        Pending(
+                AttemptId attemptId,
+                @Nullable Witness witness,
+                long arrivedNanos,
+                Reply reply,
+                long startNanos,
+                GroupStep step) {
+            this.attemptId = attemptId;
+            this.witness = witness;
             this.reply = reply;
-            this.arrivedNanos = command.arrivedNanos();
+            this.arrivedNanos = arrivedNanos;
             this.sentNanos = step.runningNanos();
             this.ranNanos = sentNanos - startNanos;
         }
