@@ -164,6 +164,8 @@ public final class JournalStore {
                 return CompletableFuture.completedFuture(null);
             }
             WriteOperations operations = new WriteOperations(128);
+            // RocksDB does not count deleted ranges in a memtable. This delete makes `Database.reclaim` flush it.
+            operations.delete(Family.JOURNAL, Keys.event(persistenceId, 0));
             operations.deleteRange(
                     Family.JOURNAL,
                     Keys.event(persistenceId, 0),

@@ -8,10 +8,12 @@ import io.murmur.storage.SnapshotStore.Bounds;
 import io.murmur.storage.SnapshotStore.Metadata;
 import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.failure.StorageFailure;
+import io.murmur.storage.rocks.Family;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +78,29 @@ class JournalStoreTest {
         journal.deleteTo("a", 3).join();
         assertEquals(List.of(4L, 5L), replay("a", 0, Long.MAX_VALUE, 100));
         assertEquals(5, replay("b", 0, Long.MAX_VALUE, 100).size());
+    }
+
+    @Test
+    void reclaimingFreesDeletedEventsWithoutFurtherWrites() throws Exception {
+        byte[] content = new byte[1 << 20];
+        new Random(1).nextBytes(content);
+        JournalStore.Append append = journal.append("a");
+        append.add(1, content);
+        append.submit().join();
+        // The restart moves the event to a table file.
+        close();
+        open();
+        assertTrue(dataDirectory.database().estimatedBytes(Family.JOURNAL) > content.length);
+
+        journal.deleteTo("a", 1).join();
+        // The first round flushes the deletion, and later ones compact.
+        for (int round = 0; round < 3; round++) {
+            dataDirectory.database().reclaim(_ -> true);
+        }
+
+        long bytes = dataDirectory.database().estimatedBytes(Family.JOURNAL);
+        assertTrue(bytes < content.length / 2, bytes + " bytes");
+        assertEquals(1, journal.highestSequence("a").join());
     }
 
     @Test
