@@ -5,6 +5,7 @@ import io.murmur.bytes.XxHash64;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,22 +23,29 @@ import org.jspecify.annotations.Nullable;
 /// The memory is divided into buckets, and the hash of a key selects the bucket. A bucket starts with a table of
 /// slots. Each slot has a tag taken from the hash, and the length of an entry. The entries follow in the same order,
 /// each as key length, key and value. A removed entry leaves a hole, which the next entry of the same length fills.
+/// A bucket has at most one entry with each tag, so two keys with the same tag evict each other.
 final class ObjectCache implements AutoCloseable {
 
     static final int BUCKET_BYTES = 8192;
     static final int ENTRY_BYTES_MAX = 2048;
 
     private static final int SLOTS = 64;
-    private static final int SLOT_BYTES = 2 * Character.BYTES;
+    private static final int SLOT_BYTES = Integer.BYTES;
     private static final int TABLE_BYTES = SLOTS * SLOT_BYTES;
     private static final char HOLE = 0;
-    private static final int NONE = -1;
 
     private final int bucketCount;
     private final Arena arena = Arena.ofShared();
 
     /// The buckets. They are allocated when the first row is added, because many nodes have no leaderless keys.
     private ByteBuffer memory = ByteBuffer.allocate(0);
+
+    /// A view of [#memory], for the tables of slots.
+    private IntBuffer tables = memory.asIntBuffer();
+
+    /// A copy of the table of the bucket that the running method uses. One bulk copy waits for the memory once, whereas
+    /// a loop over the table would wait for each cache line in turn.
+    private final int[] slots = new int[SLOTS];
 
     /// For each bucket, a number that rises when a write of one of its rows begins or ends.
     private final long[] versions;
@@ -57,36 +65,42 @@ final class ObjectCache implements AutoCloseable {
             return null;
         }
         long hash = hashOf(key);
-        int bucketOffset = bucketOffsetOf(hash);
-        int slot = findSlot(bucketOffset, tagOf(hash), key);
-        if (slot == NONE) {
-            return null;
+        int bucketOffset = loadTable(hash);
+        int entry = bucketOffset + TABLE_BYTES;
+        for (int slot = 0; isUsed(slot); entry += lengthAt(slot++)) {
+            if (tagAt(slot) == tagOf(hash)) {
+                byte[] bytes = new byte[lengthAt(slot)];
+                memory.get(entry, bytes);
+                int valueOffset = Character.BYTES + memory.getChar(entry);
+                return Arrays.equals(bytes, Character.BYTES, valueOffset, key, 0, key.length)
+                        ? Arrays.copyOfRange(bytes, valueOffset, bytes.length)
+                        : null;
+            }
         }
-        int valueOffset = Character.BYTES + key.length;
-        byte[] value = new byte[lengthAt(bucketOffset, slot) - valueOffset];
-        memory.get(entryOffset(bucketOffset, slot) + valueOffset, value);
-        return value;
+        return null;
     }
 
     /// Returns the version of the key's bucket. Call this before reading the database, and pass the result to
     /// [#offer].
     synchronized long version(byte[] key) {
-        return versions[bucketIndexOf(key)];
+        return versions[bucketIndexOf(hashOf(key))];
     }
 
     /// Adds a row that was read from the database, unless a write may have changed it since `readVersion`.
     synchronized void offer(byte[] key, byte[] value, long readVersion) {
-        int bucketIndex = bucketIndexOf(key);
+        long hash = hashOf(key);
+        int bucketIndex = bucketIndexOf(hash);
         if (writesInFlight[bucketIndex] == 0 && versions[bucketIndex] == readVersion) {
-            replace(key, ByteSlice.ofOwned(value));
+            replace(hash, key, ByteSlice.ofOwned(value));
         }
     }
 
     /// Removes the rows from the cache. Must be called before they are written to the database.
     synchronized void beginWrite(List<WriteOperations.Row> rows) {
         for (WriteOperations.Row row : rows) {
-            countWrite(row, 1);
-            replace(row.key().bytes(), null);
+            long hash = hashOf(row.key().bytes());
+            countWrite(hash, 1);
+            remove(hash);
         }
     }
 
@@ -94,76 +108,70 @@ final class ObjectCache implements AutoCloseable {
     /// adding rows to the affected buckets.
     synchronized void endWrite(List<WriteOperations.Row> rows) {
         for (WriteOperations.Row row : rows) {
-            replace(row.key().bytes(), row.value());
-            countWrite(row, -1);
+            long hash = hashOf(row.key().bytes());
+            replace(hash, row.key().bytes(), row.value());
+            countWrite(hash, -1);
         }
     }
 
     /// Removes a row, so that its next read goes to the database.
     synchronized void evict(byte[] key) {
-        replace(key, null);
+        remove(hashOf(key));
     }
 
-    private void countWrite(WriteOperations.Row row, int delta) {
-        int bucketIndex = bucketIndexOf(row.key().bytes());
+    private void countWrite(long hash, int delta) {
+        int bucketIndex = bucketIndexOf(hash);
         writesInFlight[bucketIndex] += delta;
         versions[bucketIndex]++;
     }
 
-    private int bucketIndexOf(byte[] key) {
-        return bucketOffsetOf(hashOf(key)) / BUCKET_BYTES;
-    }
-
-    private void replace(byte[] key, @Nullable ByteSlice value) {
-        long hash = hashOf(key);
-        int bucketOffset = bucketOffsetOf(hash);
-        int oldSlot = memory.capacity() == 0 ? NONE : findSlot(bucketOffset, tagOf(hash), key);
-        if (oldSlot != NONE) {
-            setSlot(bucketOffset, oldSlot, HOLE, lengthAt(bucketOffset, oldSlot));
-        }
-        if (value != null && value.length() <= ENTRY_BYTES_MAX - Character.BYTES - key.length) {
-            add(bucketOffset, tagOf(hash), key, value);
+    /// Removes the entry with the tag of `hash`. Its key is not compared, because reading it costs more than the rare
+    /// loss of another row.
+    private void remove(long hash) {
+        if (memory.capacity() > 0) {
+            removeTag(loadTable(hash), tagOf(hash));
         }
     }
 
-    private void add(int bucketOffset, char tag, byte[] key, ByteSlice value) {
+    private void removeTag(int bucketOffset, char tag) {
+        for (int slot = 0; isUsed(slot); slot++) {
+            if (tagAt(slot) == tag) {
+                setSlot(bucketOffset, slot, HOLE, lengthAt(slot));
+                return;
+            }
+        }
+    }
+
+    private void replace(long hash, byte[] key, @Nullable ByteSlice value) {
+        if (value == null || value.length() > ENTRY_BYTES_MAX - Character.BYTES - key.length) {
+            remove(hash);
+            return;
+        }
         if (memory.capacity() == 0) {
             memory = arena.allocate((long) bucketCount * BUCKET_BYTES, BUCKET_BYTES)
                     .asByteBuffer()
                     .order(ByteOrder.nativeOrder());
+            tables = memory.asIntBuffer();
         }
+        int bucketOffset = loadTable(hash);
+        removeTag(bucketOffset, tagOf(hash));
         int length = Character.BYTES + key.length + value.length();
         int slot = allocateSlot(bucketOffset, length);
-        setSlot(bucketOffset, slot, tag, length);
+        setSlot(bucketOffset, slot, tagOf(hash), length);
         int offset = entryOffset(bucketOffset, slot);
         memory.putChar(offset, (char) key.length).put(offset + Character.BYTES, key);
         value.copyTo(memory, offset + Character.BYTES + key.length);
-    }
-
-    private int findSlot(int bucketOffset, char tag, byte[] key) {
-        for (int slot = 0; slot < SLOTS && lengthAt(bucketOffset, slot) > 0; slot++) {
-            if (tagAt(bucketOffset, slot) == tag && hasKey(entryOffset(bucketOffset, slot), key)) {
-                return slot;
-            }
-        }
-        return NONE;
-    }
-
-    private boolean hasKey(int entry, byte[] key) {
-        byte[] stored = new byte[memory.getChar(entry)];
-        memory.get(entry + Character.BYTES, stored);
-        return Arrays.equals(stored, key);
     }
 
     /// Returns a hole of this length, or else the first unused slot. Evicts entries if the bucket is full.
     private int allocateSlot(int bucketOffset, int length) {
         int usedSlots = 0;
         int usedBytes = 0;
-        for (; usedSlots < SLOTS && lengthAt(bucketOffset, usedSlots) > 0; usedSlots++) {
-            if (tagAt(bucketOffset, usedSlots) == HOLE && lengthAt(bucketOffset, usedSlots) == length) {
+        for (; isUsed(usedSlots); usedSlots++) {
+            if (tagAt(usedSlots) == HOLE && lengthAt(usedSlots) == length) {
                 return usedSlots;
             }
-            usedBytes += lengthAt(bucketOffset, usedSlots);
+            usedBytes += lengthAt(usedSlots);
         }
         return fits(usedSlots + 1, usedBytes + length) ? usedSlots : compact(bucketOffset, usedSlots, length);
     }
@@ -180,63 +188,84 @@ final class ObjectCache implements AutoCloseable {
         int entries = 1;
         int bytes = newEntryBytes;
         for (int slot = usedSlots - 1; slot >= 0; slot--) {
-            if (tagAt(bucketOffset, slot) != HOLE) {
+            if (tagAt(slot) != HOLE) {
                 entries++;
-                bytes += lengthAt(bucketOffset, slot);
+                bytes += lengthAt(slot);
                 if (!fits(entries, bytes)) {
-                    setSlot(bucketOffset, slot, HOLE, lengthAt(bucketOffset, slot));
+                    slots[slot] = slotOf(HOLE, lengthAt(slot));
                 }
             }
         }
-        // Move the remaining entries to the front of the bucket.
+        // Move the remaining entries to the front of the bucket, with one copy for each run between two holes.
         int kept = 0;
         int from = bucketOffset + TABLE_BYTES;
         int to = from;
-        for (int slot = 0; slot < usedSlots; slot++) {
-            char tag = tagAt(bucketOffset, slot);
-            int length = lengthAt(bucketOffset, slot);
-            setSlot(bucketOffset, slot, HOLE, 0);
-            if (tag != HOLE) {
-                memory.put(to, memory, from, length);
-                setSlot(bucketOffset, kept++, tag, length);
-                to += length;
+        int slot = 0;
+        while (slot < usedSlots) {
+            int runBytes = 0;
+            for (; slot < usedSlots && tagAt(slot) != HOLE; slot++) {
+                runBytes += lengthAt(slot);
+                slots[kept++] = slots[slot];
             }
-            from += length;
+            if (from != to) {
+                memory.put(to, memory, from, runBytes);
+            }
+            to += runBytes;
+            from += runBytes;
+            for (; slot < usedSlots && tagAt(slot) == HOLE; slot++) {
+                from += lengthAt(slot);
+            }
         }
+        Arrays.fill(slots, kept, SLOTS, 0);
+        tables.put(bucketOffset / SLOT_BYTES, slots);
         return kept;
+    }
+
+    /// Copies the table of the bucket for a hash to [#slots], and returns the offset of the bucket in [#memory].
+    private int loadTable(long hash) {
+        int bucketOffset = bucketIndexOf(hash) * BUCKET_BYTES;
+        tables.get(bucketOffset / SLOT_BYTES, slots);
+        return bucketOffset;
     }
 
     /// Returns the offset in [#memory] of a slot's entry, which follows the entries of all earlier slots.
     private int entryOffset(int bucketOffset, int slot) {
         int offset = bucketOffset + TABLE_BYTES;
         for (int earlierSlot = 0; earlierSlot < slot; earlierSlot++) {
-            offset += lengthAt(bucketOffset, earlierSlot);
+            offset += lengthAt(earlierSlot);
         }
         return offset;
     }
 
-    private char tagAt(int bucketOffset, int slot) {
-        return memory.getChar(bucketOffset + slot * SLOT_BYTES);
+    /// Returns whether a slot has an entry or a hole. All such slots precede the unused ones.
+    private boolean isUsed(int slot) {
+        return slot < SLOTS && slots[slot] != 0;
     }
 
-    /// Returns the length of a slot's entry, or 0 if the slot is unused.
-    private int lengthAt(int bucketOffset, int slot) {
-        return memory.getChar(bucketOffset + slot * SLOT_BYTES + Character.BYTES);
+    private char tagAt(int slot) {
+        return (char) (slots[slot] >>> Character.SIZE);
+    }
+
+    private int lengthAt(int slot) {
+        return (char) slots[slot];
     }
 
     private void setSlot(int bucketOffset, int slot, char tag, int length) {
-        memory.putChar(bucketOffset + slot * SLOT_BYTES, tag)
-                .putChar(bucketOffset + slot * SLOT_BYTES + Character.BYTES, (char) length);
+        slots[slot] = slotOf(tag, length);
+        tables.put(bucketOffset / SLOT_BYTES + slot, slots[slot]);
+    }
+
+    private static int slotOf(char tag, int length) {
+        return tag << Character.SIZE | length;
     }
 
     private static long hashOf(byte[] key) {
         return XxHash64.hash(key, 0, key.length, 0);
     }
 
-    /// Returns the offset in [#memory] of the bucket for a hash.
-    private int bucketOffsetOf(long hash) {
+    private int bucketIndexOf(long hash) {
         // Maps the upper half of the hash to a bucket by multiplying and shifting, which avoids a division.
-        return (int) (((hash >>> Integer.SIZE) * bucketCount) >>> Integer.SIZE) * BUCKET_BYTES;
+        return (int) (((hash >>> Integer.SIZE) * bucketCount) >>> Integer.SIZE);
     }
 
     private static char tagOf(long hash) {

@@ -87,6 +87,23 @@ final class ObjectCacheTest {
                 .count();
     }
 
+    /// Only keys with the same tag evict each other while a bucket has room, which is how the test finds such keys.
+    @Test
+    void neverReturnsTheRowOfAnotherKeyWithTheSameTag() {
+        write(row(0, OLD));
+        int other = 0;
+        while (cache.get(key(0)) != null) {
+            other++;
+            assertNull(cache.get(key(other)));
+            cache.evict(key(other));
+        }
+
+        write(row(0, OLD), row(other, NEW));
+
+        assertNull(cache.get(key(0)));
+        assertArrayEquals(NEW, cache.get(key(other)));
+    }
+
     @Test
     void hidesARowWhileItIsWritten() {
         write(row(1, OLD), row(2, OLD));
