@@ -1,25 +1,33 @@
 package io.murmur.storage.rocks;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One buffer of [WriteBack]: the puts and deletes of table rows that are journaled, but not yet in the tables. Not
-/// thread-safe.
+/// thread-safe. The operations that it returns are valid until it is cleared.
 ///
 /// The operations are appended in their encoded form to an array that is reused, so the garbage collector has nothing
-/// to copy. A buffer holds a few hundred operations, and a lookup simply scans their hashes.
+/// to copy. Each operation also has an *entry*, a number that holds the [rank][RowRank] of its row and its position in
+/// that array. Lookups and sorting work on the entries, because the operations are rarely in the CPU's caches.
 final class DirtyRows {
 
     private static final int INITIAL_OPERATIONS = 16;
 
+    /// A full buffer of small objects sets about a tenth of the bits.
+    private static final int FILTER_BITS = 2048;
+
     private final int number;
     private final int capacityBytes;
+
+    /// Has a bit set for each object and index row, so that most lookups of other rows need not scan the entries.
+    private final long[] filter = new long[FILTER_BITS / Long.SIZE];
+
     private byte[] bytes = new byte[0];
-    private int[] starts = new int[INITIAL_OPERATIONS];
-    private int[] hashes = new int[INITIAL_OPERATIONS];
+
+    /// The entries, oldest first. The upper half of each is the rank, and the lower half is the position.
+    private long[] entries = new long[INITIAL_OPERATIONS];
+
     private int size;
     private int count;
 
@@ -56,24 +64,29 @@ final class DirtyRows {
             bytes = Arrays.copyOf(
                     bytes, needed <= capacityBytes ? Math.min(2 * needed, capacityBytes) : needed + size / 4);
         }
-        if (count == starts.length) {
-            starts = Arrays.copyOf(starts, 2 * count);
-            hashes = Arrays.copyOf(hashes, 2 * count);
+        if (count == entries.length) {
+            entries = Arrays.copyOf(entries, 2 * count);
+        }
+        int rank = operation.rank();
+        if (!operation.isOf(Family.DOTS)) {
+            filter[filterWordOf(rank)] |= filterBitOf(rank);
         }
         operation.encoded().copyTo(bytes, size);
-        starts[count] = size;
-        hashes[count++] = operation.hash();
+        entries[count++] = (long) rank << Integer.SIZE | size;
         size += operation.length();
     }
 
-    /// Returns the latest operation on a row, or null if there is none. It is valid until the buffer is cleared.
+    /// Returns the latest operation on a row, or null if there is none.
     @Nullable
     Operation find(Family family, byte[] key) {
-        int hash = Operation.hashOf(family, key);
+        int rank = RowRank.of(family.id(), key, 0, key.length);
+        if (family != Family.DOTS && (filter[filterWordOf(rank)] & filterBitOf(rank)) == 0) {
+            return null;
+        }
         for (int i = count - 1; i >= 0; i--) {
-            if (hashes[i] == hash) {
-                Operation operation = new Operation(bytes, starts[i]);
-                if (operation.isOf(family) && operation.compareKeyTo(key) == 0) {
+            if (rankOf(entries[i]) == rank) {
+                Operation operation = operationOf(entries[i]);
+                if (operation.compareKeyTo(key) == 0) {
                     return operation;
                 }
             }
@@ -81,34 +94,54 @@ final class DirtyRows {
         return null;
     }
 
-    /// Returns the latest operation on each selected row, in the order of the rows. They are valid until the buffer
-    /// is cleared.
-    List<Operation> latest(Predicate<Operation> isSelected) {
-        List<Operation> operations = new ArrayList<>();
-        for (int i = count - 1; i >= 0; i--) {
-            Operation operation = new Operation(bytes, starts[i]);
-            if (isSelected.test(operation)) {
-                operations.add(operation);
+    /// Passes the operations on one table to `visitor`, oldest first.
+    void forEachOf(Family family, Consumer<Operation> visitor) {
+        for (int i = 0; i < count; i++) {
+            if (RowRank.isOf(rankOf(entries[i]), family)) {
+                visitor.accept(operationOf(entries[i]));
             }
         }
-        // The sort is stable, so the latest operation on a row stays ahead of the earlier ones.
-        operations.sort(Operation::compareRowTo);
-        List<Operation> latest = new ArrayList<>(operations.size());
-        for (Operation operation : operations) {
-            if (latest.isEmpty() || latest.getLast().compareRowTo(operation) != 0) {
-                latest.add(operation);
+    }
+
+    /// Appends operations to `output` that have the same effect as all operations of this buffer. They are sorted by
+    /// rank, and those of equal rank by age. An operation is left out if the next one changes the same row.
+    void writeSortedTo(WriteOperations output) {
+        long[] sorted = Arrays.copyOf(entries, count);
+        Arrays.sort(sorted);
+        for (int i = 0; i < sorted.length; i++) {
+            Operation operation = operationOf(sorted[i]);
+            boolean isReplaced = i + 1 < sorted.length
+                    && rankOf(sorted[i + 1]) == rankOf(sorted[i])
+                    && operationOf(sorted[i + 1]).hasKeyOf(operation);
+            if (!isReplaced) {
+                output.add(operation);
             }
         }
-        return latest;
     }
 
     void clear() {
         size = 0;
         count = 0;
+        Arrays.fill(filter, 0);
         if (bytes.length > capacityBytes) {
             bytes = new byte[0];
-            starts = new int[INITIAL_OPERATIONS];
-            hashes = new int[INITIAL_OPERATIONS];
+            entries = new long[INITIAL_OPERATIONS];
         }
+    }
+
+    private Operation operationOf(long entry) {
+        return new Operation(bytes, (int) entry);
+    }
+
+    private static int rankOf(long entry) {
+        return (int) (entry >> Integer.SIZE);
+    }
+
+    private static int filterWordOf(int rank) {
+        return (rank & (FILTER_BITS - 1)) / Long.SIZE;
+    }
+
+    private static long filterBitOf(int rank) {
+        return 1L << (rank & (Long.SIZE - 1));
     }
 }

@@ -2,16 +2,13 @@ package io.murmur.storage.rocks;
 
 import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesReader;
-import io.murmur.bytes.XxHash64;
 import io.murmur.machine.Invariant;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A view of one operation that [WriteOperations] has encoded. It is valid while the underlying bytes do not change.
-/// Operations are ordered by family, and then by key as in RocksDB.
 final class Operation {
 
     private final byte[] bytes;
@@ -22,9 +19,6 @@ final class Operation {
     private final int keyEnd;
     private final int valueStart;
     private final int end;
-
-    /// The first eight bytes of the key, which decide most comparisons. Shorter keys have 0.
-    private final long keyPrefix;
 
     /// Parses the operation that starts at `start`.
     ///
@@ -40,7 +34,6 @@ final class Operation {
         int keyLength = in.count(in.remaining());
         this.keyStart = in.position();
         this.keyEnd = in.skip(keyLength).position();
-        this.keyPrefix = keyLength < Long.BYTES ? 0 : ByteBuffer.wrap(bytes).getLong(keyStart);
         // A delete has only a key. The others also have a value, or the end of a range.
         boolean hasValue = tag != WriteOperations.DELETE && tag != WriteOperations.META_DELETE;
         int valueLength = hasValue ? in.count(in.remaining()) : 0;
@@ -96,26 +89,16 @@ final class Operation {
         return end - start;
     }
 
-    /// Returns a hash of the family and the key, which equals [#hashOf].
-    int hash() {
-        return (int) XxHash64.hash(bytes, keyStart, keyEnd - keyStart, familyId);
-    }
-
-    static int hashOf(Family family, byte[] key) {
-        return (int) XxHash64.hash(key, 0, key.length, family.id());
+    /// Returns the [rank][RowRank] of a table row.
+    int rank() {
+        return RowRank.of(familyId, bytes, keyStart, keyEnd);
     }
 
     int compareKeyTo(byte[] key) {
         return Arrays.compareUnsigned(bytes, keyStart, keyEnd, key, 0, key.length);
     }
 
-    /// Compares two table rows, whose keys are at least eight bytes long.
-    int compareRowTo(Operation other) {
-        if (familyId != other.familyId) {
-            return Integer.compare(familyId, other.familyId);
-        }
-        return keyPrefix != other.keyPrefix
-                ? Long.compareUnsigned(keyPrefix, other.keyPrefix)
-                : Arrays.compareUnsigned(bytes, keyStart, keyEnd, other.bytes, other.keyStart, other.keyEnd);
+    boolean hasKeyOf(Operation other) {
+        return Arrays.equals(bytes, keyStart, keyEnd, other.bytes, other.keyStart, other.keyEnd);
     }
 }

@@ -48,8 +48,8 @@ public final class WriteBack implements BatchWriter {
     /// The number of buffers that one batch settles at most because they keep old records alive.
     private static final int OLD_BUFFERS_MAX = 8;
 
-    /// The size at which a write of settled rows takes no further buffer. Sorting and copying the rows takes several
-    /// times their size in the heap.
+    /// The size at which a write of settled rows takes no further buffer. Copying the rows takes several times their
+    /// size in the heap.
     private static final int SETTLE_BYTES_MAX = 1 << 20;
 
     /// The kinds of records: operations on table rows, and the numbers of buffers that were settled.
@@ -232,7 +232,7 @@ public final class WriteBack implements BatchWriter {
         }
         output.reset();
         for (DirtyRows buffer : settled) {
-            buffer.latest(_ -> true).forEach(output::add);
+            buffer.writeSortedTo(output);
         }
         // The write ends with this record or the range below, so `LogAudit` cannot mistake a value for a chain number.
         output.beginPut(Family.META, Keys.rowRecord(next.number()), 1 + settled.size());
@@ -344,9 +344,11 @@ public final class WriteBack implements BatchWriter {
         // If the end is only the number of a partition, it precedes all keys of that partition.
         int last = Keys.partitionAt(end, 0) - (end.length == Short.BYTES ? 1 : 0);
         for (int partition = first; partition <= Math.min(last, first + BUFFERS - 1); partition++) {
-            bufferOf(partition)
-                    .latest(row -> row.isOf(family) && row.compareKeyTo(from) >= 0 && row.compareKeyTo(end) < 0)
-                    .forEach(row -> rows.put(row.key(), row.value()));
+            bufferOf(partition).forEachOf(family, row -> {
+                if (row.compareKeyTo(from) >= 0 && row.compareKeyTo(end) < 0) {
+                    rows.put(row.key(), row.value());
+                }
+            });
         }
         return rows;
     }
