@@ -3,7 +3,8 @@
 //
 // An entry is: kind u8; inode i64, offset or length i64, length of what follows i32, all in the machine's byte order; then
 // bytes. Kinds: 1 write, 2 sync begins (bytes: path), 3 sync has ended, 4 rename (bytes: both paths, a zero between),
-// 5 unlink (bytes: path), 6 truncate, 7 a file is there under a path (bytes: path), noted before the first entry about it.
+// 5 unlink (bytes: path), 6 truncate, 7 a file is there under a path (bytes: path), noted before the first entry about it,
+// 8 a file has a further name (bytes: that path).
 // An entry is written after the call it is about, and before that returns; "sync begins" before. Writes through mmap,
 // io_uring and stdio are not seen.
 //
@@ -193,6 +194,19 @@ int rename(const char *from, const char *to) {
   return result;
 }
 
+int link(const char *from, const char *to) {
+  REAL(link);
+  struct stat status;
+  pthread_mutex_lock(&lock);
+  int result = real(from, to);
+  if (result == 0 && is_below(to) && stat(to, &status) == 0) {
+    note(status.st_ino, from);
+    append(8, status.st_ino, 0, to, strlen(to));
+  }
+  pthread_mutex_unlock(&lock);
+  return result;
+}
+
 int unlink(const char *path) {
   REAL(unlink);
   struct stat status;
@@ -202,7 +216,7 @@ int unlink(const char *path) {
   int result = real(path);
   if (result == 0 && counts) {
     append(5, status.st_ino, 0, path, strlen(path));
-    forget(status.st_ino);
+    if (status.st_nlink == 1) forget(status.st_ino);
   }
   pthread_mutex_unlock(&lock);
   return result;

@@ -41,6 +41,8 @@ public final class ShardWorkload {
                     System.out.println("paused");
                     var _ = System.in.readAllBytes();
                 } else if (step == STEPS - PAUSE_STEP) {
+                    // With a smaller write buffer, most checkpoints become table files of their own.
+                    shards.bufferBytes /= 4;
                     shards.restartAll(shards.checkpointMillis);
                 }
                 Object outcome = CompletableFuture.anyOf(run(shards, 0, step), shards.failed)

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -52,11 +53,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
 
 /// Stores the rows of all Raft and Paxos groups of a shard in RocksDB. [RowKeys] defines the layout. Thread-safe.
 ///
 /// Rows are written without RocksDB's write-ahead log, because the node's own log keeps their changes until [#flush].
+/// A large checkpoint also bypasses the write buffer. See [TableWriter].
 ///
 /// A row with a time to live also has an *expiry entry* in an index that is sorted by time. Replacing a row leaves
 /// its old expiry entry in place, so each expiry entry is compared with its row before use.
@@ -64,8 +67,15 @@ public final class RocksRows implements StoredRows {
 
     private static final int FILTER_BITS_PER_KEY = 10;
     private static final int OPEN_FILES_MAX = 256;
+    /// A checkpoint becomes a table file of its own if it has the size of the write buffer, divided by this number.
+    private static final int TABLE_DIVISOR = 4;
+    /// The number of new table files at which they are compacted. Large files are compacted earlier, when together they
+    /// have the size of the base level.
+    private static final int LEVEL_0_FILES = 2 * TABLE_DIVISOR;
     /// The size up to which the memory of a write batch is reused.
     private static final int KEPT_BATCH_BYTES = 4 << 20;
+    /// The size from which a row may be too large for the shard's row cache, and so needs the block cache.
+    private static final int LARGE_ROW_BYTES = 30 << 10;
     private static final byte[] EMPTY_VALUE = {};
     /// If a search finds this number of past expiry times, the next search follows soon. The rows of the keys that
     /// were just deleted are then still in memory.
@@ -83,7 +93,10 @@ public final class RocksRows implements StoredRows {
     /// Held shared while reading in the background, and exclusively while closing.
     private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
     private boolean isClosed;
-    private WriteBatch checkpointBatch;
+    /// The entries of a checkpoint that are not rows. Its index keeps the last write of each key, in order.
+    private WriteBatchWithIndex checkpointBatch;
+    private final Path directory;
+    private final Options options;
     private final RocksDB rocks;
     private final WriteOptions syncedWrite;
     private final WriteOptions unloggedWrite;
@@ -93,6 +106,8 @@ public final class RocksRows implements StoredRows {
     /// The number of bytes written since the last flush.
     private volatile long unflushedBytes;
     private volatile long unflushedDeletions;
+    /// Whether a checkpoint has become a table file since the last flush. A flush then has little or nothing to write.
+    private volatile boolean hasNewTable;
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
     private volatile int usedDatabases;
 
@@ -103,7 +118,10 @@ public final class RocksRows implements StoredRows {
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final ReadLatency latency = new ReadLatency();
     private final AtomicLong writes = new AtomicLong();
-    private final ReadOptions reading;
+    private final ReadOptions cachingRead;
+    private final ReadOptions uncachedRead;
+    /// Whether the last row that [#find] has read was large. The next one is then likely to be large too.
+    private volatile boolean wasLastRowLarge;
 
     /// Opens the rows in `directory`, and creates the directory if needed.
     ///
@@ -111,6 +129,7 @@ public final class RocksRows implements StoredRows {
     /// @param bufferBytes the size of the write buffer, which holds the writes since the last flush
     public RocksRows(Path directory, long cacheBytes, long bufferBytes) throws IOException {
         this.bufferBytes = bufferBytes;
+        this.directory = directory;
         Files.createDirectories(directory);
         NativeLibrary.load(directory);
         syncedWrite = closeLater(new WriteOptions().setSync(true));
@@ -119,8 +138,9 @@ public final class RocksRows implements StoredRows {
         // By default a flush waits for lagging compactions, while changed rows fill the row cache. With write stalls
         // allowed, RocksDB slows the checkpoints down gradually instead.
         blockingFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
-        reading = closeLater(new ReadOptions().setVerifyChecksums(true));
-        Options options = closeLater(new Options()
+        cachingRead = closeLater(new ReadOptions().setVerifyChecksums(true));
+        uncachedRead = closeLater(new ReadOptions().setVerifyChecksums(true).setFillCache(false));
+        options = closeLater(new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -129,6 +149,8 @@ public final class RocksRows implements StoredRows {
                 .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 // A compaction merges level 0 with the whole base level, and must fit into the disk's reserve.
                 .setMaxBytesForLevelBase(2 * bufferBytes)
+                .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
+                .setLevel0SlowdownWritesTrigger(3 * LEVEL_0_FILES)
                 .setMaxOpenFiles(OPEN_FILES_MAX)
                 .setMaxBackgroundJobs(BackgroundJobs.forCache(cacheBytes))
                 .setTableFormatConfig(new BlockBasedTableConfig()
@@ -136,6 +158,7 @@ public final class RocksRows implements StoredRows {
                         .setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY)))));
         try {
             rocks = closeLater(RocksDB.open(options, directory.toString()));
+            TableWriter.deleteLeftover(directory);
             usedDatabases =
                     RowMigration.run(rocks, Files.getFileStore(directory).getUsableSpace());
             pagedKeys = new PagedKeys(rocks);
@@ -143,7 +166,7 @@ public final class RocksRows implements StoredRows {
             nativeResources.reversed().forEach(AbstractImmutableNativeReference::close);
             throw new IOException("the rows in " + directory + " cannot be opened: " + failure.getMessage(), failure);
         }
-        checkpointBatch = new WriteBatch();
+        checkpointBatch = new WriteBatchWithIndex(true);
     }
 
     private <T extends AbstractImmutableNativeReference> T closeLater(T option) {
@@ -156,46 +179,129 @@ public final class RocksRows implements StoredRows {
         writeLock.lock();
         try {
             if (!isClosed) {
-                writeBatch(changes, record);
+                writeCheckpoint(changes, record);
             }
         } finally {
             writeLock.unlock();
         }
     }
 
-    private void writeBatch(List<Changes> changes, long record) throws IOException {
-        BytesWriter value = new BytesWriter(256);
+    /// Writes a large checkpoint as a table file, and any other to the write buffer.
+    private void writeCheckpoint(List<Changes> changes, long record) throws IOException {
+        List<Changes> sorted = changes.stream()
+                .sorted(Comparator.comparingInt(current -> current.group().number()))
+                .toList();
+        WriteBatchWithIndex otherEntries = checkpointBatch;
         try {
             // These deletions come first, because a row below may need one of the entries again.
-            takeStaleExpiries(checkpointBatch);
-            for (Changes current : changes) {
+            takeStaleExpiries(otherEntries);
+            RowSurvey survey = new RowSurvey();
+            forEachRow(sorted, (group, key, row) -> {
+                survey.add(group, key, row);
+                indexRow(group, key, row, otherEntries);
+            });
+            BytesWriter value = new BytesWriter(256);
+            for (Changes current : sorted) {
                 current.state().writeTo(value.reset());
-                checkpointBatch.put(prefix(current.group(), RowKeys.STATE), value.toByteArray());
-                current.rows().forEach((key, row) -> {
-                    try {
-                        put(current.group(), key, row, value.reset());
-                    } catch (RocksDBException failure) {
-                        throw new UncheckedIOException(new IOException(failure.getMessage(), failure));
-                    }
-                });
+                otherEntries.put(prefix(current.group(), RowKeys.STATE), value.toByteArray());
             }
-            checkpointBatch.put(RowKeys.KNOWN_RECORD, value.reset().i64(record).toByteArray());
-            checkpointBatch.put(
-                    RowKeys.DATABASES, value.reset().i64(usedDatabases).toByteArray());
-            long previous = unflushedBytes;
-            unflushedBytes = previous + checkpointBatch.getDataSize();
-            rocks.write(unloggedWrite, checkpointBatch);
+            otherEntries.put(RowKeys.KNOWN_RECORD, value.reset().i64(record).toByteArray());
+            otherEntries.put(RowKeys.DATABASES, value.reset().i64(usedDatabases).toByteArray());
+            if (survey.isSorted() && survey.bytes() >= bufferBytes / TABLE_DIVISOR) {
+                writeTable(sorted, otherEntries);
+            } else {
+                writeBatch(sorted, otherEntries.getWriteBatch());
+            }
             writes.incrementAndGet();
             pagedKeys.rebuildIfDue();
         } catch (RocksDBException | UncheckedIOException failure) {
             throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         } finally {
-            if (checkpointBatch.getDataSize() > KEPT_BATCH_BYTES) {
+            if (checkpointBatch.getWriteBatch().getDataSize() > KEPT_BATCH_BYTES) {
                 checkpointBatch.close();
-                checkpointBatch = new WriteBatch();
+                checkpointBatch = new WriteBatchWithIndex(true);
             }
             checkpointBatch.clear();
         }
+    }
+
+    @FunctionalInterface
+    private interface RowAction {
+        void accept(GroupId group, Key key, @Nullable Row row) throws RocksDBException;
+    }
+
+    private static void forEachRow(List<Changes> changes, RowAction action) {
+        for (Changes current : changes) {
+            current.rows().forEach((key, row) -> {
+                try {
+                    action.accept(current.group(), key, row);
+                } catch (RocksDBException failure) {
+                    throw new UncheckedIOException(new IOException(failure.getMessage(), failure));
+                }
+            });
+        }
+    }
+
+    /// Adds the expiry entry of a row and its entry for [PagedKeys] to a batch, and counts the row's database or its
+    /// deletion.
+    private void indexRow(GroupId group, Key key, @Nullable Row row, WriteBatchWithIndex batch)
+            throws RocksDBException {
+        if (row != null && row.item().content().hasPages()) {
+            pagedKeys.add(key);
+            batch.put(RowKeys.paged(group.number(), key), EMPTY_VALUE);
+        } else if (pagedKeys.mayContain(key)) {
+            batch.delete(RowKeys.paged(group.number(), key));
+        }
+        if (row == null) {
+            long previous = unflushedDeletions;
+            // Deletions of transaction rows do not count, because these rows reuse the same few keys.
+            unflushedDeletions = previous + (key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES) ? 0 : 1);
+            return;
+        }
+        int used = usedDatabases;
+        if (!key.isInAnyOf(used)) {
+            usedDatabases = used | (1 << key.database());
+        }
+        if (row.item().dueAt() != Item.NEVER) {
+            batch.put(RowKeys.of(group.number(), RowKeys.EXPIRY, row.item().dueAt(), key.bytes()), EMPTY_VALUE);
+        }
+    }
+
+    /// Adds the rows to a batch that has the other entries of their checkpoint, and writes it to the write buffer.
+    private void writeBatch(List<Changes> changes, WriteBatch batch) throws RocksDBException {
+        BytesWriter buffer = new BytesWriter(256);
+        forEachRow(changes, (group, key, row) -> {
+            if (row == null) {
+                batch.delete(RowKeys.row(group.number(), key));
+            } else {
+                batch.put(RowKeys.row(group.number(), key), encodeRow(row, buffer));
+            }
+        });
+        long previous = unflushedBytes;
+        unflushedBytes = previous + batch.getDataSize();
+        rocks.write(unloggedWrite, batch);
+    }
+
+    private void writeTable(List<Changes> changes, WriteBatchWithIndex otherEntries)
+            throws IOException, RocksDBException {
+        // The table is durable at once, and must not be without the checkpoints before it.
+        rocks.flush(blockingFlush);
+        unflushedBytes = 0;
+        BytesWriter buffer = new BytesWriter(256);
+        try (TableWriter table = new TableWriter(directory, options, otherEntries)) {
+            table.open();
+            forEachRow(
+                    changes,
+                    (group, key, row) ->
+                            table.add(RowKeys.row(group.number(), key), row == null ? null : encodeRow(row, buffer)));
+            table.ingestInto(rocks);
+        }
+        hasNewTable = true;
+    }
+
+    private static byte[] encodeRow(Row row, BytesWriter buffer) {
+        row.item().writeTo(buffer.reset().varint(row.index()));
+        return buffer.toByteArray();
     }
 
     @Override
@@ -276,7 +382,7 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public boolean isFlushDue() {
-        return unflushedBytes >= bufferBytes / 2 || wereManyDeleted();
+        return hasNewTable || unflushedBytes >= bufferBytes / 2 || wereManyDeleted();
     }
 
     /// Returns whether enough rows were deleted to justify a flush. Scans must skip deleted rows until a compaction
@@ -318,43 +424,12 @@ public final class RocksRows implements StoredRows {
                 rocks.flush(blockingFlush);
                 unflushedBytes = 0;
                 unflushedDeletions = 0;
+                hasNewTable = false;
             }
         } catch (RocksDBException failure) {
             throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         } finally {
             writeLock.unlock();
-        }
-    }
-
-    /// Adds the write or deletion of a row to the batch, together with its expiry entry and its entry for
-    /// [PagedKeys].
-    ///
-    /// @param value an empty buffer for encoding the row
-    private void put(GroupId group, Key key, @Nullable Row row, BytesWriter value) throws RocksDBException {
-        if (row != null && row.item().content().hasPages()) {
-            pagedKeys.add(key);
-            checkpointBatch.put(RowKeys.paged(group.number(), key), EMPTY_VALUE);
-        } else if (pagedKeys.mayContain(key)) {
-            checkpointBatch.delete(RowKeys.paged(group.number(), key));
-        }
-        byte[] storageKey = RowKeys.row(group.number(), key);
-        if (row == null) {
-            long previous = unflushedDeletions;
-            // Deletions of transaction rows do not count, because these rows reuse the same few keys.
-            unflushedDeletions = previous + (key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES) ? 0 : 1);
-            checkpointBatch.delete(storageKey);
-            return;
-        }
-        int used = usedDatabases;
-        if (!key.isInAnyOf(used)) {
-            usedDatabases = used | (1 << key.database());
-        }
-        row.item().writeTo(value.varint(row.index()));
-        checkpointBatch.put(storageKey, value.toByteArray());
-        if (row.item().dueAt() != Item.NEVER) {
-            byte[] expiry =
-                    RowKeys.of(group.number(), RowKeys.EXPIRY, row.item().dueAt(), key.bytes());
-            checkpointBatch.put(expiry, EMPTY_VALUE);
         }
     }
 
@@ -441,8 +516,11 @@ public final class RocksRows implements StoredRows {
     @Override
     public @Nullable Row find(GroupId group, Key key) {
         long beganNanos = System.nanoTime();
-        byte[] bytes = get(RowKeys.row(group.number(), key));
+        // Small rows go to the row cache. Caching their blocks too would not help: rows are sorted by hash, so the
+        // other rows of a block are unrelated.
+        byte[] bytes = get(wasLastRowLarge ? cachingRead : uncachedRead, RowKeys.row(group.number(), key));
         latency.record(System.nanoTime() - beganNanos);
+        wasLastRowLarge = bytes != null && bytes.length >= LARGE_ROW_BYTES;
         return bytes == null ? null : decodeRow(bytes);
     }
 
@@ -471,6 +549,10 @@ public final class RocksRows implements StoredRows {
     }
 
     private byte @Nullable [] get(byte[] storageKey) {
+        return get(cachingRead, storageKey);
+    }
+
+    private byte @Nullable [] get(ReadOptions reading, byte[] storageKey) {
         try {
             return rocks.get(reading, storageKey);
         } catch (RocksDBException failure) {
@@ -491,8 +573,8 @@ public final class RocksRows implements StoredRows {
         return new FrozenRows.StoredSnapshot() {
             @Override
             public @Nullable Row find(Key key) {
-                try (ReadOptions options = new ReadOptions().setSnapshot(snapshot)) {
-                    byte[] bytes = rocks.get(options, RowKeys.row(group.number(), key));
+                try (ReadOptions frozen = new ReadOptions().setSnapshot(snapshot)) {
+                    byte[] bytes = rocks.get(frozen, RowKeys.row(group.number(), key));
                     return bytes == null ? null : decodeRow(bytes);
                 } catch (RocksDBException failure) {
                     throw unreadable(failure);
@@ -625,7 +707,7 @@ public final class RocksRows implements StoredRows {
         }
     }
 
-    private void takeStaleExpiries(WriteBatch batch) throws RocksDBException {
+    private void takeStaleExpiries(WriteBatchWithIndex batch) throws RocksDBException {
         for (byte[] entry = staleExpiries.poll(); entry != null; entry = staleExpiries.poll()) {
             batch.delete(entry);
         }

@@ -32,7 +32,8 @@ public interface StoredRows extends AutoCloseable {
     /// The changed rows of a group. They may be read on another thread, until their write has ended.
     @FunctionalInterface
     interface ChangeSource {
-        /// Visits each changed key once, preferably in order. A null row deletes the key's row.
+        /// Visits each changed key once. A null row deletes the key's row. A write may call this several times, and is
+        /// cheapest if the keys are sorted by database and then by hash.
         void forEach(BiConsumer<Key, @Nullable Row> action);
     }
 
@@ -109,7 +110,7 @@ public interface StoredRows extends AutoCloseable {
     /// @param bytesMax the maximum number of bytes to read, because values may be large
     long count(GroupId group, int limit, long bytesMax);
 
-    /// Returns whether enough rows were written or deleted that a flush is due.
+    /// Returns whether enough rows were written or deleted that a flush is due, or whether one would cost little.
     boolean isFlushDue();
 
     /// Returns whether the files have enough deletions that [#reclaim] would make scans faster. May be called from

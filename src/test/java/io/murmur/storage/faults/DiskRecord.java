@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// operation leaves.
 ///
 /// A power cut keeps everything that was synced. It keeps any subset of the other writes, in whole or in part, except
-/// that a file grows in order. It keeps a prefix of the name changes (new files, renames, deletions), because
+/// that a file grows in order. It keeps a prefix of the name changes (new names, renames, deletions), because
 /// journaling file systems preserve their order. The prefix includes every change that is covered by a sync of its
 /// directory or, for a new file, by a sync of the file itself.
 final class DiskRecord {
@@ -28,7 +28,8 @@ final class DiskRecord {
         RENAME,
         UNLINK,
         TRUNCATE,
-        NAMED
+        NAMED,
+        LINK
     }
 
     /// One recorded operation.
@@ -147,7 +148,7 @@ final class DiskRecord {
             }
             int number = numbers.getOrDefault(entry.inode(), -1);
             switch (entry.kind()) {
-                case NAMED -> names.add(new Names.Change(at, null, entry.paths()[0], number));
+                case NAMED, LINK -> names.add(new Names.Change(at, null, entry.paths()[0], number));
                 case WRITE, TRUNCATE -> files.get(number).add(entry);
                 case SYNC_BEGIN -> {
                     syncs.put(entry.inode(), at);

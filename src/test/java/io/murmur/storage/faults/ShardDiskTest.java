@@ -90,6 +90,7 @@ final class ShardDiskTest {
         DiskRecord record = DiskRecord.read(file);
         assertTrue(record.renamed(".log") > 0, "segments are used again");
         assertTrue(record.made(".sst") > 10, "tables are written");
+        assertTrue(record.made("checkpoint.new") > 3, "checkpoints become tables");
         List<Integer> answers = record.writesTo(acknowledgements.toString());
         assertEquals(ShardWorkload.STEPS, answers.size());
         Random random = new Random(SEED);
@@ -111,7 +112,8 @@ final class ShardDiskTest {
 
     /// Files are rarely created, renamed and deleted, so chance alone would miss these moments.
     private static int nearChangeOfName(DiskRecord record, Random random) {
-        var kinds = List.of(DiskRecord.Kind.NAMED, DiskRecord.Kind.RENAME, DiskRecord.Kind.UNLINK);
+        var kinds =
+                List.of(DiskRecord.Kind.NAMED, DiskRecord.Kind.LINK, DiskRecord.Kind.RENAME, DiskRecord.Kind.UNLINK);
         int size = record.entries().size();
         int[] changes = IntStream.range(0, size)
                 .filter(at -> kinds.contains(record.entries().get(at).kind()))

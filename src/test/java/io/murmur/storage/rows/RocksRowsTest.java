@@ -1,5 +1,6 @@
 package io.murmur.storage.rows;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -9,20 +10,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.NativeLibrary;
 import io.murmur.storage.rows.StoredRows.ExpiryMark;
 import io.murmur.storage.rows.StoredRows.ExpiryStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -112,9 +118,141 @@ final class RocksRowsTest {
 
             rows.flush();
 
-            long entries =
-                    rows.tables().stream().mapToLong(RowFiles.Table::entries).sum();
+            long entries = entriesInFiles(rows);
             assertTrue(entries >= mixedRows().size(), entries + " entries");
+        }
+    }
+
+    /// Opens rows whose write buffer is so small that a checkpoint of 500 rows becomes a table file.
+    private RocksRows openWithSmallBuffer() throws IOException {
+        return new RocksRows(folder, 1 << 20, 64 << 10);
+    }
+
+    /// Returns a copy of the rows in the order of a checkpoint.
+    private static Map<Key, @Nullable Row> inStorageOrder(Map<Key, @Nullable Row> rows) {
+        Map<Key, @Nullable Row> sorted =
+                new TreeMap<>(Comparator.comparingInt(Key::database).thenComparing(Comparator.naturalOrder()));
+        sorted.putAll(rows);
+        return sorted;
+    }
+
+    private static long entriesInFiles(StoredRows rows) {
+        return rows.tables().stream().mapToLong(RowFiles.Table::entries).sum();
+    }
+
+    private static Set<Key> dueKeys(StoredRows rows, GroupId group) {
+        return Set.copyOf(rows.findExpired(group, ExpiryMark.at(0), 500, 9_000, 9_000, (_, _) -> ExpiryStatus.DUE)
+                .keys());
+    }
+
+    /// The checkpoint has every kind of entry, and its groups are not in order.
+    @Test
+    void writesLargeCheckpointAsTableOverEarlierRows() throws IOException {
+        GroupId other = new GroupId(200);
+        Key wasPaged = Key.of("was paged");
+        Key deleted = Key.of("deleted");
+        NavigableMap<Key, @Nullable Row> expected = mixedRows();
+        Set<Key> expiring = Set.of(
+                Key.of("expiring"), Key.inDatabase(15, Value.of("expiring").bytes()));
+        expiring.forEach(key -> expected.put(key, new Row(TEXT.item().withExpiry(500), 1)));
+        expected.put(wasPaged, TEXT);
+        Map<Key, @Nullable Row> changes = inStorageOrder(expected);
+        changes.put(deleted, null);
+        try (RocksRows rows = openWithSmallBuffer()) {
+            write(rows, GROUP, Map.of(wasPaged, PAGED, deleted, TEXT));
+            write(rows, new GroupId(500), Map.of(deleted, TEXT));
+            assertEquals(0, entriesInFiles(rows));
+
+            rows.write(
+                    List.of(
+                            new StoredRows.Changes(other, numbered(0, 500, TEXT), out -> out.u8(8)),
+                            new StoredRows.Changes(GROUP, changes, out -> out.u8(7))),
+                    42);
+
+            assertTrue(entriesInFiles(rows) > 500 + changes.size(), "the rows are in a file without a flush");
+            assertTrue(rows.isFlushDue(), "the log can be released");
+            RowScrub scrub = new RowScrub(new ScrubSettings(1, 1 << 20, 1 << 20));
+            rows.tables().forEach(_ -> scrub.readPage(rows));
+            assertTrue(scrub.rows() > 500 + expected.size(), "the scrub reads the table");
+            rows.flush();
+            assertFalse(rows.isFlushDue());
+        }
+        try (RocksRows rows = open()) {
+            assertHolds(expected, rows);
+            assertEquals(expiring, dueKeys(rows, GROUP));
+            assertEquals(TEXT, rows.find(new GroupId(500), deleted));
+            assertEquals(500, rows.count(other, 1_000, Long.MAX_VALUE));
+            assertArrayEquals(new byte[] {7}, rows.state(GROUP));
+            assertArrayEquals(new byte[] {8}, rows.state(other));
+            assertEquals(42, rows.lastSyncedRecord());
+        }
+    }
+
+    @Test
+    void writesLargeCheckpointWhoseRowsAreNotSorted() throws IOException {
+        NavigableMap<Key, @Nullable Row> changes = new TreeMap<>(numbered(0, 500, TEXT));
+        try (RocksRows rows = openWithSmallBuffer()) {
+            write(rows, GROUP, changes.descendingMap());
+            assertHolds(changes, rows);
+        }
+    }
+
+    @Test
+    void hidesLaterTableFromSnapshot() throws IOException {
+        try (RocksRows rows = openWithSmallBuffer()) {
+            write(rows, GROUP, numbered(0, 500, TEXT));
+            FrozenRows.StoredSnapshot snapshot = rows.freeze(GROUP);
+            write(rows, GROUP, numbered(0, 1_000, null));
+
+            assertNull(rows.find(GROUP, Key.of("key1")));
+            assertEquals(TEXT, snapshot.find(Key.of("key1")));
+            assertEquals(500, snapshot.after(new WantedRows(null, 1_000)).size());
+        }
+    }
+
+    @Test
+    void countsDeletionsOfTable() throws IOException {
+        // With this buffer the deletions become a table, which is too small to start a compaction.
+        try (RocksRows rows = new RocksRows(folder, 1 << 20, 1 << 20)) {
+            write(rows, GROUP, numbered(0, 16_000, TEXT));
+            assertFalse(rows.hasManyDeletions());
+            write(rows, GROUP, numbered(0, 15_000, null));
+            assertTrue(rows.hasManyDeletions());
+            assertTrue(rows.reclaim(_ -> true));
+            assertEquals(1_000, rows.count(GROUP, 9_000, Long.MAX_VALUE));
+        }
+    }
+
+    /// A search that runs during a checkpoint leaves its stale entries to the next checkpoint.
+    @Test
+    void keepsStaleExpiryEntryThatTableNeedsAgain() throws IOException {
+        Row expiring = new Row(TEXT.item().withExpiry(500), 1);
+        try (RocksRows rows = openWithSmallBuffer()) {
+            write(rows, GROUP, numbered(0, 600, expiring));
+            StoredRows.State searching = out -> CompletableFuture.runAsync(() ->
+                            rows.findExpired(GROUP, ExpiryMark.at(0), 500, 9_000, 9_000, (_, _) -> ExpiryStatus.GONE))
+                    .join();
+            rows.write(List.of(new StoredRows.Changes(GROUP, Map.of(), searching)), 1);
+            assertEquals(600, dueKeys(rows, GROUP).size());
+
+            write(rows, GROUP, numbered(0, 500, expiring));
+
+            assertEquals(numbered(0, 500, expiring).keySet(), dueKeys(rows, GROUP));
+        }
+    }
+
+    /// A crash can leave the new file as a second name of a table that RocksDB uses.
+    @Test
+    void deletesFileOfInterruptedCheckpoint() throws IOException {
+        Path leftover = folder.resolve("checkpoint.new");
+        try (RocksRows rows = openWithSmallBuffer()) {
+            write(rows, GROUP, numbered(0, 500, TEXT));
+            Files.createLink(leftover, rows.tables().getFirst().path());
+        }
+        try (RocksRows rows = openWithSmallBuffer()) {
+            assertFalse(Files.exists(leftover));
+            write(rows, GROUP, numbered(500, 1_000, TEXT));
+            assertHolds(numbered(0, 1_000, TEXT), rows);
         }
     }
 
