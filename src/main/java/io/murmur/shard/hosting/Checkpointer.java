@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 /// Writes checkpoints, so that the log can be released. Used only on the shard's thread.
 ///
 /// A checkpoint writes the dirty rows of each group to RocksDB, together with the state of the group's protocol. The
-/// write is atomic and runs in the background. It is known to be durable only when RocksDB has flushed its write buffer.
+/// write is atomic and runs in the background. It counts as durable only when RocksDB has flushed its write buffer.
 /// After that flush, this class releases the log records that the checkpoint covers.
 ///
 /// Under load checkpoints are rare, so that repeated changes of a row become one write. One begins when the
