@@ -31,7 +31,7 @@ final class ChangedRows implements StoredRows.ChangeSource {
     private final RowCache cache;
     private final int owner;
     /// For each database, the hash of each changed key and the address of its row.
-    private final Map<Integer, SortedPairs> databases = new TreeMap<>();
+    private final Map<Integer, ChangedKeys> databases = new TreeMap<>();
     /// The expiry times of the rows and their addresses. A change leaves the pair of the old row in place.
     private final SortedPairs expiries;
     /// The rows that are not in the cache. The address of a row is the complement of its index.
@@ -60,8 +60,14 @@ final class ChangedRows implements StoredRows.ChangeSource {
     /// @param isHot whether the row will probably be read, even if its key is not cached
     void put(Key key, @Nullable Row row, boolean isHot) {
         long address = cache.search(owner, key);
+        boolean isUnchanged =
+                address != RowCache.NONE && !cache.chunkOf(address).isChanged(address);
         if (!cache.overwrite(address, key, row)) {
+            long listedAddress = isUnchanged ? RowCache.NONE : search(key);
             address = putNewEntry(key, row, address, isHot);
+            list(key, listedAddress, address);
+        } else if (isUnchanged) {
+            list(key, RowCache.NONE, address);
         }
         if (row == null) {
             return;
@@ -75,48 +81,39 @@ final class ChangedRows implements StoredRows.ChangeSource {
     }
 
     private long putNewEntry(Key key, @Nullable Row row, long cachedAddress, boolean isHot) {
-        SortedPairs keys = databases.computeIfAbsent(key.database(), _ -> cache.newSortedPairs());
-        int position = positionOf(keys, key);
-        if (position == SortedPairs.END) {
-            cache.countPair();
-        } else {
-            long oldAddress = keys.valueAt(position);
-            keys.removeAt(position);
-            if (oldAddress < 0) {
-                // Drop the old row, but keep its key for the pair in `expiries`.
-                heapRows.set((int) ~oldAddress, new HeapRow(key, null));
-            }
-        }
         long address = cache.append(owner, key, row, cachedAddress, isHot);
         if (address == RowCache.NONE) {
             address = ~heapRows.size();
             heapRows.add(new HeapRow(key, row));
         }
-        keys.add(orderOf(key), address);
         return address;
     }
 
-    private int positionOf(SortedPairs keys, Key key) {
-        long order = orderOf(key);
-        for (int at = keys.seek(order); at != SortedPairs.END && keys.orderAt(at) == order; at = keys.next(at)) {
-            long address = keys.valueAt(at);
-            if (address < 0
-                    ? keyAt(address).equals(key)
-                    : cache.chunkOf(address).hasKeyAt(address, key, cache.buffer())) {
-                return at;
-            }
+    /// Records the address of a key's change.
+    ///
+    /// @param oldAddress the result of [#search] for the key
+    private void list(Key key, long oldAddress, long address) {
+        ChangedKeys keys = databases.computeIfAbsent(key.database(), _ -> cache.newChangedKeys());
+        if (oldAddress == RowCache.NONE) {
+            cache.countPair();
+            keys.add(orderOf(key), address);
+            return;
         }
-        return SortedPairs.END;
+        keys.replace(orderOf(key), oldAddress, address);
+        if (oldAddress < 0) {
+            // Drop the old row, but keep its key for the pair in `expiries`.
+            heapRows.set((int) ~oldAddress, new HeapRow(key, null));
+        }
     }
 
     /// Returns the address of a key's change, or [RowCache#NONE] if the key has not changed.
     long search(Key key) {
-        SortedPairs keys = databases.get(key.database());
-        if (keys == null) {
-            return RowCache.NONE;
-        }
-        int position = positionOf(keys, key);
-        return position == SortedPairs.END ? RowCache.NONE : keys.valueAt(position);
+        ChangedKeys keys = databases.get(key.database());
+        return keys == null ? RowCache.NONE : keys.find(orderOf(key), address -> hasKeyAt(address, key));
+    }
+
+    private boolean hasKeyAt(long address, Key key) {
+        return address < 0 ? keyAt(address).equals(key) : cache.chunkOf(address).hasKeyAt(address, key);
     }
 
     private Key keyAt(long address) {
@@ -149,9 +146,9 @@ final class ChangedRows implements StoredRows.ChangeSource {
             return;
         }
         byte[] buffer = cache.newBuffer();
-        for (SortedPairs keys : databases.values()) {
-            for (int at = keys.first(); at != SortedPairs.END; at = keys.next(at)) {
-                action.accept(keyAt(keys.valueAt(at)), rowAt(keys.valueAt(at), buffer));
+        for (ChangedKeys keys : databases.values()) {
+            for (ChangedKeys.Cursor at = keys.from(Long.MIN_VALUE); at.next(); ) {
+                action.accept(keyAt(at.address()), rowAt(at.address(), buffer));
             }
         }
     }
@@ -163,7 +160,7 @@ final class ChangedRows implements StoredRows.ChangeSource {
     @Nullable
     Key copyPage(WantedRows page, @Nullable Key end, Map<Key, @Nullable Row> rows) {
         Key copiedUpTo = end;
-        for (Map.Entry<Integer, SortedPairs> database : databases.entrySet()) {
+        for (Map.Entry<Integer, ChangedKeys> database : databases.entrySet()) {
             if ((page.databases() >>> database.getKey() & 1) != 0) {
                 copiedUpTo = copyPage(database.getValue(), page, copiedUpTo, rows);
             }
@@ -171,23 +168,23 @@ final class ChangedRows implements StoredRows.ChangeSource {
         return copiedUpTo;
     }
 
-    private @Nullable Key copyPage(SortedPairs keys, WantedRows page, @Nullable Key end, Map<Key, @Nullable Row> rows) {
+    private @Nullable Key copyPage(ChangedKeys keys, WantedRows page, @Nullable Key end, Map<Key, @Nullable Row> rows) {
         Key after = page.key();
         Key highest = null;
         int rowCount = 0;
         int deletionCount = 0;
         long bytes = 0;
-        int at = after == null ? keys.first() : keys.seek(orderOf(after));
-        for (; at != SortedPairs.END && (end == null || keys.orderAt(at) <= orderOf(end)); at = keys.next(at)) {
+        ChangedKeys.Cursor at = keys.from(after == null ? Long.MIN_VALUE : orderOf(after));
+        while (at.next() && (end == null || at.order() <= orderOf(end))) {
             boolean isFull =
                     rowCount >= page.limit() || bytes >= Rows.PAGE_BYTES || deletionCount >= PAGE_DELETIONS_MAX;
             // Keys with equal hashes are not sorted, so the page must not end between them.
-            if (isFull && highest != null && keys.orderAt(at) != orderOf(highest)) {
+            if (isFull && highest != null && at.order() != orderOf(highest)) {
                 return highest;
             }
-            Key key = keyAt(keys.valueAt(at));
+            Key key = keyAt(at.address());
             if ((after == null || key.compareTo(after) > 0) && (end == null || key.compareTo(end) <= 0)) {
-                Row row = rowAt(keys.valueAt(at));
+                Row row = rowAt(at.address());
                 rows.put(key, row);
                 highest = highest == null || key.compareTo(highest) > 0 ? key : highest;
                 if (row == null) {
@@ -244,7 +241,7 @@ final class ChangedRows implements StoredRows.ChangeSource {
 
     /// Returns the memory of the indexes to the cache. This object must not be used afterwards.
     void release() {
-        databases.values().forEach(SortedPairs::clear);
+        databases.values().forEach(ChangedKeys::release);
         expiries.clear();
     }
 }

@@ -5,8 +5,11 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.nio.ByteOrder;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A block of memory outside the heap, to which the entries of the [RowCache] are appended. Only the shard's thread
@@ -16,20 +19,42 @@ import org.jspecify.annotations.Nullable;
 /// *address* of an entry consists of the number of its chunk and its offset, and is always positive.
 final class Chunk {
 
-    static final int HEADER_BYTES = 18;
+    static final int HEADER_BYTES = 16;
     static final int BYTES_MAX = 256 << 10;
 
-    // The offsets of the header's fields, after the hash of the key.
-    private static final int OWNER = 8;
-    private static final int ENTRY_LENGTH = 12;
-    private static final int KEY_LENGTH = 14;
-    private static final int ROW_LENGTH = 16;
+    // The offsets of the header's fields, after the hash that selects the key's set in the slot table.
+    private static final int OWNER = 4;
+    private static final int ENTRY_LENGTH = 8;
+    private static final int KEY_LENGTH = 10;
+    private static final int ROW_LENGTH = 12;
+    private static final int STATE = 14;
+
+    // The states of an entry. All other values are stamps, see `useStamp`.
+    private static final char UNUSED = 0;
+    private static final char DEAD = Character.MAX_VALUE;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private final int number;
+    /// The entries, in native byte order.
     private final ByteBuffer bytes;
+    private int filledBytes;
+    /// The size of the entries that newer ones have replaced.
+    private int deadBytes;
+    /// The state of the entries that were used. Changing it makes all entries unused at once.
+    private char useStamp = 1;
+    /// The size of the entries that were used.
     private int usedBytes;
-    /// The entries before this offset never change again.
-    private int sealedBytes;
+
+    // Sets of entries, with one bit for every `HEADER_BYTES` of the chunk. A set is null unless its generation of
+    // changes holds the chunk.
+    private long @Nullable [] changedEntries;
+    private long @Nullable [] writingEntries;
+
+    /// The number of backups that read this chunk.
+    private int backupCount;
+    /// The entries before this offset must not change, because a backup may read them.
+    private int backupBytes;
 
     /// Whether the rows of this chunk were read or used repeatedly, and not just written once.
     boolean isHot;
@@ -57,25 +82,116 @@ final class Chunk {
     }
 
     long endAddress() {
-        return firstAddress() + usedBytes;
+        return firstAddress() + filledBytes;
     }
 
+    /// Makes the chunk empty. The old entries stay readable until new ones overwrite them.
     void clear() {
+        filledBytes = 0;
+        deadBytes = 0;
         usedBytes = 0;
-        sealedBytes = 0;
     }
 
-    /// Forbids overwriting the entries that the chunk has now.
-    void seal() {
-        sealedBytes = usedBytes;
+    /// Returns whether the chunk is hot, and has so many dead entries that moving the others is worthwhile.
+    boolean isSparse() {
+        return isHot && deadBytes >= bytes.capacity() / 4;
     }
 
+    // Dirty entries.
+
+    /// Prepares the chunk for changes that belong to the next checkpoint.
+    void beginChanges() {
+        changedEntries = new long[Math.ceilDiv(bytes.capacity(), HEADER_BYTES * Long.SIZE)];
+    }
+
+    boolean takesChanges() {
+        return changedEntries != null;
+    }
+
+    /// Records that an entry has changed. Requires [#takesChanges].
+    void markChanged(long address) {
+        int bit = offsetIn(address) / HEADER_BYTES;
+        Objects.requireNonNull(changedEntries)[bit / Long.SIZE] |= 1L << bit;
+    }
+
+    private static boolean contains(long @Nullable [] entries, long address) {
+        int bit = offsetIn(address) / HEADER_BYTES;
+        return entries != null && (entries[bit / Long.SIZE] >>> bit & 1) != 0;
+    }
+
+    /// Returns whether an entry has changed since the last checkpoint began.
+    boolean isChanged(long address) {
+        return contains(changedEntries, address);
+    }
+
+    boolean isDirty(long address) {
+        return isChanged(address) || contains(writingEntries, address);
+    }
+
+    /// Returns whether an entry must not be overwritten, because a checkpoint or a backup may read it.
     boolean isSealed(long address) {
-        return offsetIn(address) < sealedBytes;
+        return offsetIn(address) < backupBytes || contains(writingEntries, address);
     }
+
+    void beginCheckpoint() {
+        writingEntries = changedEntries;
+        changedEntries = null;
+    }
+
+    void endCheckpoint() {
+        writingEntries = null;
+    }
+
+    void beginBackup() {
+        backupCount++;
+        backupBytes = filledBytes;
+    }
+
+    void endBackup() {
+        if (--backupCount == 0) {
+            backupBytes = 0;
+        }
+    }
+
+    // The state that decides about eviction.
+
+    boolean isUsed(long address) {
+        return bytes.getChar(offsetIn(address) + STATE) == useStamp;
+    }
+
+    /// Records a use of an entry. A cold row's uses before its checkpoint do not count: the last page of a list is
+    /// used many times while it is filled, and perhaps never again.
+    void markUsed(long address) {
+        if (!isUsed(address) && (isHot || !isChanged(address))) {
+            bytes.putChar(offsetIn(address) + STATE, useStamp);
+            usedBytes += entryLengthAt(address);
+        }
+    }
+
+    /// Returns whether so many entries were used that evicting the others would yield little space.
+    boolean isMostlyUsed() {
+        return usedBytes > bytes.capacity() / 4 * 3;
+    }
+
+    void forgetUses() {
+        useStamp = (char) (useStamp % (DEAD - 1) + 1);
+        usedBytes = 0;
+    }
+
+    boolean isDead(long address) {
+        return bytes.getChar(offsetIn(address) + STATE) == DEAD;
+    }
+
+    void markDead(long address) {
+        usedBytes -= isUsed(address) ? entryLengthAt(address) : 0;
+        bytes.putChar(offsetIn(address) + STATE, DEAD);
+        deadBytes += entryLengthAt(address);
+    }
+
+    // Keys and rows.
 
     boolean hasSpaceFor(int entryLength) {
-        return usedBytes + entryLength <= bytes.capacity();
+        return filledBytes + entryLength <= bytes.capacity();
     }
 
     /// Appends an entry, and returns its address.
@@ -83,14 +199,30 @@ final class Chunk {
     /// @param entryLength the space for the whole entry, which may leave space for the row to grow
     long append(int owner, Key key, BytesWriter row, int entryLength) {
         long address = endAddress();
-        bytes.putLong(usedBytes, key.hash())
-                .putInt(usedBytes + OWNER, owner)
-                .putChar(usedBytes + ENTRY_LENGTH, (char) entryLength)
-                .putChar(usedBytes + KEY_LENGTH, (char) key.length())
-                .put(usedBytes + HEADER_BYTES, key.bytes());
-        usedBytes += entryLength;
+        bytes.putInt(filledBytes, SlotTable.setHashOf(owner, key))
+                .putInt(filledBytes + OWNER, owner)
+                .putChar(filledBytes + ENTRY_LENGTH, (char) entryLength)
+                .putChar(filledBytes + KEY_LENGTH, (char) key.length())
+                .putChar(filledBytes + STATE, UNUSED)
+                .put(filledBytes + HEADER_BYTES, key.bytes());
+        filledBytes += entryLength;
         overwrite(address, row);
         return address;
+    }
+
+    /// Appends a copy of an entry, which may come from a later part of this chunk.
+    void appendCopy(Chunk source, long address, int entryLength, boolean isUsed) {
+        bytes.put(filledBytes, source.bytes, offsetIn(address), entryLength)
+                .putChar(filledBytes + ENTRY_LENGTH, (char) entryLength)
+                .putChar(filledBytes + STATE, isUsed ? useStamp : UNUSED);
+        usedBytes += isUsed ? entryLength : 0;
+        filledBytes += entryLength;
+    }
+
+    /// Returns the length of an entry, with at most an eighth of it as space to grow.
+    int trimmedLengthAt(long address) {
+        int length = HEADER_BYTES + bytes.getChar(offsetIn(address) + KEY_LENGTH) + rowLengthAt(address);
+        return Math.min(entryLengthAt(address), length + length / 8);
     }
 
     /// Replaces the row of an entry. The new row must fit.
@@ -103,8 +235,8 @@ final class Chunk {
         return offset + HEADER_BYTES + bytes.getChar(offset + KEY_LENGTH);
     }
 
-    long hashAt(long address) {
-        return bytes.getLong(offsetIn(address));
+    int setHashAt(long address) {
+        return bytes.getInt(offsetIn(address));
     }
 
     int ownerAt(long address) {
@@ -119,12 +251,21 @@ final class Chunk {
         return bytes.getChar(offsetIn(address) + ROW_LENGTH);
     }
 
-    /// @param buffer scratch space of the size of the largest entry
-    boolean hasKeyAt(long address, Key key, byte[] buffer) {
-        int offset = offsetIn(address);
-        int length = bytes.getChar(offset + KEY_LENGTH);
-        bytes.get(offset + HEADER_BYTES, buffer, 0, length);
-        return Arrays.equals(buffer, 0, length, key.bytes(), 0, key.length());
+    boolean hasKeyAt(long address, Key key) {
+        byte[] wanted = key.bytes();
+        if (bytes.getChar(offsetIn(address) + KEY_LENGTH) != wanted.length) {
+            return false;
+        }
+        int start = offsetIn(address) + HEADER_BYTES;
+        long difference = 0;
+        int at = 0;
+        for (; at + Long.BYTES <= wanted.length; at += Long.BYTES) {
+            difference |= bytes.getLong(start + at) ^ (long) LONGS.get(wanted, at);
+        }
+        for (; at < wanted.length; at++) {
+            difference |= bytes.get(start + at) ^ wanted[at];
+        }
+        return difference == 0;
     }
 
     Key keyAt(long address) {

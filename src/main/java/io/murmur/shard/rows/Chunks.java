@@ -3,34 +3,63 @@ package io.murmur.shard.rows;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayDeque;
-import java.util.function.Consumer;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /// The memory of the [RowCache]. It allocates chunks when they are first needed, and decides which chunk to evict when
 /// all are in use. Used on the shard's thread, except for [#of].
 ///
-/// A chunk that nobody holds waits in a queue. The oldest cold chunk is evicted first, and a hot chunk only if there is
-/// no cold one. A stream of writes to new keys therefore reuses its own chunks.
+/// A chunk that nobody holds waits in one of three queues: cold, sparse or hot. The oldest chunk of a queue is evicted
+/// first, and a hot chunk only if the other queues are empty. A stream of writes to new keys therefore reuses its own
+/// chunks, and dead entries do not displace rows.
 final class Chunks {
+
+    /// Chunks of the largest size are cut from allocations of this size, for which the kernel can use huge pages.
+    private static final int SLAB_BYTES = 8 << 20;
+
+    /// The alignment of chunks, so that a set of the [SlotTable] is one line of the CPU's cache.
+    private static final int CACHE_LINE_BYTES = 64;
+
+    /// Sparse chunks are evicted before cold ones while at most one in this number of chunks is cold.
+    private static final int COLD_DIVISOR = 8;
 
     private final int chunkBytes;
     /// The chunks by their numbers, which start at 1.
     private final Chunk[] all;
-    private final ArrayDeque<Chunk> cold = new ArrayDeque<>();
-    private final ArrayDeque<Chunk> hot = new ArrayDeque<>();
+    private final SequencedSet<Chunk> cold = new LinkedHashSet<>();
+    private final SequencedSet<Chunk> sparse = new LinkedHashSet<>();
+    private final SequencedSet<Chunk> hot = new LinkedHashSet<>();
     /// The source of memory for a large cache, or null. The JVM limits direct buffers to the size of the heap, and
     /// connections need some of them. The memory of an arena does not count.
     private final @Nullable Arena arena;
 
+    /// The latest allocation. Its remaining bytes are not in use yet.
+    private ByteBuffer slab = ByteBuffer.allocate(0);
+    private long unallocatedBytes;
     private int allocatedCount;
     private long serial;
 
+    /// @param slotPages the number of pages that the [SlotTable] may allocate, in addition to the chunks
     @SuppressWarnings("MustBeClosedChecker") // The method close() closes the arena.
-    Chunks(long bytes, int chunkBytes) {
+    Chunks(long bytes, int chunkBytes, int slotPages) {
         this.chunkBytes = chunkBytes;
         this.all = new Chunk[Math.toIntExact(bytes / chunkBytes) + 1];
         this.arena = bytes > Runtime.getRuntime().maxMemory() / 4 ? Arena.ofShared() : null;
+        this.unallocatedBytes = ((long) countMax() + slotPages) * chunkBytes;
+    }
+
+    int countMax() {
+        return all.length - 1;
+    }
+
+    int heldCount() {
+        return allocatedCount - cold.size() - sparse.size() - hot.size();
+    }
+
+    /// Returns whether the next call of [#take] would choose a hot chunk, or none.
+    boolean hasOnlyHotChunks() {
+        return allocatedCount == countMax() && cold.isEmpty() && sparse.isEmpty();
     }
 
     /// Returns the chunk that contains an address. May be called from any thread while that chunk is held.
@@ -40,38 +69,80 @@ final class Chunks {
 
     /// Allocates zeroed memory of the size of a chunk.
     ByteBuffer allocate() {
-        ByteBuffer bytes = arena == null
-                ? ByteBuffer.allocateDirect(chunkBytes)
-                : arena.allocate(chunkBytes, Long.BYTES).asByteBuffer();
-        return bytes.order(ByteOrder.nativeOrder());
+        if (!slab.hasRemaining()) {
+            int bytes = chunkBytes < Chunk.BYTES_MAX ? chunkBytes : (int) Math.min(SLAB_BYTES, unallocatedBytes);
+            slab = arena == null
+                    ? ByteBuffer.allocateDirect(bytes + CACHE_LINE_BYTES - 1).alignedSlice(CACHE_LINE_BYTES)
+                    : arena.allocate(bytes, CACHE_LINE_BYTES).asByteBuffer();
+            unallocatedBytes -= bytes;
+        }
+        int offset = slab.position();
+        return slab.position(offset + chunkBytes).slice(offset, chunkBytes).order(ByteOrder.nativeOrder());
     }
 
-    /// Returns an empty chunk that the caller holds, or null if all chunks are held.
-    ///
-    /// @param onEviction receives a chunk whose entries are about to be discarded
+    /// Returns a new chunk or the next one to evict, or null if all chunks are held. The caller holds the chunk, and
+    /// must remove its entries.
     @Nullable
-    Chunk take(boolean isHot, Consumer<Chunk> onEviction) {
+    Chunk take() {
         Chunk chunk;
-        if (allocatedCount + 1 < all.length) {
+        if (allocatedCount < countMax()) {
             chunk = new Chunk(allocatedCount + 1, allocate());
             all[++allocatedCount] = chunk;
+        } else if (!sparse.isEmpty() && cold.size() <= countMax() / COLD_DIVISOR) {
+            chunk = sparse.removeFirst();
         } else if (cold.isEmpty() && hot.isEmpty()) {
             return null;
         } else {
-            chunk = cold.isEmpty() ? hot.remove() : cold.remove();
-            onEviction.accept(chunk);
-            chunk.clear();
+            chunk = removeOldest();
         }
-        chunk.isHot = isHot;
         chunk.holds = 1;
         chunk.serial = ++serial;
         return chunk;
     }
 
+    /// Removes the oldest cold or hot chunk from its queue. A chunk that is mostly used gets a second chance instead.
+    private Chunk removeOldest() {
+        while (true) {
+            Chunk chunk = cold.isEmpty() ? hot.removeFirst() : cold.removeFirst();
+            if (!chunk.isMostlyUsed()) {
+                return chunk;
+            }
+            chunk.forgetUses();
+            chunk.isHot = true;
+            chunk.serial = ++serial;
+            // It is not sparse, because less than a quarter of it is unused.
+            hot.add(chunk);
+        }
+    }
+
+    private SequencedSet<Chunk> queueOf(Chunk chunk) {
+        if (chunk.isSparse()) {
+            return sparse;
+        }
+        return chunk.isHot ? hot : cold;
+    }
+
+    /// Prevents the eviction of a chunk until [#release] is called.
+    void hold(Chunk chunk) {
+        if (chunk.holds++ == 0) {
+            queueOf(chunk).remove(chunk);
+        }
+    }
+
     /// Ends one hold on a chunk. Its entries stay readable until it is evicted.
     void release(Chunk chunk) {
         if (--chunk.holds == 0) {
-            (chunk.isHot ? hot : cold).add(chunk);
+            queueOf(chunk).add(chunk);
+        }
+    }
+
+    /// Records that an entry was replaced.
+    void markDead(long address) {
+        Chunk chunk = of(address);
+        boolean wasSparse = chunk.isSparse();
+        chunk.markDead(address);
+        if (!wasSparse && chunk.isSparse() && hot.remove(chunk)) {
+            sparse.add(chunk);
         }
     }
 

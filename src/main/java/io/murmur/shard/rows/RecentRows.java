@@ -115,7 +115,7 @@ public final class RecentRows implements Rows {
     public @Nullable Row find(Key key) {
         long address = cache.search(owner, key);
         if (address != RowCache.NONE) {
-            return cache.use(owner, key, address);
+            return cache.use(address);
         }
         return hasRecentChange(key) ? recent(key) : stored.find(group, key);
     }
@@ -138,7 +138,7 @@ public final class RecentRows implements Rows {
     public @Nullable Row findInMemory(Key key) {
         long address = cache.search(owner, key);
         if (address != RowCache.NONE) {
-            return cache.use(owner, key, address);
+            return cache.use(address);
         } else if (hasRecentChange(key)) {
             return recent(key);
         }
@@ -154,13 +154,17 @@ public final class RecentRows implements Rows {
 
     @Override
     public @Nullable Row findIfChanged(Key key) {
-        return recent(key);
+        long address = cache.search(owner, key);
+        if (address == RowCache.NONE) {
+            return recent(key);
+        }
+        return cache.chunkOf(address).isDirty(address) ? cache.use(address) : null;
     }
 
     @Override
     public @Nullable Row findIfCached(Key key) {
         long address = cache.search(owner, key);
-        return address == RowCache.NONE ? recent(key) : cache.use(owner, key, address);
+        return address == RowCache.NONE ? recent(key) : cache.use(address);
     }
 
     /// A read that runs on a thread that may wait for the disk.

@@ -19,8 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// has no row. Each replica is an *owner* with its own keys.
 ///
 /// A changed row is *dirty* until a checkpoint has written it. Its chunk is held that long, and its replica lists it in
-/// [ChangedRows], because the slot table may forget any key. A further change overwrites the entry, unless it is
-/// *sealed* because a checkpoint or a backup reads it. After the checkpoint the entry stays, as a clean row.
+/// [ChangedRows], because the slot table may forget any key. After the checkpoint the entry stays, as a clean row,
+/// until the [Evictor] removes it.
+///
+/// A change overwrites the entry of its key if it can, so that it leaves no dead entry. It needs a new entry if the row
+/// does not fit, if too many chunks are held, or if the entry is *sealed* because a checkpoint or a backup reads it.
 ///
 /// A dirty row stays in the heap if it is too large for a chunk, or if all chunks are held.
 public final class RowCache implements AutoCloseable {
@@ -48,16 +51,25 @@ public final class RowCache implements AutoCloseable {
     /// The limit for the rows that readers have read, and that wait in the heap until the shard's thread caches them.
     private static final long INCOMING_BYTES_MAX = 4 << 20;
 
+    /// The most chunks that the changes between two checkpoints may hold in order to overwrite clean entries. Each
+    /// needs 2 KiB of heap.
+    private static final int REOPENED_CHUNKS_MAX = 1_024;
+
     /// The changes of all owners between two checkpoints.
     private static final class Generation {
         private final List<Chunk> heldChunks = new ArrayList<>();
+        /// The number of held chunks that were not taken for new entries, but to overwrite clean ones.
+        private int reopenedChunks;
         private long bytes;
+        /// The part of `bytes` that was appended to cold chunks.
+        private long coldBytes;
         private long heapBytes;
         private int deletions;
     }
 
     private final Chunks chunks;
     private final SlotTable slots;
+    private final Evictor evictor;
     private final int entryBytesMax;
     private final long dirtyBytesMax;
     private final BytesWriter encodedRow = new BytesWriter(256);
@@ -69,8 +81,7 @@ public final class RowCache implements AutoCloseable {
     /// The changes that the running checkpoint is writing.
     private Generation writing = new Generation();
 
-    // The chunks to which entries are appended. `changed` holds the two for dirty rows.
-    private @Nullable Chunk cleanChunk;
+    // The chunks to which dirty entries are appended. `changed` holds them.
     private @Nullable Chunk hotChunk;
     private @Nullable Chunk coldChunk;
 
@@ -82,8 +93,9 @@ public final class RowCache implements AutoCloseable {
         int slotPages = Math.toIntExact(Math.max(1, bytes / SLOT_TABLE_DIVISOR / chunkBytes));
         long rowBytes = Math.max(0, bytes - (long) slotPages * chunkBytes);
         this.entryBytesMax = Math.min(ENTRY_BYTES_MAX, chunkBytes / 4);
-        this.chunks = new Chunks(rowBytes, chunkBytes);
-        this.slots = new SlotTable(chunks, slotPages, chunkBytes, entryBytesMax);
+        this.chunks = new Chunks(rowBytes, chunkBytes, slotPages);
+        this.slots = new SlotTable(chunks, slotPages, chunkBytes);
+        this.evictor = new Evictor(chunks, slots);
         this.dirtyBytesMax = Math.min(DIRTY_BYTES_MAX, rowBytes / 3);
         this.buffer = newBuffer();
     }
@@ -97,6 +109,10 @@ public final class RowCache implements AutoCloseable {
         return new SortedPairs(blockPool);
     }
 
+    ChangedKeys newChangedKeys() {
+        return new ChangedKeys(blockPool);
+    }
+
     // Reading.
 
     /// Returns the address of the current entry of a key, or [#NONE]. It is valid until the cache changes.
@@ -104,16 +120,12 @@ public final class RowCache implements AutoCloseable {
         return slots.find(owner, key);
     }
 
-    /// Returns the row at an address that [#search] has just returned, or null if the key has no row. A clean row that
-    /// is used for the first time since it was written moves to a hot chunk.
+    /// Returns the row at an address that [#search] has just returned, or null if the key has no row.
     @Nullable
-    Row use(int owner, Key key, long address) {
+    Row use(long address) {
         Chunk chunk = chunks.of(address);
-        Row row = chunk.rowAt(address, buffer);
-        if (!chunk.isHot && chunk.holds == 0) {
-            add(owner, key, row);
-        }
-        return row;
+        chunk.markUsed(address);
+        return chunk.rowAt(address, buffer);
     }
 
     /// Returns the chunk of an address. May be called from any thread while that chunk is held.
@@ -163,29 +175,21 @@ public final class RowCache implements AutoCloseable {
         }
         Chunk.encode(row, encodedRow);
         int length = Chunk.HEADER_BYTES + key.length() + encodedRow.size();
-        Chunk chunk = cleanChunk;
-        if (chunk == null || !chunk.hasSpaceFor(length)) {
-            if (chunk != null) {
-                chunks.release(chunk);
-            }
-            chunk = chunks.take(true, slots::removeAll);
-            cleanChunk = chunk;
-        }
+        Chunk chunk = evictor.cleanChunkFor(length);
         if (chunk != null) {
             forget(owner, key, search(owner, key));
-            slots.add(owner, key.hash(), chunk.append(owner, key, encodedRow, length));
-            // A change must not overwrite the entry, because nothing would keep its chunk from being evicted.
-            chunk.seal();
+            slots.add(owner, key, chunk.append(owner, key, encodedRow, length));
         }
     }
 
     private void forget(int owner, Key key, long address) {
         if (address != NONE) {
-            slots.remove(owner, key.hash(), address);
+            slots.remove(SlotTable.setHashOf(owner, key), address);
+            chunks.markDead(address);
         }
     }
 
-    /// Replaces the row of a dirty entry if the entry is not sealed and has enough space, and returns whether it did.
+    /// Replaces the row of an entry if that is possible, and returns whether it did. The entry is then dirty.
     ///
     /// @param address the result of [#search] for the key
     boolean overwrite(long address, Key key, @Nullable Row row) {
@@ -194,12 +198,42 @@ public final class RowCache implements AutoCloseable {
         }
         Chunk chunk = chunks.of(address);
         Chunk.encode(row, encodedRow);
-        if (Chunk.HEADER_BYTES + key.length() + encodedRow.size() > chunk.entryLengthAt(address)) {
+        int length = Chunk.HEADER_BYTES + key.length() + encodedRow.size();
+        int entryLength = chunk.entryLengthAt(address);
+        if (length > entryLength) {
             return false;
+        }
+        chunk.markUsed(address);
+        if (!chunk.isChanged(address)) {
+            // A row that has shrunk a lot gives up its entry, or the unused space would never be reclaimed.
+            if (length < entryLength / 2 || !(chunk.takesChanges() || reopen(chunk))) {
+                return false;
+            }
+            chunk.markChanged(address);
+            changed.bytes += length;
         }
         changed.deletions += row == null ? 1 : 0;
         chunk.overwrite(address, encodedRow);
         return true;
+    }
+
+    /// Holds a chunk so that its clean entries can be overwritten, unless too few chunks would be left for new entries.
+    private boolean reopen(Chunk chunk) {
+        int half = chunks.countMax() / 2;
+        if (changed.reopenedChunks >= Math.min(REOPENED_CHUNKS_MAX, half)
+                || (chunk.holds == 0 && chunks.heldCount() >= half)) {
+            return false;
+        }
+        changed.reopenedChunks++;
+        chunks.hold(chunk);
+        beginChanges(chunk);
+        return true;
+    }
+
+    /// Passes the caller's hold on a chunk to `changed`.
+    private void beginChanges(Chunk chunk) {
+        chunk.beginChanges();
+        changed.heldChunks.add(chunk);
     }
 
     /// Stores a changed row in a new entry. Returns its address, or [#NONE] if the caller must keep it in the heap.
@@ -209,15 +243,21 @@ public final class RowCache implements AutoCloseable {
     /// @param isHot whether the row will probably be read, even if its key is not cached
     long append(int owner, Key key, @Nullable Row row, long oldAddress, boolean isHot) {
         changed.deletions += row == null ? 1 : 0;
+        boolean isReused = oldAddress != NONE && isReused(oldAddress);
         forget(owner, key, oldAddress);
         if (accepts(key, row)) {
             Chunk.encode(row, encodedRow);
             int length = entryLengthFor(key, oldAddress);
-            Chunk chunk = dirtyChunkFor(length, row != null && (isHot || oldAddress != NONE));
+            Chunk chunk = dirtyChunkFor(length, row != null && (isHot || isReused));
             if (chunk != null) {
                 long address = chunk.append(owner, key, encodedRow, length);
-                slots.add(owner, key.hash(), address);
+                chunk.markChanged(address);
+                if (isReused) {
+                    chunk.markUsed(address);
+                }
+                slots.add(owner, key, address);
                 changed.bytes += length;
+                changed.coldBytes += chunk.isHot ? 0 : length;
                 return address;
             }
         }
@@ -226,8 +266,14 @@ public final class RowCache implements AutoCloseable {
         return NONE;
     }
 
+    /// Returns whether a change of an entry shows that its row is used repeatedly. See [Chunk#markUsed].
+    private boolean isReused(long address) {
+        Chunk chunk = chunks.of(address);
+        return chunk.rowLengthAt(address) > 0 && (chunk.isHot || chunk.isUsed(address) || !chunk.isChanged(address));
+    }
+
     /// Returns the length of a new entry for the encoded row. A row that has grown gets space to grow further, and more
-    /// of it if the row has outgrown a dirty entry.
+    /// of it if the row is new.
     private int entryLengthFor(Key key, long oldAddress) {
         int length = Chunk.HEADER_BYTES + key.length() + encodedRow.size();
         if (oldAddress == NONE) {
@@ -235,10 +281,13 @@ public final class RowCache implements AutoCloseable {
         }
         Chunk old = chunks.of(oldAddress);
         int oldRowLength = old.rowLengthAt(oldAddress);
-        if (oldRowLength == 0 || encodedRow.size() <= oldRowLength) {
+        if (oldRowLength == 0) {
             return length;
+        } else if (encodedRow.size() <= oldRowLength) {
+            return Math.min(old.entryLengthAt(oldAddress), length + length / 8);
         }
-        return Math.min(entryBytesMax, length + length / (old.isSealed(oldAddress) ? 4 : 2));
+        boolean isNew = !old.isHot && old.isChanged(oldAddress);
+        return Math.min(entryBytesMax, length + length / (isNew ? 2 : 6));
     }
 
     private @Nullable Chunk dirtyChunkFor(int entryLength, boolean isHot) {
@@ -246,9 +295,9 @@ public final class RowCache implements AutoCloseable {
         if (chunk != null && chunk.hasSpaceFor(entryLength)) {
             return chunk;
         }
-        chunk = chunks.take(isHot, slots::removeAll);
+        chunk = evictor.takeEmptyChunk(isHot);
         if (chunk != null) {
-            changed.heldChunks.add(chunk);
+            beginChanges(chunk);
         }
         if (isHot) {
             hotChunk = chunk;
@@ -267,10 +316,20 @@ public final class RowCache implements AutoCloseable {
 
     /// Returns whether so many rows are dirty that a checkpoint should begin.
     public boolean needsCheckpoint() {
-        return changed.bytes > dirtyBytesMax || changed.heapBytes > HEAP_BYTES_MAX || changed.deletions > DELETIONS_MAX;
+        return changed.bytes > dirtyBytesMax
+                || changed.heapBytes > HEAP_BYTES_MAX
+                || changed.deletions > DELETIONS_MAX
+                || (changed.reopenedChunks > 0 && changed.heldChunks.size() > chunks.countMax() * 2 / 3)
+                || areNewRowsDisplacingHotOnes();
     }
 
-    /// Returns whether changes must wait for the running checkpoint. This leaves a quarter of the cache to clean rows.
+    /// Returns whether most changes are new rows, and further ones would evict hot rows. After a checkpoint they reuse
+    /// their own chunks instead.
+    private boolean areNewRowsDisplacingHotOnes() {
+        return changed.coldBytes > Math.max(dirtyBytesMax / 5, changed.bytes / 2) && chunks.hasOnlyHotChunks();
+    }
+
+    /// Returns whether changes must wait for the running checkpoint.
     public boolean isFull() {
         return changed.bytes + writing.bytes > dirtyBytesMax * 9 / 4;
     }
@@ -286,18 +345,21 @@ public final class RowCache implements AutoCloseable {
         writing = changed;
         changed = new Generation();
         for (Chunk chunk : writing.heldChunks) {
-            chunk.seal();
+            chunk.beginCheckpoint();
             // Keep filling the open chunks, so that a small checkpoint does not use up whole chunks.
             if (chunk.equals(hotChunk) || chunk.equals(coldChunk)) {
-                chunk.holds++;
-                changed.heldChunks.add(chunk);
+                chunks.hold(chunk);
+                beginChanges(chunk);
             }
         }
     }
 
     /// Makes the rows of the checkpoint clean, because RocksDB has them.
     public void endCheckpoint() {
-        writing.heldChunks.forEach(chunks::release);
+        for (Chunk chunk : writing.heldChunks) {
+            chunk.endCheckpoint();
+            chunks.release(chunk);
+        }
         writing = new Generation();
     }
 
@@ -306,10 +368,11 @@ public final class RowCache implements AutoCloseable {
         List<Chunk> held = new ArrayList<>(writing.heldChunks);
         held.addAll(changed.heldChunks);
         for (Chunk chunk : held) {
-            chunk.seal();
-            chunk.holds++;
+            chunk.beginBackup();
+            chunks.hold(chunk);
         }
         return () -> {
+            held.forEach(Chunk::endBackup);
             held.forEach(chunks::release);
             held.clear();
         };

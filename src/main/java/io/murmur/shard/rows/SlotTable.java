@@ -2,6 +2,7 @@ package io.murmur.shard.rows;
 
 import io.murmur.machine.Key;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The hash index of the [RowCache], outside the heap. It maps a key to the address of its newest entry. Not
@@ -16,42 +17,48 @@ final class SlotTable {
     private static final long ADDRESS_MASK = (1L << 48) - 1;
     /// The lowest rank of an entry in a hot chunk.
     private static final long HOT_RANK = Long.MAX_VALUE / 2;
+    /// The addition to the rank of a hot entry that was used.
+    private static final long USED_RANK = Long.MAX_VALUE / 4;
     /// An odd number that spreads the equal keys of different owners over the sets.
     private static final int OWNER_FACTOR = 0x9E3779B9;
 
     private final Chunks chunks;
-    private final byte[] keyBuffer;
     /// The sets, in pages of the size of a chunk. A page is allocated when it gets its first key.
     private final @Nullable ByteBuffer[] pages;
     private final int pageBytes;
 
     /// @param pageBytes the size of a chunk, which is a power of two
-    SlotTable(Chunks chunks, int pageCount, int pageBytes, int entryBytesMax) {
+    SlotTable(Chunks chunks, int pageCount, int pageBytes) {
         this.chunks = chunks;
-        this.keyBuffer = new byte[entryBytesMax];
         this.pages = new ByteBuffer[pageCount];
         this.pageBytes = pageBytes;
     }
 
-    private int pageOf(int owner, long hash) {
-        return (int) ((Integer.toUnsignedLong((int) hash + owner * OWNER_FACTOR) * pages.length) >>> Integer.SIZE);
+    /// Returns the number that selects the set of a key.
+    static int setHashOf(int owner, Key key) {
+        return (int) key.hash() + owner * OWNER_FACTOR;
     }
 
-    /// Returns the offset of a key's set in its page.
-    private int setOf(int owner, long hash) {
-        return (((int) hash + owner) * SET_BYTES) & (pageBytes - 1);
+    private int pageOf(int setHash) {
+        return (int) ((Integer.toUnsignedLong(setHash) * pages.length) >>> Integer.SIZE);
+    }
+
+    /// Returns the offset of a set in its page.
+    private int setOf(int setHash) {
+        return (setHash * SET_BYTES) & (pageBytes - 1);
     }
 
     /// Returns the address of a key's entry, or [RowCache#NONE].
     long find(int owner, Key key) {
-        ByteBuffer page = pages[pageOf(owner, key.hash())];
-        int set = setOf(owner, key.hash());
+        int setHash = setHashOf(owner, key);
+        ByteBuffer page = pages[pageOf(setHash)];
+        int set = setOf(setHash);
         for (int offset = set; page != null && offset < set + SET_BYTES; offset += Long.BYTES) {
             long slot = page.getLong(offset);
-            if (slot != 0 && ((slot ^ key.hash()) & ~ADDRESS_MASK) == 0) {
+            if (((slot ^ key.hash()) & ~ADDRESS_MASK) == 0 && slot != 0) {
                 long address = slot & ADDRESS_MASK;
                 Chunk chunk = chunks.of(address);
-                if (chunk.ownerAt(address) == owner && chunk.hasKeyAt(address, key, keyBuffer)) {
+                if (chunk.ownerAt(address) == owner && chunk.hasKeyAt(address, key)) {
                     return address;
                 }
             }
@@ -61,27 +68,49 @@ final class SlotTable {
 
     /// Adds the entry of a key that is not in the index. If its set is full, it displaces the entry that would be
     /// evicted first, but a cold entry never displaces a hot one.
-    void add(int owner, long hash, long address) {
-        int pageNumber = pageOf(owner, hash);
-        ByteBuffer page = pages[pageNumber];
+    void add(int owner, Key key, long address) {
+        int setHash = setHashOf(owner, key);
+        ByteBuffer page = pages[pageOf(setHash)];
         if (page == null) {
             page = chunks.allocate();
-            pages[pageNumber] = page;
+            pages[pageOf(setHash)] = page;
         }
-        int set = setOf(owner, hash);
+        int offset = offsetOf(page, setOf(setHash), RowCache.NONE);
+        if (offset < 0) {
+            offset = displacedOffset(page, setOf(setHash), chunks.of(address).isHot);
+        }
+        if (offset >= 0) {
+            page.putLong(offset, (key.hash() & ~ADDRESS_MASK) | address);
+        }
+    }
+
+    /// Returns the offset of the first slot of a set that has this address, or -1.
+    private static int offsetOf(ByteBuffer page, int set, long address) {
+        for (int offset = set; offset < set + SET_BYTES; offset += Long.BYTES) {
+            if ((page.getLong(offset) & ADDRESS_MASK) == address) {
+                return offset;
+            }
+        }
+        return -1;
+    }
+
+    /// Returns the offset of the slot of a full set that a new entry takes, or -1.
+    private int displacedOffset(ByteBuffer page, int set, boolean isHot) {
         int chosenOffset = -1;
-        long lowestRank = chunks.of(address).isHot ? Long.MAX_VALUE : HOT_RANK;
-        for (int offset = set; offset < set + SET_BYTES && lowestRank > 0; offset += Long.BYTES) {
-            long slot = page.getLong(offset);
-            long rank = slot == 0 ? 0 : rankOf(slot & ADDRESS_MASK);
+        long lowestRank = isHot ? Long.MAX_VALUE : HOT_RANK;
+        for (int offset = set; offset < set + SET_BYTES; offset += Long.BYTES) {
+            long address = page.getLong(offset) & ADDRESS_MASK;
+            long rank = rankOf(address);
+            // Reading the entry is slow, so only do it if that can save a hot one.
+            if (rank >= HOT_RANK && rank < lowestRank && chunks.of(address).isUsed(address)) {
+                rank += USED_RANK;
+            }
             if (rank < lowestRank) {
                 lowestRank = rank;
                 chosenOffset = offset;
             }
         }
-        if (chosenOffset >= 0) {
-            page.putLong(chosenOffset, (hash & ~ADDRESS_MASK) | address);
-        }
+        return chosenOffset;
     }
 
     /// Returns a positive number that is lower for an entry that will be evicted sooner.
@@ -91,23 +120,17 @@ final class SlotTable {
     }
 
     /// Removes an entry, if it is in the index.
-    void remove(int owner, long hash, long address) {
-        ByteBuffer page = pages[pageOf(owner, hash)];
-        int set = setOf(owner, hash);
-        for (int offset = set; page != null && offset < set + SET_BYTES; offset += Long.BYTES) {
-            if ((page.getLong(offset) & ADDRESS_MASK) == address) {
-                page.putLong(offset, 0);
-                return;
-            }
-        }
+    void remove(int setHash, long address) {
+        var _ = move(setHash, address, RowCache.NONE);
     }
 
-    /// Removes all entries of a chunk.
-    void removeAll(Chunk chunk) {
-        for (long address = chunk.firstAddress();
-                address < chunk.endAddress();
-                address += chunk.entryLengthAt(address)) {
-            remove(chunk.ownerAt(address), chunk.hashAt(address), address);
+    /// Changes the address of an entry, and returns false if the entry is not in the index.
+    boolean move(int setHash, long oldAddress, long newAddress) {
+        ByteBuffer page = Objects.requireNonNull(pages[pageOf(setHash)]);
+        int offset = offsetOf(page, setOf(setHash), oldAddress);
+        if (offset >= 0) {
+            page.putLong(offset, newAddress == RowCache.NONE ? 0 : (page.getLong(offset) & ~ADDRESS_MASK) | newAddress);
         }
+        return offset >= 0;
     }
 }

@@ -18,7 +18,7 @@ final class SortedPairs {
     /// The approximate memory of one pair, including the unused part of its block.
     static final int PAIR_BYTES = 24;
 
-    private static final int BLOCK_PAIRS = 64;
+    static final int BLOCK_PAIRS = 64;
 
     private final ArrayDeque<long[]> pool;
     /// In each block, orders and values alternate. No block is empty.
@@ -30,15 +30,6 @@ final class SortedPairs {
 
     SortedPairs(ArrayDeque<long[]> pool) {
         this.pool = pool;
-    }
-
-    /// Returns the position of the first pair whose order is at least `order`, or [#END].
-    int seek(long order) {
-        if (blockCount == 0) {
-            return END;
-        }
-        int block = blockOf(order, Long.MIN_VALUE);
-        return positionOf(block, indexIn(block, order, Long.MIN_VALUE));
     }
 
     int first() {
@@ -170,18 +161,5 @@ final class SortedPairs {
     void clear() {
         pool.addAll(Arrays.asList(blocks).subList(0, blockCount));
         blockCount = 0;
-    }
-
-    /// Returns an independent copy, whose blocks do not belong to the pool.
-    SortedPairs copy() {
-        SortedPairs copy = new SortedPairs(new ArrayDeque<>());
-        copy.blocks = new long[blocks.length][];
-        for (int block = 0; block < blockCount; block++) {
-            copy.blocks[block] = blocks[block].clone();
-        }
-        copy.sizes = sizes.clone();
-        copy.firstOrders = firstOrders.clone();
-        copy.blockCount = blockCount;
-        return copy;
     }
 }

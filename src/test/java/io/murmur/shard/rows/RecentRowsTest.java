@@ -2,6 +2,7 @@ package io.murmur.shard.rows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,6 +115,66 @@ final class RecentRowsTest {
         assertEquals(ending(1, 1), rows.findIfCached(read));
         assertEquals(ending(3, 3), rows.findIfCached(requested));
         assertNull(rows.findIfCached(written));
+    }
+
+    private void putAll(String prefix, int count, int valueBytes) throws IOException {
+        for (int i = 0; i < count; i++) {
+            rows.put(Key.of(prefix + i), new Row(Item.text(new byte[valueBytes]), 1));
+            if (cache.needsCheckpoint()) {
+                settle();
+            }
+        }
+    }
+
+    private void assertAllCached(String prefix, int count) {
+        for (int i = 0; i < count; i++) {
+            assertNotNull(rows.findIfCached(Key.of(prefix + i)), prefix + i);
+        }
+    }
+
+    /// Stores rows that the cache treats as used repeatedly. Each takes about 130 of its 58,000 bytes.
+    private void putReused(String prefix, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            rows.putAndCache(Key.of(prefix + i), new Row(Item.text(new byte[100]), 1));
+        }
+        settle();
+    }
+
+    @Test
+    void oldVersionsOfRowsDoNotDisplaceOtherRows() throws IOException {
+        putReused("idle", 200);
+        for (int round = 0; round < 30; round++) {
+            // A row that shrinks or grows this much needs a new entry.
+            putAll("busy", 60, round % 2 == 0 ? 150 : 10);
+            settle();
+        }
+        assertAllCached("idle", 200);
+    }
+
+    @Test
+    void rowsThatAreOnlyUsedWhileNewDoNotDisplaceOtherRows() throws IOException {
+        putReused("idle", 330);
+        for (int step = 0; step < 4_000; step++) {
+            Key page = Key.of("page" + step / 4);
+            var _ = rows.findIfCached(page);
+            rows.put(page, new Row(Item.text(new byte[40 * (1 + step % 4)]), 1));
+            if (step % 4 == 3 && cache.needsCheckpoint()) {
+                settle();
+            }
+        }
+        assertAllCached("idle", 330);
+    }
+
+    @Test
+    void keepsRowsInUseDuringAScan() throws IOException {
+        putReused("busy", 50);
+        for (int i = 0; i < 5_000; i++) {
+            rows.putAndCache(Key.of("scanned" + i), new Row(Item.text(new byte[100]), 1));
+            if (i % 50 == 0) {
+                settle();
+                assertAllCached("busy", 50);
+            }
+        }
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,11 +62,16 @@ final class RowCacheTest {
             Key key = Key.of("k");
             Row row = new Row(Item.text(new byte[20_000]), 1);
             cache.add(1, key, row);
-            assertEquals(row, cache.use(1, key, cache.search(1, key)));
+            assertEquals(row, cache.use(cache.search(1, key)));
         }
     }
 
-    private record Replica(GroupId group, RecentRows rows, TreeMap<Key, Row> model) {}
+    private record Replica(
+            GroupId group, RecentRows rows, TreeMap<Key, Row> model, Set<Key> changed, Set<Key> writing) {
+        boolean isDirty(Key key) {
+            return changed.contains(key) || writing.contains(key);
+        }
+    }
 
     private record Backup(FrozenRows frozen, NavigableMap<Key, Row> model) {}
 
@@ -91,7 +97,8 @@ final class RowCacheTest {
             this.keyCount = seed % 4 == 0 ? 10 : 300;
             for (int i = 0; i < 2; i++) {
                 GroupId group = new GroupId(2 * seed + i);
-                replicas.add(new Replica(group, new RecentRows(group, stored, cache, Safeguards.ALL), new TreeMap<>()));
+                RecentRows rows = new RecentRows(group, stored, cache, Safeguards.ALL);
+                replicas.add(new Replica(group, rows, new TreeMap<>(), new TreeSet<>(), new TreeSet<>()));
             }
         }
 
@@ -146,12 +153,15 @@ final class RowCacheTest {
                 replica.rows().put(key, row);
             }
             replica.model().put(key, row);
+            replica.changed().add(key);
         }
 
         private void find(Replica replica, Key key) {
             Row expected = replica.model().get(key);
             Row cached = replica.rows().findIfCached(key);
             assertTrue(cached == null || cached.equals(expected), name);
+            Row dirty = replica.rows().findIfChanged(key);
+            assertEquals(replica.isDirty(key) ? expected : null, dirty, name);
             evictedCount += cached == null && expected != null ? 1 : 0;
             boolean caches = random.nextBoolean() && stored.areReadsFast();
             assertEquals(
@@ -180,6 +190,10 @@ final class RowCacheTest {
         private void advanceCheckpoint() throws IOException {
             if (checkpoint == null) {
                 cache.beginCheckpoint();
+                for (Replica replica : replicas) {
+                    replica.writing().addAll(replica.changed());
+                    replica.changed().clear();
+                }
                 checkpoint = replicas.stream()
                         .map(one ->
                                 new StoredRows.Changes(one.group(), one.rows().beginCheckpoint(), out -> out.u8(1)))
@@ -189,6 +203,7 @@ final class RowCacheTest {
                 isWritten = true;
             } else {
                 replicas.forEach(one -> one.rows().endCheckpoint());
+                replicas.forEach(one -> one.writing().clear());
                 cache.endCheckpoint();
                 checkpoint = null;
                 isWritten = false;
@@ -268,13 +283,43 @@ final class RowCacheTest {
                 assertEquals(model.add(pair), pairs.add(pair.order(), pair.value()));
                 continue;
             }
-            int at = pairs.seek(pair.order());
+            int at = pairs.first();
+            while (at != SortedPairs.END && pairs.orderAt(at) < pair.order()) {
+                at = pairs.next(at);
+            }
             Pair expected = model.ceiling(new Pair(pair.order(), Long.MIN_VALUE));
             assertEquals(expected, pairAt(pairs, at));
             if (expected != null) {
                 model.remove(expected);
                 assertEquals(model.higher(expected), pairAt(pairs, pairs.removeAt(at)));
             }
+        }
+    }
+
+    /// Every third key has one of a few orders, which makes blocks grow because they cannot be divided.
+    @Test
+    void findsAndSortsChangedKeys() {
+        SplittableRandom random = new SplittableRandom(1);
+        ChangedKeys keys = new ChangedKeys(new ArrayDeque<>());
+        List<Pair> model = new ArrayList<>();
+        for (int address = 1; address <= 5_000; address++) {
+            long order = address % 3 == 0 ? random.nextInt(3) : random.nextLong();
+            keys.add(order, address);
+            model.add(new Pair(order, address));
+            int chosen = random.nextInt(address);
+            Pair old = model.get(chosen);
+            assertEquals(old.value(), keys.find(old.order(), found -> found == old.value()));
+            keys.replace(old.order(), old.value(), -old.value());
+            assertEquals(RowCache.NONE, keys.find(old.order(), found -> found == old.value()));
+            model.set(chosen, new Pair(old.order(), -old.value()));
+        }
+        model.sort(Comparator.comparingLong(Pair::order));
+        for (long from : new long[] {Long.MIN_VALUE, 0, 1, 3, model.get(100).order(), Long.MAX_VALUE}) {
+            List<Pair> visited = new ArrayList<>();
+            for (ChangedKeys.Cursor at = keys.copy().from(from); at.next(); ) {
+                visited.add(new Pair(at.order(), at.address()));
+            }
+            assertEquals(model.stream().filter(pair -> pair.order() >= from).toList(), visited);
         }
     }
 
