@@ -1,28 +1,18 @@
 package io.murmur.sim;
 
 import java.util.Arrays;
-import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /// Simulates time with a queue of scheduled actions. Actions with the same time run in the order of scheduling, so a
 /// run depends only on its seed. Everything that happens is added to a trace hash.
 public final class World {
 
-    private record Happening(long nanos, long tie, Runnable action) implements Comparable<Happening> {
-        @Override
-        public int compareTo(Happening other) {
-            int byTime = Long.compare(nanos, other.nanos);
-            return byTime != 0 ? byTime : Long.compare(tie, other.tie);
-        }
-    }
-
     /// One millisecond, in nanoseconds.
     public static final long MILLI = 1_000_000;
 
-    private final PriorityQueue<Happening> queue = new PriorityQueue<>();
+    private final EventQueue queue = new EventQueue();
     private final SplittableRandom random;
     private long now;
-    private long ties;
     private long trace = 0x9E3779B97F4A7C15L;
     private long results;
     private long steps;
@@ -61,16 +51,15 @@ public final class World {
     }
 
     public void after(long nanos, Runnable action) {
-        queue.add(new Happening(now + Math.max(0, nanos), ties++, action));
+        queue.add(now + Math.max(0, nanos), action);
     }
 
     /// Runs scheduled actions until `nanos`, or until none is left.
     public void runUntil(long nanos) {
-        while (!queue.isEmpty() && queue.peek().nanos() <= nanos) {
-            Happening next = queue.remove();
-            now = next.nanos();
+        while (!queue.isEmpty() && queue.firstNanos() <= nanos) {
+            now = queue.firstNanos();
             steps++;
-            next.action().run();
+            queue.removeFirst().run();
         }
         now = Math.max(now, nanos);
     }
