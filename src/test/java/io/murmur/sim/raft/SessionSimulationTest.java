@@ -29,9 +29,27 @@ final class SessionSimulationTest {
                     SessionWorkload.STALE_READS, 150L,
                     SessionWorkload.MOVED_SESSIONS, 480L));
 
+    private static final RaftSeeds WITH_PATCHES = new RaftSeeds(
+            12,
+            seed -> ShardSimulation.runWithPatchedSessions(seed, Safeguards.ALL),
+            50,
+            Map.of(
+                    PatchWorkload.APPLIED, 700L,
+                    PatchWorkload.INTERRUPTED, 5L,
+                    CommitCalls.ACROSS, 320L,
+                    CommitLists.ELEMENTS, 120L,
+                    SessionWorkload.ACCESSES, 2_200L,
+                    SessionWorkload.SESSION_READS, 450L,
+                    SessionWorkload.BOUNDED_READS, 110L));
+
     @Test
     void keepsGuaranteesUnderFaults() {
         SEEDS.check();
+    }
+
+    @Test
+    void keepsGuaranteesWithPatches() {
+        WITH_PATCHES.check();
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import io.murmur.sim.World;
 import io.murmur.sim.raft.SessionChecker.Access;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ import java.util.stream.IntStream;
 
 /// Clients of a [ShardSimulation] with local sessions and stale reads. They increment and read counters, alone, in
 /// pipelines and across groups, and move between nodes with their tokens. [SessionChecker] judges the replies.
+///
+/// In a run with patches, a counter is a string that grows by [#STEP_BYTES] with each increment. It soon is large
+/// enough to be patched, both by plain writes and by transactions.
 final class SessionWorkload {
     static final String SESSION_READS = "session reads that needed no message";
     static final String BOUNDED_READS = "reads with a bound that needed no message";
@@ -38,6 +42,7 @@ final class SessionWorkload {
     private static final int SESSIONS = 4;
     private static final int STALE_CLIENTS = 2;
     private static final int KEYS = 3;
+    private static final int STEP_BYTES = 16;
     private static final int PIPELINE_MAX = 4;
     private static final int TIMEOUT_MILLIS = 1_000;
     private static final long PAUSE_NANOS_MAX = 40 * World.MILLI;
@@ -101,7 +106,7 @@ final class SessionWorkload {
         for (int counter : counters) {
             Key key = Key.of(nameOf(counter));
             groups.put(key, groupOf(counter));
-            Request command = Request.of(isIncrement ? "INCR" : "GET", nameOf(counter));
+            Request command = commandOn(nameOf(counter), isIncrement);
             commands.add(new CrossGroup.KeyedCommand(command, List.of(key)));
             attempts.merge(nameOf(counter), isIncrement ? 1 : 0, Integer::sum);
         }
@@ -110,8 +115,20 @@ final class SessionWorkload {
                 : new CrossGroup(protocol, commands, true, List.of(), groups, !isIncrement, false);
     }
 
-    private static long valueOf(Reply reply) {
-        if (reply instanceof Reply.Bulk bulk) {
+    private Request commandOn(String counter, boolean isIncrement) {
+        if (!simulation.hasPatches()) {
+            return Request.of(isIncrement ? "INCR" : "GET", counter);
+        }
+        // Each step has different bytes, so that the comparison of the replicas detects a misplaced patch.
+        return isIncrement
+                ? Request.of("APPEND", counter, HexFormat.of().toHexDigits(random.nextLong()))
+                : Request.of("STRLEN", counter);
+    }
+
+    private long valueOf(Reply reply) {
+        if (simulation.hasPatches()) {
+            return ((Reply.Int) reply).value() / STEP_BYTES;
+        } else if (reply instanceof Reply.Bulk bulk) {
             return Long.parseLong(new String(bulk.bytes(), StandardCharsets.US_ASCII));
         }
         return reply.equals(Replies.NULL) ? 0 : ((Reply.Int) reply).value();

@@ -178,10 +178,22 @@ final class ShardSimulation {
 
     /// Adds a [SessionWorkload] to the clients of two-phase or three-phase commit.
     static RaftResult runWithSessions(long seed, Safeguards safeguards) {
+        return withSessions(seed, safeguards).run("SessionSimulationTest");
+    }
+
+    /// Like [#runWithSessions], with patches in the log and with restarts during snapshot transfers. The patched rows
+    /// are the counters of the sessions and the lists of the transactions.
+    static RaftResult runWithPatchedSessions(long seed, Safeguards safeguards) {
+        ShardSimulation simulation = withSessions(seed, safeguards);
+        simulation.hasPatches = true;
+        return simulation.run("SessionSimulationTest#keepsGuaranteesWithPatches");
+    }
+
+    private static ShardSimulation withSessions(long seed, Safeguards safeguards) {
         CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, commit, false);
         simulation.sessions = new SessionWorkload(simulation, commit);
-        return simulation.run("SessionSimulationTest");
+        return simulation;
     }
 
     /// Runs `seed` with patches in the log, and with restarts during snapshot transfers.
