@@ -114,7 +114,7 @@ public final class GroupReplica {
         this.appliedTerm = state.indexTerm();
         updateWallMillis(state.wallMillis());
         this.results = state.results().copy();
-        this.local = new LocalReplica(raft, engine, rows, settings, random);
+        this.local = new LocalReplica(raft, engine, rows, state.pageTerm(), settings, random);
         this.patches = new PatchReader(raft, rows, state.pageTerm(), settings.environment(), settings.safeguards());
         if (state.hasWrongRows()) {
             raft.markRowsWrong();
@@ -325,8 +325,7 @@ public final class GroupReplica {
         SnapshotReceiver receiver = snapshot;
         if (receiver != null && raft.needsSnapshot() && receiver.term == raft.term()) {
             if (receiver.apply(page, step)) {
-                local.onSnapshotPage(page.end() != null);
-                patches.onSnapshotPage(page.end() == null ? 0 : page.end().indexTerm());
+                local.onSnapshotPage(patches.onSnapshotPage(page.end()));
             }
             GroupMessage.SnapshotEnd end = receiver.end();
             if (end != null) {

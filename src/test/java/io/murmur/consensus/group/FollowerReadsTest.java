@@ -173,10 +173,10 @@ final class FollowerReadsTest {
     }
 
     private static List<ReadOutcome> readAmidSnapshot(Node node) {
-        node.follower.local().onSnapshotPage(false);
+        node.follower.local().onSnapshotPage(node.follower.raft.term());
         node.write("SET", "k", "w");
         node.get(STALE);
-        node.follower.local().onSnapshotPage(true);
+        node.follower.local().onSnapshotPage(0);
         node.get(STALE);
         return node.outcomes;
     }

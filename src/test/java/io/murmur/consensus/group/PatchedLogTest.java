@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.message.GroupMessage;
+import io.murmur.consensus.raft.RaftMessage;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -126,6 +127,67 @@ class PatchedLogTest {
 
         group.third.syncsAsLeader = true;
         assertEquals(Reply.bulk(VALUE + "1"), group.third.execute("GET", "a"));
+    }
+
+    /// The third replica keeps the newer row of "a" from an interrupted transfer, because the key is unchanged in the
+    /// older snapshot of the next leader. A session would see one half of the `MSET`.
+    @Test
+    void answersNoLocalReadsFromSnapshotBeforeFirstCommitOfLeader() {
+        Group group = Group.start(Safeguards.ALL);
+        group.third.isUp = false;
+        group.first.execute("SET", "b", "old");
+        group.second.checkpoint();
+        group.first.execute("MSET", "a", "new", "b", "new");
+        interruptTransferToThird(group);
+
+        group.first.isUp = false;
+        group.second.restart();
+        group.second.syncsAsLeader = false;
+        group.third.pagesAllowed = Integer.MAX_VALUE;
+        group.second.campaign();
+        assertEquals(group.first.rows.get(Key.of("a")), group.third.rows.get(Key.of("a")));
+        assertEquals(group.second.rows.get(Key.of("b")), group.third.rows.get(Key.of("b")));
+        assertFalse(group.third.replica.local().isUsable());
+
+        group.second.syncsAsLeader = true;
+        group.second.settle();
+        assertEquals(group.first.rows, group.third.rows);
+        assertTrue(group.third.replica.local().isUsable());
+
+        group.third.checkpoint();
+        group.third.restart();
+        group.third.campaign();
+        assertTrue(group.third.replica.local().isUsable());
+    }
+
+    /// The delayed message names a commit index from before the page, so the replica seems to have caught up.
+    @Test
+    void answersNoLocalReadsFromPartOfSnapshotAfterRestart() {
+        Group group = Group.start(Safeguards.ALL);
+        RaftReplica log = group.first.replica.log();
+        var delayed =
+                new RaftMessage.Append(log.term(), log.lastIndex(), log.term(), List.of(), log.commitIndex(), 0, 0);
+        group.third.isUp = false;
+        group.first.execute("SET", "a", "new");
+        interruptTransferToThird(group);
+        group.third.checkpoint();
+
+        group.third.restart();
+        group.third.replica.receive(group.first.node(), delayed, group.third);
+        assertFalse(group.third.replica.local().isUsable());
+
+        group.third.pagesAllowed = Integer.MAX_VALUE;
+        group.third.campaign();
+        assertTrue(group.third.replica.local().isUsable());
+    }
+
+    /// Restarts the third replica, which receives all rows of the first one, but not the end of the snapshot.
+    private static void interruptTransferToThird(Group group) {
+        group.first.checkpoint();
+        group.third.pagesAllowed = 1;
+        group.third.restart();
+        group.third.campaign();
+        assertEquals(group.first.rows, group.third.rows);
     }
 
     @ParameterizedTest

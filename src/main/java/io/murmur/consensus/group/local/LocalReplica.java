@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The rows are *whole* if they are the group's state at the applied index. A snapshot transfer breaks this, because
 /// it writes newer rows among older ones. Those rows stay if the transfer is abandoned, and even survive a restart.
-/// The rows are whole again when a transfer completes, or when the replica has caught up with a leader whose log
-/// includes all pages: a leader of a later term, or the first leader after a start.
+/// The rows are whole again when the replica has caught up with the leader of a later term, or when it completes a
+/// transfer from a leader that has committed an entry. An earlier snapshot can be older than the rows that were left.
+/// After a start, the replica must also catch up with a leader, because its checkpoint may be older than what it had.
 public final class LocalReplica {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -75,14 +76,17 @@ public final class LocalReplica {
     private long wallMillis;
     private boolean areRowsWhole;
 
-    /// The term in which this process last applied a snapshot page, or 0.
+    /// The last term whose entries the rows may include before they are applied, or 0.
     private long pageTerm;
 
     /// The open transactions in the committed rows. Null until a read needs them, so that a replica without local
     /// reads pays nothing.
     private @Nullable LockTable locks;
 
-    public LocalReplica(RaftReplica raft, Engine engine, Rows rows, GroupSettings settings, RandomGenerator random) {
+    /// @param pageTerm the `PatchReader.pageTerm` that was stored with `rows`
+    public LocalReplica(
+            RaftReplica raft, Engine engine, Rows rows, long pageTerm, GroupSettings settings, RandomGenerator random) {
+        this.pageTerm = pageTerm;
         this.raft = raft;
         this.engine = engine;
         this.rows = rows;
@@ -100,9 +104,11 @@ public final class LocalReplica {
     }
 
     /// Records that a snapshot page has changed the rows.
-    public void onSnapshotPage(boolean isLast) {
-        areRowsWhole = isLast;
-        pageTerm = raft.term();
+    ///
+    /// @param newPageTerm the last term whose entries the rows may now include before they are applied, or 0
+    public void onSnapshotPage(long newPageTerm) {
+        areRowsWhole = newPageTerm == 0;
+        pageTerm = newPageTerm;
         locks = null;
     }
 
@@ -125,7 +131,7 @@ public final class LocalReplica {
     }
 
     /// Returns whether reads may use the rows.
-    boolean isUsable() {
+    public boolean isUsable() {
         return (areRowsWhole && raft.isMember() && !raft.needsSnapshot() && !raft.hasWrongRows())
                 || !safeguards.has(Safeguard.LOCAL_READ_NEEDS_WHOLE_ROWS);
     }

@@ -1,6 +1,7 @@
 package io.murmur.consensus.group.patch;
 
 import io.murmur.bytes.BytesReader;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.state.Change;
@@ -77,10 +78,17 @@ public final class PatchReader {
 
     /// Records that a snapshot page from the current leader has changed the rows.
     ///
-    /// @param endTerm for the last page, the term of the last entry that the snapshot includes. Otherwise 0
-    public void onSnapshotPage(long endTerm) {
-        // Until a leader has committed an entry of its own term, its rows may be ahead of its applied index too.
-        pageTerm = endTerm == raft.term() ? 0 : raft.term();
+    /// @param end the end of the snapshot, or null if more pages follow
+    /// @return the new [#pageTerm]
+    public long onSnapshotPage(GroupMessage.@Nullable SnapshotEnd end) {
+        if (end == null) {
+            pageTerm = raft.term();
+        } else {
+            // Until a leader has committed an entry of its own term, its snapshot may end before pages that it or this
+            // replica has received in earlier terms.
+            pageTerm = end.indexTerm() == raft.term() ? 0 : raft.term() - 1;
+        }
+        return pageTerm;
     }
 
     /// Decodes the entry that follows the committed rows. Waits for the disk if a base is not in memory.

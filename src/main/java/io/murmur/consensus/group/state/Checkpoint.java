@@ -19,7 +19,7 @@ import io.murmur.machine.Safeguards;
 /// @param indexTerm the term of that entry
 /// @param wallMillis the time of the last batch up to that entry
 /// @param results the replies that callers may request again by retrying. Must not be modified
-/// @param pageTerm the term of the last snapshot page if some rows may be newer than `index`, and otherwise 0. See
+/// @param pageTerm the last term whose entries the rows may include although they follow `index`, or 0. See
 ///     `PatchReader`
 /// @param hasWrongRows whether a patch has proved the rows wrong, and no snapshot has replaced them yet
 public record Checkpoint(
