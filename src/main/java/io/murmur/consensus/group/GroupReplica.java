@@ -55,8 +55,13 @@ public final class GroupReplica {
     /// its previous step has deleted, and a follower passes nothing else.
     private static final int EXAMINED_PER_ROW = 3;
 
-    /// The most rows of a step that has to keep up with clients. They can write thousands of keys between two steps.
-    private static final int CATCH_UP_ROWS_MAX = 8_000;
+    /// The rows up to which a step grows at once to keep up with clients. They can write thousands of keys between two
+    /// steps.
+    private static final int CATCH_UP_ROWS = 8_000;
+
+    /// A step has at least this fraction of the rows by which expiry lags behind clients. Across regions they can write
+    /// more than [#CATCH_UP_ROWS] in every round trip, and expired rows would fill the disk.
+    private static final int BACKLOG_DIVISOR = 8;
 
     /// The delay with which a follower searches for expired keys. The search also cleans up the index of expiry
     /// times. The delay keeps that work from slowing the follower's acknowledgements while the leader deletes many
@@ -409,11 +414,12 @@ public final class GroupReplica {
         // gets a turn. Writes at a time without expired keys must not cause long steps later.
         boolean isBehind = step.hasManyExpired();
         long wantedRows = step.stepRows() + newExpiringRows;
-        int stepRows = (int) Math.min(wantedRows, isBehind ? CATCH_UP_ROWS_MAX : GroupStep.STEP_ROWS_MAX);
+        long rowsMax = isBehind ? Math.max(CATCH_UP_ROWS, wantedRows / BACKLOG_DIVISOR) : GroupStep.STEP_ROWS_MAX;
+        int stepRows = (int) Math.min(wantedRows, rowsMax);
         newExpiringRows = isBehind ? wantedRows - stepRows : 0;
         long nowMillis = LogTime.now(wallMillis, step.now().wallMillis(), settings.environment());
         if (leaderTerm != null) {
-            expireAsLeader(leaderTerm, nowMillis, stepRows, step);
+            expireAsLeader(leaderTerm, nowMillis, stepRows, isBehind ? stepRows - step.stepRows() : 0, step);
         } else {
             expireAsFollower(nowMillis, stepRows, step);
         }
@@ -424,10 +430,10 @@ public final class GroupReplica {
         return leaderTerm == null || leaderTerm.mayExpire(step);
     }
 
-    private void expireAsLeader(LeaderTerm leader, long nowMillis, int stepRows, GroupStep step) {
+    private void expireAsLeader(LeaderTerm leader, long nowMillis, int stepRows, int owedRows, GroupStep step) {
         List<Key> expired = rows.expiredBy(nowMillis, stepRows, EXAMINED_PER_ROW * stepRows);
         if (!expired.isEmpty()) {
-            leader.expire(expired, step);
+            leader.expire(expired, owedRows, step);
             advance(step);
         }
         hasWantedLeader = false;

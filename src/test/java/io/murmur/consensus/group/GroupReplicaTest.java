@@ -24,6 +24,7 @@ import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -441,6 +442,41 @@ class GroupReplicaTest {
         assertEquals(8_000, keysInNextExpiry());
         assertEquals(1_008, keysInNextExpiry());
         assertEquals(4, keysInNextExpiry());
+    }
+
+    @Test
+    void lengthensStepsWhileClientsWriteMoreThanOneStepDeletes() {
+        a.lead(b, c);
+        a.stepRows = 0;
+        a.hasManyExpired = true;
+        writeExpiredKeys(1, 72_000);
+        long before = a.entries();
+        a.expire();
+        assertEquals(
+                9_000,
+                LongStream.rangeClosed(before + 1, a.entries())
+                        .map(index -> Change.decode(a.raft.entry(index).payload())
+                                .items()
+                                .size())
+                        .sum());
+    }
+
+    /// One entry holds only 18 of these keys.
+    @Test
+    void keepsUpWithClientsThatWriteLongKeys() {
+        a.lead(b, c);
+        a.stepRows = 0;
+        a.hasManyExpired = true;
+        List<String> keys =
+                IntStream.range(0, 40).mapToObj(i -> i + "k".repeat(60_000)).toList();
+        for (int i = 0; i < keys.size(); i++) {
+            a.submit(1, i + 1, "SET", keys.get(i), "v", "PX", "1");
+        }
+        TestGroup.settle(a, b, c);
+        a.wallMillis++;
+        a.expire();
+        TestGroup.settle(a, b, c);
+        assertEquals(0, keys.stream().filter(a::has).count());
     }
 
     private void writeExpiredKeys(long number, int count) {

@@ -939,23 +939,31 @@ public final class LeaderTerm {
         return raft.commitIndex() >= expiryIndex && !raft.isHandingOver(step);
     }
 
-    /// Deletes expired keys, as many as fit into one entry. Skips locked keys.
+    /// Deletes expired keys, usually as many as fit into one entry. Skips locked keys.
     ///
     /// @param candidates keys that have expired according to the committed rows
-    public void expire(List<Key> candidates, GroupStep step) {
-        Workspace workspace = openWorkspace(true, Long.MAX_VALUE, step);
+    /// @param owedCount the number of candidates that have to be deleted now to keep up with clients. Long keys take
+    ///     several entries for that
+    public void expire(List<Key> candidates, int owedCount, GroupStep step) {
         int rowsMax = Math.max(EXPIRED_ROWS_MAX, 2 * candidates.size());
-        for (Key key : candidates) {
-            if (workspace.changes().size() >= rowsMax || workspace.changedBytes() >= BATCH_BYTES) {
-                break;
+        int next = 0;
+        boolean hasOnlyDeletedKeys;
+        do {
+            Workspace workspace = openWorkspace(true, Long.MAX_VALUE, step);
+            int first = next;
+            while (next < candidates.size() && workspace.changes().size() < rowsMax && workspace.changedBytes() < BATCH_BYTES) {
+                Key key = candidates.get(next++);
+                if (locks.holderOf(List.of(key)) == null) {
+                    // The lookup deletes the key if it has also expired in the newest state.
+                    workspace.has(key);
+                }
             }
-            if (locks.holderOf(List.of(key)) == null) {
-                // The lookup deletes the key if it has also expired in the newest state.
-                workspace.has(key);
-            }
-        }
-        addChanges(workspace, raft.lastIndex() + 1, 0);
-        endBatch(step);
+            // One key can change many pages, so further entries of that kind could make the step very long.
+            hasOnlyDeletedKeys =
+                    workspace.changes().size() <= next - first && workspace.changes().values().stream().allMatch(Objects::isNull);
+            addChanges(workspace, raft.lastIndex() + 1, 0);
+            endBatch(step);
+        } while (next < Math.min(owedCount, candidates.size()) && hasOnlyDeletedKeys);
         expiryIndex = raft.lastIndex();
     }
 
