@@ -360,6 +360,30 @@ class LimitsTest {
         }
     }
 
+    /// The listing of a slot with 2,001 keys has two pages.
+    @Test
+    void repliesToUnfinishedListingOfSlotBeforeStopping() throws Exception {
+        MemoryOperations memory = ServerFixture.memory();
+        HeldOperations held = new HeldOperations(memory);
+        ClientOperations holdsListings = (operation, timeoutMillis, receiver) ->
+                (operation instanceof ClientOperation.List ? held : memory).submit(operation, timeoutMillis, receiver);
+        try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), holdsListings);
+                RawClient client = fixture.connect();
+                RawClient idle = fixture.connect()) {
+            for (int i = 0; i <= 2_000; i++) {
+                assertEquals("OK", client.ask("SET", "{t}" + i, "v"));
+            }
+            String slot = idle.ask("CLUSTER", "KEYSLOT", "{t}");
+            client.send(RawClient.command(List.of("CLUSTER", "COUNTKEYSINSLOT", slot)));
+            ServerFixture.await(() -> held.waiting() == 1, "the first page");
+            Thread stopping = Thread.ofPlatform().start(() -> fixture.server(0).stop(10_000));
+            assertTrue(idle.isClosedByTheServer());
+            held.releaseOldest();
+            assertTrue(client.read().startsWith("-TRYAGAIN"));
+            stopping.join(10_000);
+        }
+    }
+
     @Test
     void clientsCanBeListedAndKilled() throws IOException {
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), ServerFixture.memory());

@@ -2,6 +2,7 @@ package io.murmur.server.redis.keyspace;
 
 import io.murmur.bytes.SlotHash;
 import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -91,8 +92,10 @@ final class SlotCommands {
             if (partitions.isEmpty() || count >= limit) {
                 answer();
             } else if (call.renewTimeout()) {
-                // If the timeout cannot be renewed, the connection is closing, so the command ends without a reply.
                 requestPage(isLastPage ? 0 : nextHash);
+            } else {
+                // A connection that is closing waits for the replies to all its commands.
+                call.answer(FailureReplies.of(Failure.TRY_AGAIN));
             }
         }
 
