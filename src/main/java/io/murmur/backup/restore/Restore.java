@@ -152,6 +152,10 @@ public record Restore(
                     "a part of the backup does not fit into this cluster; nothing was restored. Add --skip-unfit"
                             + " to restore the rest");
         }
+        if (survey.unfitCount() > 0 && settings.replaces()) {
+            out.println("Not replaced: " + KeyNames.count(survey.unfitCount())
+                    + " that cannot be restored. If such a key exists, it keeps its current value.");
+        }
         return scriptsFit ? scripts : List.of();
     }
 

@@ -291,6 +291,7 @@ final class RestoreCommandTest {
         String full = restore(ExitCode.OK, "--skip-unfit", "--all-names");
         IntStream.range(10, 35).forEach(i -> assertSays("Does not fit: active:list" + i + ": a list", full));
         assertSays("Restored 1 key", full);
+        assertSays("Not replaced: 26 keys", restore(ExitCode.OK, "--skip-unfit", "--replace"));
     }
 
     /// Both payloads are far below 2 MiB, but a sorted set stores each member twice.
