@@ -942,8 +942,8 @@ public final class LeaderTerm {
     /// Deletes expired keys, usually as many as fit into one entry. Skips locked keys.
     ///
     /// @param candidates keys that have expired according to the committed rows
-    /// @param owedCount the number of candidates that have to be deleted now to keep up with clients. Long keys take
-    ///     several entries for that
+    /// @param owedCount the number of candidates that have to be deleted now to keep up with clients. Long keys
+    ///     take several entries for that
     public void expire(List<Key> candidates, int owedCount, GroupStep step) {
         int rowsMax = Math.max(EXPIRED_ROWS_MAX, 2 * candidates.size());
         int next = 0;
@@ -951,7 +951,9 @@ public final class LeaderTerm {
         do {
             Workspace workspace = openWorkspace(true, Long.MAX_VALUE, step);
             int first = next;
-            while (next < candidates.size() && workspace.changes().size() < rowsMax && workspace.changedBytes() < BATCH_BYTES) {
+            while (next < candidates.size()
+                    && workspace.changes().size() < rowsMax
+                    && workspace.changedBytes() < BATCH_BYTES) {
                 Key key = candidates.get(next++);
                 if (locks.holderOf(List.of(key)) == null) {
                     // The lookup deletes the key if it has also expired in the newest state.
@@ -959,8 +961,8 @@ public final class LeaderTerm {
                 }
             }
             // One key can change many pages, so further entries of that kind could make the step very long.
-            hasOnlyDeletedKeys =
-                    workspace.changes().size() <= next - first && workspace.changes().values().stream().allMatch(Objects::isNull);
+            hasOnlyDeletedKeys = workspace.changes().size() <= next - first
+                    && workspace.changes().values().stream().allMatch(Objects::isNull);
             addChanges(workspace, raft.lastIndex() + 1, 0);
             endBatch(step);
         } while (next < Math.min(owedCount, candidates.size()) && hasOnlyDeletedKeys);
