@@ -40,7 +40,7 @@ public final class RowCache implements AutoCloseable {
     /// The slot table gets the size of the cache divided by this number, which is one slot for 64 bytes of rows.
     private static final int SLOT_TABLE_DIVISOR = 9;
 
-    /// The size of dirty rows at which even a large cache needs a checkpoint. RocksDB copies them twice.
+    /// The size of dirty rows at which even a large cache needs a checkpoint.
     private static final long DIRTY_BYTES_MAX = 32L << 20;
     /// The size of dirty rows in the heap at which a checkpoint is needed. Every garbage collection copies them.
     private static final long HEAP_BYTES_MAX = 1 << 20;
