@@ -15,7 +15,12 @@ import java.util.Map;
 final class Events {
 
     /// The request or the reply of one operation.
-    private record Event(long nanos, int operation, boolean isAnswer) {}
+    private record Event(long nanos, int operation, boolean isAnswer) implements Comparable<Event> {
+        @Override
+        public int compareTo(Event other) {
+            return nanos == other.nanos ? Boolean.compare(isAnswer, other.isAnswer) : Long.compare(nanos, other.nanos);
+        }
+    }
 
     final List<Operation> operations;
     /// The keys of each operation, as their indexes in the [Model].
@@ -27,6 +32,8 @@ final class Events {
     final boolean[] changedNothing;
     /// The events in time order. The entry 2n is the request of operation n, and 2n + 1 is its reply.
     private final int[] events;
+    /// The position of each operation's request in [#events].
+    private final int[] requests;
 
     Events(List<Operation> unordered, Model model) {
         operations = unordered.stream()
@@ -39,7 +46,7 @@ final class Events {
         Map<String, Integer> firstUnansweredByText = new HashMap<>();
         for (int i = 0; i < keys.length; i++) {
             Operation operation = operations.get(i);
-            keys[i] = Facts.keysOf(operation).stream().mapToInt(model::indexOf).toArray();
+            keys[i] = model.addKeysOf(operation);
             changedNothing[i] = Facts.changedNothing(operation);
             int number = i;
             firstEquivalent[i] =
@@ -49,10 +56,16 @@ final class Events {
                 sorted.add(new Event(operation.endNanos(), i, true));
             }
         }
-        sorted.sort(Comparator.comparingLong(Event::nanos).thenComparing(Event::isAnswer));
-        events = sorted.stream()
-                .mapToInt(event -> event.operation() * 2 + (event.isAnswer() ? 1 : 0))
-                .toArray();
+        sorted.sort(null);
+        events = new int[sorted.size()];
+        requests = new int[operations.size()];
+        for (int i = 0; i < events.length; i++) {
+            Event event = sorted.get(i);
+            events[i] = event.operation() * 2 + (event.isAnswer() ? 1 : 0);
+            if (!event.isAnswer()) {
+                requests[event.operation()] = i;
+            }
+        }
     }
 
     /// Returns a text that is equal exactly for operations with identical commands.
@@ -69,6 +82,11 @@ final class Events {
 
     int size() {
         return events.length;
+    }
+
+    /// Returns the event at which an operation is sent.
+    int requestOf(int operation) {
+        return requests[operation];
     }
 
     int operationAt(int event) {

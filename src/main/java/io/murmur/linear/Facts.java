@@ -70,14 +70,18 @@ final class Facts {
     /// Returns the distinct keys of all commands of an operation.
     static Set<Key> keysOf(Operation operation) {
         Set<Key> keys = new LinkedHashSet<>();
-        operation.commands().forEach(command -> keys.addAll(keysOf(command)));
+        operation.commands().forEach(command -> addKeys(command, keys));
         return keys;
     }
 
     static Set<Key> keysOf(Request command) {
         Set<Key> keys = new LinkedHashSet<>();
-        factsOf(command).keys().positionsIn(command).forEach(index -> keys.add(Key.ofOwned(command.bytesAt(index))));
+        addKeys(command, keys);
         return keys;
+    }
+
+    private static void addKeys(Request command, Set<Key> keys) {
+        factsOf(command).keys().positionsIn(command).forEach(index -> keys.add(Key.ofOwned(command.bytesAt(index))));
     }
 
     static boolean isReadOnly(Operation operation) {

@@ -21,6 +21,9 @@ public final class LinearizabilityChecker {
     /// The budget of the first, quick search: the number of runs on the model for each operation.
     private static final long QUICK_RUNS_PER_OPERATION = 30;
 
+    /// The search with one [Shortcut] gets the budget divided by this number.
+    private static final long SHORTCUT_DIVISOR = 10;
+
     private final long runsMax;
 
     /// Creates a checker.
@@ -42,8 +45,8 @@ public final class LinearizabilityChecker {
         for (List<Operation> group : groupsOf(history)) {
             // Try a quick search first. Most histories are linearizable, and finding their order is faster than
             // checking all projections.
-            if (new Search(group, Math.min(runsMax, QUICK_RUNS_PER_OPERATION * group.size())).run()
-                    == Search.Result.FOUND) {
+            Search.Result quick = new Search(group, Math.min(runsMax, QUICK_RUNS_PER_OPERATION * group.size())).run();
+            if (quick == Search.Result.FOUND || (quick == Search.Result.UNDECIDED && hasLikelyOrder(group))) {
                 continue;
             }
             // A projection onto a few keys often shows a violation much faster than the full search.
@@ -64,6 +67,14 @@ public final class LinearizabilityChecker {
         return undecided.isEmpty() ? new Verdict.Linearizable() : new Verdict.Undecided(undecided);
     }
 
+    /// Returns whether one of the [Shortcut]s finds an order.
+    private boolean hasLikelyOrder(List<Operation> group) {
+        return !group.stream().allMatch(Operation::isAnswered)
+                && Shortcut.ALL.stream()
+                        .anyMatch(shortcut ->
+                                new Search(group, runsMax / SHORTCUT_DIVISOR, shortcut).run() == Search.Result.FOUND);
+    }
+
     private String undecidedReason(List<Operation> group, Search search) {
         String prefix = group.size() + " operations on keys linked with "
                 + Texts.quoteIfNeeded(
@@ -79,20 +90,22 @@ public final class LinearizabilityChecker {
     private static Collection<List<Operation>> groupsOf(List<Operation> history) {
         Map<Key, Key> parents = new HashMap<>();
         List<Operation> relevant = new ArrayList<>();
+        List<Key> firstKeys = new ArrayList<>();
         for (Operation operation : history) {
             Facts.requireSupported(operation, Model.ENGINE);
             boolean isRefused = operation.outcome() instanceof Operation.Outcome.Refused;
             if (!isRefused && (operation.isAnswered() || !Facts.isReadOnly(operation))) {
                 relevant.add(operation);
                 List<Key> keys = List.copyOf(Facts.keysOf(operation));
+                firstKeys.add(keys.getFirst());
                 // Union-find: all keys of one operation belong to the same group.
                 keys.forEach(key -> parents.put(rootOf(parents, key), rootOf(parents, keys.getFirst())));
             }
         }
         Map<Key, List<Operation>> groups = new LinkedHashMap<>();
-        for (Operation operation : relevant) {
-            Key root = rootOf(parents, Facts.keysOf(operation).iterator().next());
-            groups.computeIfAbsent(root, _ -> new ArrayList<>()).add(operation);
+        for (int i = 0; i < relevant.size(); i++) {
+            groups.computeIfAbsent(rootOf(parents, firstKeys.get(i)), _ -> new ArrayList<>())
+                    .add(relevant.get(i));
         }
         return groups.values();
     }

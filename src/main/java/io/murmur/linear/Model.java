@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +32,16 @@ final class Model {
     private @Nullable Operation expiring;
     private long runs;
 
-    /// Creates a model.
-    ///
-    /// @param operations all operations that will be run
-    Model(List<Operation> operations) {
-        for (Operation operation : operations) {
-            Facts.keysOf(operation).forEach(key -> indexes.putIfAbsent(key, indexes.size()));
+    /// Adds the keys of an operation that will be run, and returns their indexes. All keys must be added before the
+    /// [#initialState] is created.
+    int[] addKeysOf(Operation operation) {
+        Set<Key> keys = Facts.keysOf(operation);
+        int[] added = new int[keys.size()];
+        int count = 0;
+        for (Key key : keys) {
+            added[count++] = indexes.computeIfAbsent(key, _ -> indexes.size());
         }
+        return added;
     }
 
     /// Returns the initial state, in which no key exists.
@@ -45,7 +49,7 @@ final class Model {
         return State.empty(indexes.size());
     }
 
-    int indexOf(Key key) {
+    private int indexOf(Key key) {
         return Objects.requireNonNull(indexes.get(key));
     }
 
@@ -70,7 +74,9 @@ final class Model {
         boolean setsExpiry = false;
         for (Request command : operation.commands()) {
             answers.add(ENGINE.run(command, workspace, Client.forDatabase(0)));
-            setsExpiry |= workspace.changes().values().stream().anyMatch(item -> item != null && item.expires());
+            for (Item item : workspace.changes().values()) {
+                setsExpiry |= item != null && item.expires();
+            }
         }
         // Within a transaction, an expiry may already affect the replies of later commands.
         boolean areRepliesComparable = !setsExpiry || !operation.isTransaction();

@@ -4,13 +4,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Searches for a linearization of one group of operations: an order in which every operation gets the reply that its
@@ -47,6 +45,7 @@ final class Search {
     private final Model model;
     private final Events events;
     private final long runsMax;
+    private final Shortcut shortcut;
 
     private final List<Frame> frames = new ArrayList<>();
     /// The points from which no valid order continues, each with the keys that caused the failure.
@@ -57,6 +56,10 @@ final class Search {
     private final long[] operationHashes;
     private final OpenOperations answered;
     private final OpenOperations unanswered;
+    /// Working space of [#alternativesOf].
+    private final int[] candidates;
+
+    private final BitSet seenEquivalents = new BitSet();
     /// The undo trail. The entry 2n means that operation n was sent, and 2n + 1 that it was placed.
     private int[] trail = new int[64];
     private int trailLength;
@@ -71,14 +74,21 @@ final class Search {
 
     /// @param runsMax the number of runs of operations after which the search stops as undecided
     Search(List<Operation> operations, long runsMax) {
+        this(operations, runsMax, Shortcut.NONE);
+    }
+
+    /// Creates a search that may miss orders. Only its result [Result#FOUND] has a meaning.
+    Search(List<Operation> operations, long runsMax, Shortcut shortcut) {
         this.runsMax = runsMax;
-        model = new Model(operations);
+        this.shortcut = shortcut;
+        model = new Model();
         events = new Events(operations, model);
         isPlaced = new boolean[operations.size()];
         operationHashes =
                 new SplittableRandom(operations.size()).longs(operations.size()).toArray();
         answered = new OpenOperations(operations.size());
         unanswered = new OpenOperations(operations.size());
+        candidates = new int[operations.size()];
         state = model.initialState();
     }
 
@@ -289,36 +299,64 @@ final class Search {
     }
 
     /// Returns the operations that may have to precede the due operation: those that share a key with it, directly
-    /// or transitively. Of several identical operations without a reply, only the oldest is returned.
+    /// or transitively. Of several identical operations without a reply, only one is returned.
     private int[] alternativesOf(Frame frame) {
+        int count = collectCandidates(frame);
         BitSet keys = new BitSet();
         addKeysOf(keys, frame.dueOperation);
         int previous;
         do {
             previous = keys.cardinality();
-            addConnectedKeys(answered, keys);
-            addConnectedKeys(unanswered, keys);
+            for (int i = 0; i < count; i++) {
+                if (touches(candidates[i], keys)) {
+                    addKeysOf(keys, candidates[i]);
+                }
+            }
         } while (keys.cardinality() > previous);
         frame.conflictKeys.or(keys);
-        Set<Integer> seenEquivalents = new HashSet<>(List.of(events.firstEquivalent[frame.dueOperation]));
-        seenEquivalents.add(events.firstEquivalent[frame.preferred]);
-        return IntStream.concat(touching(answered, keys), touching(unanswered, keys))
-                .filter(operation -> seenEquivalents.add(events.firstEquivalent[operation]))
-                .toArray();
-    }
-
-    /// Adds to `keys` the keys of all operations that share a key with it.
-    private void addConnectedKeys(OpenOperations open, BitSet keys) {
-        for (int operation = open.first(); operation != open.end(); operation = open.after(operation)) {
-            if (touches(operation, keys)) {
-                addKeysOf(keys, operation);
+        seenEquivalents.clear();
+        seenEquivalents.set(events.firstEquivalent[frame.dueOperation]);
+        seenEquivalents.set(events.firstEquivalent[frame.preferred]);
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int operation = candidates[i];
+            if (touches(operation, keys) && !seenEquivalents.get(events.firstEquivalent[operation])) {
+                seenEquivalents.set(events.firstEquivalent[operation]);
+                candidates[kept++] = operation;
             }
         }
+        return Arrays.copyOf(candidates, kept);
     }
 
-    private IntStream touching(OpenOperations open, BitSet keys) {
-        return IntStream.iterate(open.first(), operation -> operation != open.end(), open::after)
-                .filter(operation -> touches(operation, keys));
+    /// Writes the open operations that the top frame may place to [#candidates], and returns their number.
+    private int collectCandidates(Frame frame) {
+        int count = 0;
+        for (int operation = answered.first(); operation != answered.end(); operation = answered.after(operation)) {
+            candidates[count++] = operation;
+        }
+        int inRow = 0;
+        for (int back = 1; back <= frame.choicesAtEvent; back++) {
+            inRow += events.operations
+                            .get(frames.get(frames.size() - 1 - back).chosen)
+                            .isAnswered()
+                    ? 0
+                    : 1;
+        }
+        int firstUnanswered = count;
+        for (int other = unanswered.first(); other != unanswered.end(); other = unanswered.after(other)) {
+            if (shortcut.allows(inRow, frame.event - events.requestOf(other))) {
+                candidates[count++] = other;
+            }
+        }
+        // A shortcut tries the newest operation first. Older ones have probably been lost.
+        for (int low = firstUnanswered, high = count - 1;
+                low < high && !shortcut.equals(Shortcut.NONE);
+                low++, high--) {
+            int older = candidates[low];
+            candidates[low] = candidates[high];
+            candidates[high] = older;
+        }
+        return count;
     }
 
     private boolean touches(int operation, BitSet keys) {

@@ -12,7 +12,8 @@ final class AllOrders {
         List<Operation> possible = history.stream()
                 .filter(operation -> !(operation.outcome() instanceof Operation.Outcome.Refused))
                 .toList();
-        Model model = new Model(possible);
+        Model model = new Model();
+        possible.forEach(model::addKeysOf);
         return anyFits(possible, model, model.initialState());
     }
 

@@ -130,6 +130,16 @@ final class LinearizabilityCheckerTest {
         assertInstanceOf(Verdict.Undecided.class, checker.check(history));
     }
 
+    /// The complete search would try the sequences of the lost appends before the one that took effect.
+    @Test
+    void findsOrderAmongManyLostWrites() {
+        for (int i = 0; i < 20; i++) {
+            unanswered(i, "APPEND", "k", Integer.toString(i));
+        }
+        answered(50, 60, Reply.bulk("1719"), "GET", "k");
+        assertEquals(new Verdict.Linearizable(), checker.check(history));
+    }
+
     @Test
     void isUndecidedIfResultDependsOnTime() {
         answered(10, 20, Replies.OK, "SET", "k", "1", "PX", "5");
