@@ -423,9 +423,10 @@ public final class Simulation {
     /// Returns the events that were lost with a data directory: their writer has ended, and no disk holds any part
     /// of them.
     private List<Dot> lostEvents(int partition) {
+        List<SimNode> holders =
+                members().stream().filter(node -> !isDeclaredLost(node)).toList();
         return cluster.history().creationsIn(partition).stream()
-                .filter(creating -> members().stream()
-                        .filter(node -> !isDeclaredLost(node))
+                .filter(creating -> holders.stream()
                         .noneMatch(node -> writesAs(node, creating.dot().actor())
                                 || node.disk().object(creating.key()).context().covers(creating.dot())))
                 .map(History.Creating::dot)
