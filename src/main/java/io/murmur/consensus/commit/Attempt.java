@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 /// The time of the transaction is the latest time at which any group has taken its locks.
 ///
 /// A participant waits for a lock only if the attempt cannot hold a lock in a group with a higher number. This rules
-/// out deadlocks. The first attempt asks all groups at once, and only the last group may wait. Later attempts ask the
-/// groups one after the other, and each group may wait.
+/// out deadlocks. The first attempt asks all groups at once, and no group may wait. After a conflict, the groups are
+/// asked one after the other, and each group may wait.
 final class Attempt {
 
     private static final Reply DISK_FULL = new Reply.Failure(
@@ -62,12 +62,14 @@ final class Attempt {
     private final CrossGroup operation;
     private final TransactionHeader header;
     private final @Nullable Split split;
-    private final boolean locksSequentially;
     /// Whether all groups execute the transaction at one agreed wall time, so that they agree on which keys have
     /// expired.
     private final boolean isTimed;
     private final RemoteRows rows;
     private Intent intent = Intent.NONE;
+
+    /// Whether the groups are asked for their locks one after the other, so that each may wait.
+    private boolean locksSequentially;
 
     /// Whether every group has taken its locks.
     private boolean isLocked;
@@ -101,11 +103,10 @@ final class Attempt {
     }
 
     private void prepare(Split parts) {
-        long deadline = isTimed ? request.deadlineMillis() : TransactionStep.UNTIMED;
+        long deadline = isTimed ? request.deadlineMillis(locksSequentially) : TransactionStep.UNTIMED;
         acquireLocks(
-                0,
                 Stage.PREPARE,
-                group -> new TransactionStep.Prepare(header, mayWaitIn(group), parts.partOf(group), deadline),
+                group -> new TransactionStep.Prepare(header, locksSequentially, parts.partOf(group), deadline),
                 isTimed ? () -> chooseTime(parts) : () -> decide(parts.merge(this::replyOf)));
     }
 
@@ -144,24 +145,59 @@ final class Attempt {
         }
     }
 
-    private boolean mayWaitIn(GroupId group) {
-        return locksSequentially || group.equals(header.groups().getLast());
-    }
-
     private Reply replyOf(GroupId group) {
-        return Objects.requireNonNull(Objects.requireNonNull(votes.get(group)).reply());
+        return Objects.requireNonNull(lastVoteOf(group).reply());
     }
 
-    /// Takes the locks in the groups from index `from` onwards.
-    private void acquireLocks(
-            int from, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
-        int count = header.groups().size();
-        int to = locksSequentially ? from + 1 : count;
-        runRound(
-                header.groups().subList(from, to),
-                stage,
-                stepForGroup,
-                to == count ? onSuccess : () -> acquireLocks(to, stage, stepForGroup, onSuccess));
+    private Rounds.Vote lastVoteOf(GroupId group) {
+        return Objects.requireNonNull(votes.get(group));
+    }
+
+    private void acquireLocks(Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
+        if (locksSequentially) {
+            lockInOrder(header.groups(), stage, stepForGroup, onSuccess);
+        } else {
+            lockAtOnce(stage, stepForGroup, onSuccess);
+        }
+    }
+
+    /// Asks all groups for their locks in one round. If the first groups grant them and all others report a
+    /// conflict, the attempt keeps its locks and waits for the others in order.
+    ///
+    /// Not even the last group waits in this round, although that could cause no deadlock. Another group may report
+    /// a conflict meanwhile. The attempt would then queue for a lock only to release it a round trip later, and
+    /// would delay all transactions behind it.
+    private void lockAtOnce(Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
+        request.send(header.groups(), stage, stepForGroup, round -> {
+            votes.putAll(round.votes());
+            List<GroupId> remaining = header.groups().stream()
+                    .dropWhile(group -> agrees(lastVoteOf(group)))
+                    .toList();
+            if (remaining.isEmpty()) {
+                onSuccess.run();
+            } else if (remaining.size() < header.groups().size()
+                    && remaining.stream().allMatch(group -> lastVoteOf(group).is(TransactionStep.CONFLICT))) {
+                dependencies.meter().count(CommitMeter.Event.RETRIED);
+                locksSequentially = true;
+                lockInOrder(remaining, stage, stepForGroup, onSuccess);
+            } else {
+                abort(stage == Stage.PREPARE, round);
+            }
+        });
+    }
+
+    private void lockInOrder(
+            List<GroupId> groups, Stage stage, Function<GroupId, GroupOperation> stepForGroup, Runnable onSuccess) {
+        if (groups.isEmpty()) {
+            onSuccess.run();
+        } else {
+            List<GroupId> later = groups.subList(1, groups.size());
+            runRound(
+                    groups.subList(0, 1),
+                    stage,
+                    stepForGroup,
+                    () -> lockInOrder(later, stage, stepForGroup, onSuccess));
+        }
     }
 
     /// Runs one round. Continues with `onSuccess` if all groups agree, and otherwise aborts the attempt.
@@ -199,11 +235,11 @@ final class Attempt {
         }
         Function<GroupId, GroupOperation> stepForGroup = group -> new TransactionStep.Lock(
                 header,
-                mayWaitIn(group),
+                locksSequentially,
                 operation.watchedIn(group),
                 Objects.requireNonNull(keys.get(group)),
                 !operation.isRead());
-        acquireLocks(0, Stage.LOCK, stepForGroup, () -> addRowsAndRun(header.groups()));
+        acquireLocks(Stage.LOCK, stepForGroup, () -> addRowsAndRun(header.groups()));
     }
 
     /// Returns the hidden row that the commands read before their keys, or null if there is none. That row is the

@@ -201,8 +201,12 @@ final class ClientTransaction {
 
     /// Returns the deadline for [TransactionStep.Prepare]. After a missed deadline it is practically infinite, so
     /// that every group with an expiring key waits for the time of the transaction.
-    long deadlineMillis() {
-        return hasMissedDeadline ? Item.NEVER - 1 : dependencies.host().now().wallMillis() + DEADLINE_MILLIS;
+    ///
+    /// @param waitsForLocks whether the deadline has to outlast waits for locks. A transaction that takes its locks
+    ///     after its deadline holds them for an extra round, which would make a long queue still longer
+    long deadlineMillis(boolean waitsForLocks) {
+        long aheadMillis = DEADLINE_MILLIS + (waitsForLocks ? timeoutMillis : 0L);
+        return hasMissedDeadline ? Item.NEVER - 1 : dependencies.host().now().wallMillis() + aheadMillis;
     }
 
     void retryAfterDeadline(List<GroupId> groups, Split split) {

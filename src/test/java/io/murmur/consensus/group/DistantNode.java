@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,14 @@ final class DistantNode implements GroupStep, CallerStep {
 
     static final int SYNC_MILLIS = 1;
     private static final int TICK_MILLIS = 10;
-    private static final int TIMEOUT_MILLIS = 5_000;
+    static final int TIMEOUT_MILLIS = 5_000;
+
+    static final CommandEnvironment ENVIRONMENT = new CommandEnvironment() {
+        @Override
+        public boolean mayShareTransactions() {
+            return true;
+        }
+    };
 
     final NodeId id;
     final GroupReplica replica;
@@ -53,11 +61,14 @@ final class DistantNode implements GroupStep, CallerStep {
     /// The number of commands that got no reply.
     int failures;
 
+    /// Receives the reports of open transactions.
+    Consumer<GroupMessage.InDoubt> onInDoubt = _ -> {};
+
     private final World world;
     private final List<DistantNode> nodes;
     private final int[] roundTripMillis;
     private final GroupCaller caller;
-    private final Map<Long, Runnable> waiting = new TreeMap<>();
+    private final Map<Long, Consumer<@Nullable Reply>> waiting = new TreeMap<>();
     private long lastRequest;
 
     private DistantNode(World world, List<DistantNode> nodes, int[] roundTripMillis, List<NodeId> voters) {
@@ -73,7 +84,7 @@ final class DistantNode implements GroupStep, CallerStep {
                 new Engine(1 << 20),
                 new MemoryRows(new TreeMap<>(), _ -> false),
                 state,
-                new GroupSettings(1 << 24, CommandEnvironment.STANDALONE, Safeguards.ALL),
+                new GroupSettings(1 << 24, ENVIRONMENT, Safeguards.ALL),
                 random);
         this.caller = new GroupCaller(new Caller(id, 1), voters, new CallerSettings(10, 1_000, Safeguards.ALL));
         world.after(0, this::tick);
@@ -104,11 +115,23 @@ final class DistantNode implements GroupStep, CallerStep {
     void call(LongConsumer done, String... command) {
         long startNanos = world.nanos();
         long request = ++lastRequest;
-        waiting.put(request, () -> done.accept((world.nanos() - startNanos) / World.MILLI));
-        caller.submit(
-                new GroupRequest(request, request, 0, new GroupOperation.Command(Request.of(command))),
-                TIMEOUT_MILLIS,
-                this);
+        var operation = new GroupOperation.Command(Request.of(command));
+        call(new GroupRequest(request, request, 0, operation), TIMEOUT_MILLIS, reply -> {
+            if (reply != null) {
+                done.accept((world.nanos() - startNanos) / World.MILLI);
+            }
+        });
+    }
+
+    /// Sends a request, and passes its reply to `done`, or null if it gets none.
+    void call(GroupRequest request, int timeoutMillis, Consumer<@Nullable Reply> done) {
+        waiting.put(request.id(), done);
+        caller.submit(request, timeoutMillis, this);
+    }
+
+    private void end(long request, @Nullable Reply reply) {
+        Consumer<@Nullable Reply> done = Objects.requireNonNull(waiting.remove(request));
+        world.after(0, () -> done.accept(reply));
     }
 
     private void tick() {
@@ -127,6 +150,7 @@ final class DistantNode implements GroupStep, CallerStep {
             case GroupMessage.Submit submit -> replica.submit(submit, this);
             case GroupMessage.EarlyReply reply -> replica.receiveEarlyReply(from, reply, this);
             case GroupMessage.AskLeader _ -> replica.handleLeaderQuery(from, this);
+            case GroupMessage.InDoubt doubt -> onInDoubt.accept(doubt);
             default -> throw new AssertionError("unexpected " + message);
         }
         replica.endBatch(this);
@@ -177,12 +201,13 @@ final class DistantNode implements GroupStep, CallerStep {
 
     @Override
     public void answer(long request, Reply reply, Served served) {
-        world.after(0, Objects.requireNonNull(waiting.remove(request)));
+        end(request, reply);
     }
 
     @Override
     public void giveUp(long request, boolean mayHaveRun) {
         failures++;
+        end(request, null);
     }
 
     @Override
