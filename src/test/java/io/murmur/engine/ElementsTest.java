@@ -181,6 +181,15 @@ final class ElementsTest {
         }
     }
 
+    /// With halved leaves, these lists would need at least 160 rows.
+    @ParameterizedTest
+    @ValueSource(strings = {"LPUSH", "RPUSH"})
+    void fillsTheLeavesOfAListThatGrowsAtOneEnd(String command) {
+        IntStream.range(0, 1_000).forEach(_ -> keys.run(command, "key", "x".repeat(100)));
+        int rows = keys.rowsAfterExpiry().size();
+        assertTrue(rows < 140, rows + " rows");
+    }
+
     @Test
     void countsRepeatedlyChangedPageOnce() {
         fill(1_000);
