@@ -6,20 +6,13 @@ import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
-import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Implements the basic set commands. [SetAlgebra] implements the commands that combine sets.
 public final class SetCommands {
-    /// From this number of arguments on, `SADD` sorts its members, so that it finishes one leaf before it changes the
-    /// next. In any other order, each member of a very large command would miss the CPU's caches.
-    private static final int SORTED_ARGUMENTS_MIN = 2_000;
-
     private SetCommands() {}
 
     public static void addTo(NameTable<Command> commands) {
@@ -50,20 +43,7 @@ public final class SetCommands {
 
     private static Reply add(Invocation call) {
         Members set = set(call);
-        Request request = call.request();
-        if (request.size() < SORTED_ARGUMENTS_MIN) {
-            return CollectionReplies.applyAndCount(call, set.elements(), set::add);
-        }
-        long sizeBefore = set.elements().size();
-        List<Value> members = IntStream.range(2, request.size())
-                .mapToObj(index -> Value.ofOwned(request.bytesAt(index)))
-                .toList();
-        HashedNames.inTreeOrder(members).forEach(member -> set.add(member.bytes()));
-        long added = set.elements().size() - sizeBefore;
-        if (added > 0) {
-            set.elements().save(call.name());
-        }
-        return Reply.number(added);
+        return CollectionReplies.applyAndCount(call, set.elements(), set::add);
     }
 
     private static Reply remove(Invocation call) {
