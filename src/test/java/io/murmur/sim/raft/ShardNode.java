@@ -29,6 +29,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.script.ScriptCommands;
 import io.murmur.shard.Shard;
 import io.murmur.shard.context.NodeDisk;
@@ -346,6 +347,12 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             @Override
             public boolean ownsKey(Key key) {
                 return !simulation.hasTransactions() || CommitCalls.mayBeIn(key, group, simulation.groups);
+            }
+
+            @Override
+            public boolean countsLookups(Request command) {
+                simulation.executedCommands++;
+                return false;
             }
 
             @Override

@@ -95,6 +95,9 @@ final class ShardSimulation {
     final Verdicts verdicts = new Verdicts();
     final @Nullable SimEpochs epochs;
 
+    /// The number of commands that the engines of all nodes have begun.
+    long executedCommands;
+
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
@@ -103,6 +106,7 @@ final class ShardSimulation {
     private final boolean hasPaxos;
     private @Nullable RetryWorkload retries;
     private @Nullable SessionWorkload sessions;
+    private @Nullable ReadRunWorkload readRuns;
     private final Map<GroupId, PatchWorkload> patches = new TreeMap<>();
     private boolean hasPatches;
     private boolean isQuiet;
@@ -196,6 +200,14 @@ final class ShardSimulation {
         return simulation;
     }
 
+    /// Adds a [ReadRunWorkload]. Every fourth seed has transactions, whose locks make leaders refuse runs.
+    static RaftResult runWithReadRuns(long seed, Safeguards safeguards) {
+        ShardSimulation simulation =
+                new ShardSimulation(seed, safeguards, seed % 4 == 3 ? CommitProtocol.THREE_PHASE : null, false);
+        simulation.readRuns = new ReadRunWorkload(simulation);
+        return simulation.run("ReadRunSimulationTest");
+    }
+
     /// Runs `seed` with patches in the log, and with restarts during snapshot transfers.
     static RaftResult runWithPatches(long seed, Safeguards safeguards) {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
@@ -267,6 +279,9 @@ final class ShardSimulation {
             if (sessions != null) {
                 sessions.finish();
             }
+            if (readRuns != null) {
+                readRuns.finish();
+            }
             if (transactions != null) {
                 transactions.finish();
                 // Leaders take some seconds to drop decisions for which they received no request to forget them.
@@ -317,6 +332,9 @@ final class ShardSimulation {
         }
         if (sessions != null) {
             sessions.begin();
+        }
+        if (readRuns != null) {
+            readRuns.begin();
         }
         for (int i = 0; i < options.cuts(); i++) {
             duringFaults(_ -> network.partitionRandomly());
@@ -509,6 +527,9 @@ final class ShardSimulation {
         }
         if (sessions != null) {
             sessions.judge();
+        }
+        if (readRuns != null) {
+            readRuns.judge();
         }
     }
 

@@ -84,6 +84,9 @@ final class Connection implements Subscriber.Outlet {
     private @Nullable PendingOperation operationBeingAdmitted;
     private Phase phase = Phase.OPEN;
     private boolean clientHasClosed;
+    /// Whether any leaderless operation was admitted. Until then `completions` and `keyOrder` are empty, and looking at
+    /// them would only cost CPU cache misses.
+    private boolean hasHadOperations;
     private boolean isAdvancing;
     private boolean isAutoReadOn = true;
     /// The memory of all pending commands, including their outcomes and replies.
@@ -148,17 +151,23 @@ final class Connection implements Subscriber.Outlet {
     /// Does all work that is possible now: processes finished operations, reads and starts commands, and writes
     /// replies. Every event of the connection leads to a call of this method.
     void advance() {
-        completions.beginDraining();
+        if (hasHadOperations) {
+            completions.beginDraining();
+        }
         // A handler may call this method again. The loop of the outer call then picks up the new work.
         if (isAdvancing || phase == Phase.CLOSED) {
             return;
         }
         isAdvancing = true;
         do {
-            processOutcomes();
+            if (hasHadOperations) {
+                processOutcomes();
+            }
             readRequests();
             writeReplies();
-            keyOrder.startReady();
+            if (hasHadOperations) {
+                keyOrder.startReady();
+            }
         } while ((mayReadRequests() && hasRequests()) || mayWriteReplies());
         isAdvancing = false;
         updateAutoRead();
@@ -330,6 +339,7 @@ final class Connection implements Subscriber.Outlet {
             reader.beginWrite(LeaderlessChanges.writerOf(put.operation()));
         }
         PendingOperation pending = new PendingOperation(command, operation, onDone, completions);
+        hasHadOperations = true;
         operationBeingAdmitted = pending;
         keyOrder.admit(pending);
         operationBeingAdmitted = null;
