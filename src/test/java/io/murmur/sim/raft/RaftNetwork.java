@@ -43,7 +43,7 @@ final class RaftNetwork {
     /// The one-way delay that each link adds to that of a data centre.
     private final long[][] distanceNanos;
 
-    private final Links links;
+    private Links links;
     private boolean hasFaults = true;
 
     RaftNetwork(World world, RaftOptions options, long seed) {
@@ -66,6 +66,14 @@ final class RaftNetwork {
             }
         }
         beat();
+    }
+
+    /// Puts all nodes into one data centre, whatever the seed has chosen. Must be called before the run.
+    void makeNear() {
+        links = Links.NEAR;
+        for (long[] row : distanceNanos) {
+            Arrays.fill(row, 0);
+        }
     }
 
     /// Returns the round trip time that a node has measured for a link.

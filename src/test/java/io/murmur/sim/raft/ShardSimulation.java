@@ -204,6 +204,8 @@ final class ShardSimulation {
     static RaftResult runWithReadRuns(long seed, Safeguards safeguards) {
         ShardSimulation simulation =
                 new ShardSimulation(seed, safeguards, seed % 4 == 3 ? CommitProtocol.THREE_PHASE : null, false);
+        // A leader with a far majority takes no runs.
+        simulation.network.makeNear();
         simulation.readRuns = new ReadRunWorkload(simulation);
         return simulation.run("ReadRunSimulationTest");
     }
