@@ -44,6 +44,8 @@ public final class RowCache implements AutoCloseable {
     private static final long DIRTY_BYTES_MAX = 32L << 20;
     /// The size of dirty rows in the heap at which a checkpoint is needed. Every garbage collection copies them.
     private static final long HEAP_BYTES_MAX = 1 << 20;
+    /// The size of dirty rows in the heap at which changes wait for the running checkpoint, if all chunks are held.
+    private static final long OVERFLOW_BYTES_MAX = 8 << 20;
     /// The approximate memory of the objects of a dirty row in the heap.
     private static final int HEAP_ROW_BYTES = 128;
     /// The number of deletions at which a checkpoint is needed. Listings have to step over them.
@@ -331,7 +333,9 @@ public final class RowCache implements AutoCloseable {
 
     /// Returns whether changes must wait for the running checkpoint.
     public boolean isFull() {
-        return changed.bytes + writing.bytes > dirtyBytesMax * 9 / 4;
+        // A few overwritten rows can hold many chunks, so the chunks may run out before the size reaches its limit.
+        boolean isOverflowing = changed.heapBytes > OVERFLOW_BYTES_MAX && chunks.heldCount() == chunks.countMax();
+        return isOverflowing || changed.bytes + writing.bytes > dirtyBytesMax * 9 / 4;
     }
 
     /// Returns the approximate size of the dirty rows that are in the heap.

@@ -178,6 +178,33 @@ final class RecentRowsTest {
     }
 
     @Test
+    void isFullBeforeRowsWithoutAChunkFillTheHeap() {
+        Row row = new Row(Item.text(new byte[10_000]), 1);
+        try (RowCache largeCache = new RowCache(16 << 20)) {
+            RecentRows fresh = new RecentRows(GROUP, stored, largeCache, Safeguards.ALL);
+            IntStream.range(0, 1_400).forEach(i -> fresh.putAndCache(Key.of("old" + i), row));
+            largeCache.beginCheckpoint();
+            var _ = fresh.beginCheckpoint();
+            fresh.endCheckpoint();
+            largeCache.endCheckpoint();
+            // A chunk has 26 rows, so these few changes hold half of the chunks until their checkpoint ends.
+            IntStream.range(0, 53).forEach(i -> fresh.put(Key.of("old" + 26 * i), row));
+            largeCache.beginCheckpoint();
+            var _ = fresh.beginCheckpoint();
+
+            for (int i = 0; !largeCache.isFull(); i++) {
+                fresh.put(Key.of("new" + i), row);
+            }
+
+            long heapBytes = largeCache.heapBytes();
+            assertTrue(heapBytes > 0 && heapBytes < 9 << 20, heapBytes + " bytes in the heap");
+            fresh.endCheckpoint();
+            largeCache.endCheckpoint();
+            assertFalse(largeCache.isFull());
+        }
+    }
+
+    @Test
     void combinesChangesOfAGrowingRow() {
         for (int i = 0; i < 10_000; i++) {
             rows.put(KEY, new Row(Item.text(new byte[i / 100]), i));
