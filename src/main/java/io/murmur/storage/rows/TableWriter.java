@@ -127,7 +127,20 @@ final class TableWriter implements AutoCloseable {
             reader.verifyChecksum();
         }
         awaitCompactions(rocks);
-        try (IngestExternalFileOptions ingestion = new IngestExternalFileOptions().setMoveFiles(true)) {
+        try {
+            ingest(rocks, true);
+        } catch (RocksDBException failure) {
+            // RocksDB copies the file itself after ENOTSUP, but many file systems without hard links report EPERM.
+            if (!String.valueOf(failure.getMessage()).contains("while link file")) {
+                throw failure;
+            }
+            ingest(rocks, false);
+        }
+    }
+
+    /// @param usesLink whether the database gets a hard link to the file, instead of a copy
+    private void ingest(RocksDB rocks, boolean usesLink) throws RocksDBException {
+        try (IngestExternalFileOptions ingestion = new IngestExternalFileOptions().setMoveFiles(usesLink)) {
             rocks.ingestExternalFile(List.of(file.toString()), ingestion);
         }
     }

@@ -256,6 +256,25 @@ final class RocksRowsTest {
         }
     }
 
+    /// A link fails here because its name exists. RocksDB reports that like a file system that forbids links.
+    @Test
+    void copiesTableThatCannotBeLinked() throws IOException {
+        try (RocksRows rows = openWithSmallBuffer()) {
+            rows.flush();
+            for (int number = 1; number < 100; number++) {
+                Path table = folder.resolve("%06d.sst".formatted(number));
+                if (Files.notExists(table)) {
+                    Files.createFile(table);
+                }
+            }
+
+            write(rows, GROUP, numbered(0, 500, TEXT));
+
+            assertTrue(entriesInFiles(rows) > 500, "the rows are in a file without a flush");
+            assertHolds(numbered(0, 500, TEXT), rows);
+        }
+    }
+
     @Test
     void forgetsKeysThatHaveNoPagesAnyMore() throws IOException {
         Key replaced = Key.of("replaced");
