@@ -22,7 +22,6 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
-import io.murmur.machine.dialogue.Quorums;
 import io.murmur.shard.context.ShardView;
 import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
@@ -156,7 +155,7 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             nearCount += voter.equals(view.self()) || !replica.log().isFar(voter, this) ? 1 : 0;
         }
         host.touch();
-        return nearCount >= Quorums.majorityOf(voters.size()) && replica.executeRun(run, this);
+        return nearCount > voters.size() / 2 && replica.executeRun(run, this);
     }
 
     @Override
