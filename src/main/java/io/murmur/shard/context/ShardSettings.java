@@ -32,7 +32,7 @@ public record ShardSettings(
 
     /// Returns the part of `cacheBytes` that `RowCache` gets, where a row costs far less than in RocksDB's cache.
     public long rowCacheBytes() {
-        return cacheBytes / 8 * 7;
+        return cacheBytes / 4 * 3;
     }
 
     public Safeguards safeguards() {

@@ -74,8 +74,6 @@ public final class RocksRows implements StoredRows {
     private static final int LEVEL_0_FILES = 2 * TABLE_DIVISOR;
     /// The size up to which the memory of a write batch is reused.
     private static final int KEPT_BATCH_BYTES = 4 << 20;
-    /// The size from which a row may be too large for the shard's row cache, and so needs the block cache.
-    private static final int LARGE_ROW_BYTES = 30 << 10;
     private static final byte[] EMPTY_VALUE = {};
     /// If a search finds this number of past expiry times, the next search follows soon. The rows of the keys that
     /// were just deleted are then still in memory.
@@ -118,10 +116,7 @@ public final class RocksRows implements StoredRows {
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
     private final ReadLatency latency = new ReadLatency();
     private final AtomicLong writes = new AtomicLong();
-    private final ReadOptions cachingRead;
-    private final ReadOptions uncachedRead;
-    /// Whether the last row that [#find] has read was large. The next one is then likely to be large too.
-    private volatile boolean wasLastRowLarge;
+    private final ReadOptions checkedRead;
 
     /// Opens the rows in `directory`, and creates the directory if needed.
     ///
@@ -138,8 +133,7 @@ public final class RocksRows implements StoredRows {
         // By default a flush waits for lagging compactions, while changed rows fill the row cache. With write stalls
         // allowed, RocksDB slows the checkpoints down gradually instead.
         blockingFlush = closeLater(new FlushOptions().setAllowWriteStall(true).setWaitForFlush(true));
-        cachingRead = closeLater(new ReadOptions().setVerifyChecksums(true));
-        uncachedRead = closeLater(new ReadOptions().setVerifyChecksums(true).setFillCache(false));
+        checkedRead = closeLater(new ReadOptions().setVerifyChecksums(true));
         options = closeLater(new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
@@ -516,11 +510,8 @@ public final class RocksRows implements StoredRows {
     @Override
     public @Nullable Row find(GroupId group, Key key) {
         long beganNanos = System.nanoTime();
-        // Small rows go to the row cache. Caching their blocks too would not help: rows are sorted by hash, so the
-        // other rows of a block are unrelated.
-        byte[] bytes = get(wasLastRowLarge ? cachingRead : uncachedRead, RowKeys.row(group.number(), key));
+        byte[] bytes = get(RowKeys.row(group.number(), key));
         latency.record(System.nanoTime() - beganNanos);
-        wasLastRowLarge = bytes != null && bytes.length >= LARGE_ROW_BYTES;
         return bytes == null ? null : decodeRow(bytes);
     }
 
@@ -549,12 +540,8 @@ public final class RocksRows implements StoredRows {
     }
 
     private byte @Nullable [] get(byte[] storageKey) {
-        return get(cachingRead, storageKey);
-    }
-
-    private byte @Nullable [] get(ReadOptions reading, byte[] storageKey) {
         try {
-            return rocks.get(reading, storageKey);
+            return rocks.get(checkedRead, storageKey);
         } catch (RocksDBException failure) {
             throw unreadable(failure);
         }
