@@ -247,9 +247,6 @@ public enum Safeguard {
     /// After a timeout, the node's next commands are logged, so that the abandoned command cannot be executed after
     /// them.
     FENCE_AFTER_TIMEOUT,
-    /// A pipeline gets new numbers only if every attempt of its commands was declined without effect. Otherwise a
-    /// command could be executed under both numbers.
-    RENUMBER_ONLY_DECLINED,
     /// A replica whose disk may have lost a vote does not vote until it has fetched all rows.
     BLANK_REPLICA_GIVES_NO_VOTE,
     /// Such a replica gets the rows only when a majority without it holds an entry that was appended after its

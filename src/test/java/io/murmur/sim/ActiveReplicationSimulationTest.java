@@ -262,7 +262,6 @@ class ActiveReplicationSimulationTest {
                     KEEP_ORDER_OF_CONNECTION,
                     RUN_ONCE_PER_TERM,
                     LOG_BEHIND_RESENT,
-                    RENUMBER_ONLY_DECLINED,
                     FENCE_AFTER_TIMEOUT,
                     LOG_EARLIER_ANSWERS,
                     BLANK_REPLICA_GIVES_NO_VOTE,

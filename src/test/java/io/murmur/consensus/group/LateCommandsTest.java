@@ -172,58 +172,34 @@ final class LateCommandsTest {
         assertEquals(List.of(), List.copyOf(calls.sent));
     }
 
-    @Test
-    void slowPipelineDoesNotStallOtherConnectionsAtTheLimitOfReplies() {
-        String large = "x".repeat(900 << 10);
-        atOtherNode("SET", "large", large);
-        long[] ids = LongStream.range(0, 20).map(_ -> calls.ask(1, "INCR", "n")).toArray();
-        List<Submit> pipeline = Arrays.stream(ids).mapToObj(_ -> calls.take()).toList();
-        exchange(pipeline.getFirst());
-        long read;
-        do {
-            read = calls.ask(2, "GET", "large");
-            exchange(calls.take());
-        } while (calls.told(read) != null);
-        pipeline.stream().skip(1).forEach(this::exchange);
-
-        calls.pass(10);
-        exchange(calls.take());
-        assertEquals(Reply.bulk(large), calls.told(read));
-        assertNull(calls.told(ids[1]));
-
-        // Duplicates of the declined attempts have no effect, not even at the next leader.
-        pipeline.forEach(this::exchange);
-        while (!calls.sent.isEmpty()) {
-            exchange(calls.take());
-        }
-        elect(1);
-        pipeline.forEach(this::arrive);
-        for (long id : ids) {
-            assertEquals(Reply.number(id), calls.told(id));
-        }
-        assertEquals(Reply.bulk("20"), atOtherNode("GET", "n"));
-    }
-
-    @Test
-    void pipelineKeepsItsNumbersIfAnAttemptMayHaveRun() {
-        assertEquals(Reply.bulk("2"), resendBehindOtherConnection(Safeguards.ALL));
-        assertEquals(
-                Reply.bulk("4"), resendBehindOtherConnection(Safeguards.without(Safeguard.RENUMBER_ONLY_DECLINED)));
-    }
-
-    private @Nullable Reply resendBehindOtherConnection(Safeguards safeguards) {
-        calls = begin(safeguards);
-        for (int i = 0; i < 2; i++) {
-            calls.ask(1, "INCR", "n");
-            arrive(calls.take());
-        }
-        leader().takeReplies(CLIENT);
+    /// A replica that restarts or is re-created between two copies of a message can decline one and execute the other.
+    /// Two objects stand for the replica before and after.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void declinedPipelineRunsOnceIfItsDuplicateIsExecuted(boolean isExecutedFirst) {
+        long first = calls.ask(1, "INCR", "n");
+        long second = calls.ask(1, "INCR", "n");
+        List<Submit> pipeline = List.of(calls.take(), calls.take());
         calls.ask(2, "GET", "other");
         exchange(calls.take());
-        calls.pass(RESEND_MILLIS);
+        if (isExecutedFirst) {
+            pipeline.forEach(this::arrive);
+        }
+
+        TestGroup blank = leader().withBlankDisk();
+        pipeline.forEach(blank::submit);
+        calls.hear(blank);
+        calls.pass(10);
+        if (!isExecutedFirst) {
+            pipeline.forEach(this::arrive);
+        }
+        leader().takeReplies(CLIENT);
         exchange(calls.take());
         exchange(calls.take());
-        return atOtherNode("GET", "n");
+
+        assertEquals(Reply.number(1), calls.told(first));
+        assertEquals(Reply.number(2), calls.told(second));
+        assertEquals(Reply.bulk("2"), atOtherNode("GET", "n"));
     }
 
     @Test

@@ -41,13 +41,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A pipeline of short reads needs no numbers if this node leads the group, see [ReadRuns].
 ///
-/// ## Slow pipelines
-///
-/// A leader keeps every reply from the floor on, and declines commands while those replies exceed its limit. The rest
-/// of a slow pipeline would hold the floor down until it ends, and stall all other connections. So if the leader has
-/// declined all of it, it gets new numbers behind the other commands. This is safe because no attempt under the old
-/// numbers has run, or can still run.
-///
 /// ## Timeouts
 ///
 /// A command's timeout counts only time without progress. It restarts whenever the oldest open command gets a reply,
@@ -63,18 +56,13 @@ public final class GroupCaller implements Requester {
     private static final class OpenCommand {
         private final GroupRequest request;
         private final GroupMessage.@Nullable Waiter waiter;
-        private long number;
+        private final long number;
         private final long submittedNanos;
         private final int timeoutMillis;
         private @Nullable OpenCommand previous;
         private @Nullable OpenCommand next;
         /// The number of times that the command has been sent.
         private int attempt;
-        /// The highest attempt up to which all attempts were declined without effect.
-        private int declinedThrough;
-        /// Whether the pipeline that this command heads has got new numbers. That happens only once, so that the
-        /// command cannot starve.
-        private boolean hasYielded;
         /// Whether the latest attempt still counts. False while the command waits to be sent or resent.
         private boolean isSent;
         /// Whether an earlier attempt may have been executed.
@@ -350,22 +338,12 @@ public final class GroupCaller implements Requester {
     }
 
     private void handleDeclined(NodeId from, Declined declined, CallerStep step) {
-        countDecline(declined);
         OpenCommand command = findOpenCommand(declined.attemptId());
         // A deposed leader can decline a command whose early reply has arrived. That reply stands.
         if (command != null && command.reply == null) {
             command.mayHaveRun |= declined.mayHaveRun();
             markForResend(command);
             scheduleResend(from, declined.leader(), step);
-        }
-    }
-
-    /// Records an attempt that had no effect, even if the attempt no longer counts.
-    private void countDecline(Declined declined) {
-        AttemptId id = declined.attemptId();
-        OpenCommand command = isSelf(id.caller()) ? openCommands.get(id.number()) : null;
-        if (command != null && !declined.mayHaveRun() && id.attempt() == command.declinedThrough + 1) {
-            command.declinedThrough++;
         }
     }
 
@@ -676,36 +654,10 @@ public final class GroupCaller implements Requester {
     /// Sends all commands that wait to be sent or resent.
     private void sendUnsent(CallerStep step) {
         isResendPending = false;
-        while (!openCommands.isEmpty() && mayYield(oldestOpenCommand())) {
-            renumber(oldestOpenCommand());
-        }
         for (OpenCommand command : openCommands.toList()) {
             if (!command.isSent) {
                 send(command, step);
             }
-        }
-    }
-
-    /// Returns whether a command heads a pipeline that holds the floor below the replies of other connections, and of
-    /// which no attempt has run or can still run.
-    private boolean mayYield(OpenCommand first) {
-        if (first.isSent || first.next == null || first.hasYielded || first.number > lastAnsweredNumber) {
-            return false;
-        }
-        OpenCommand command = first;
-        while (command != null && command.declinedThrough == command.attempt) {
-            command = command.next;
-        }
-        return command == null || !settings.safeguards().has(Safeguard.RENUMBER_ONLY_DECLINED);
-    }
-
-    /// Moves a pipeline behind all other open commands.
-    private void renumber(OpenCommand first) {
-        first.hasYielded = true;
-        for (OpenCommand command = first; command != null; command = command.next) {
-            openCommands.remove(command.number);
-            command.number = openCommands.nextNumber();
-            openCommands.add(command);
         }
     }
 }
