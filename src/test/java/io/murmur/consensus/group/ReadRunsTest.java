@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 /// A real caller on the node of a real leader. The test decides when commands reach the leader.
 final class ReadRunsTest {
     private static final int TIMEOUT_MILLIS = 1_000;
+    private static final long MILLI_NANOS = 1_000_000;
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final Reply OLD = Reply.bulk("old");
     private static final Reply NEW = Reply.bulk("new");
@@ -84,6 +85,55 @@ final class ReadRunsTest {
             assertEquals(500_000, served.majorityNanos());
             assertTrue(served.queuedNanos() >= 3_000, "the other reads count as queueing");
         }
+    }
+
+    @Test
+    void dissolvedRunChargesStalledFollowersToTheMajority() {
+        LeaderNode node = new LeaderNode(Safeguards.ALL);
+
+        node.read("k", "k", "k", "k");
+        node.passMillis(200);
+        node.deliverCommands();
+        node.passMillis(100);
+        node.settle();
+
+        assertTimesOfDissolvedRun(node, 0, 300);
+    }
+
+    @Test
+    void dissolvedRunChargesABlockedShardToTheQueue() {
+        LeaderNode node = new LeaderNode(Safeguards.ALL);
+
+        node.read("k", "k", "k", "k");
+        node.passMillis(20);
+        // The followers have replied, but a long command runs before the caller learns of that.
+        TestGroup.settle(node.all.toArray(TestGroup[]::new));
+        node.passMillis(280);
+        node.settle();
+
+        assertTimesOfDissolvedRun(node, 280, 20);
+    }
+
+    private static void assertTimesOfDissolvedRun(LeaderNode node, long queuedMillis, long majorityMillis) {
+        assertEquals(4, node.submitCount);
+        assertEquals(4, node.times.size());
+        for (Served served : node.times) {
+            assertEquals(queuedMillis * MILLI_NANOS, served.queuedNanos());
+            assertEquals(majorityMillis * MILLI_NANOS, served.majorityNanos());
+        }
+    }
+
+    @Test
+    void timeoutOfADissolvedRunCountsFromItsStart() {
+        LeaderNode node = new LeaderNode(Safeguards.ALL);
+
+        node.read("k", "k", "k", "k");
+        node.passMillis(200);
+        node.passMillis(TIMEOUT_MILLIS - 201);
+        assertEquals(List.of(), node.abandoned);
+        node.passMillis(1);
+
+        assertEquals(List.of(1L, 2L, 3L, 4L), node.abandoned);
     }
 
     @Test
@@ -246,9 +296,18 @@ final class ReadRunsTest {
             }
         }
 
-        void settle() {
+        void passMillis(int millis) {
+            leader.nanos += millis * MILLI_NANOS;
+            caller.tick(this);
+        }
+
+        void deliverCommands() {
             submits.forEach(leader::submit);
             submits.clear();
+        }
+
+        void settle() {
+            deliverCommands();
             TestGroup.settle(all.toArray(TestGroup[]::new));
             deliverReplies();
         }

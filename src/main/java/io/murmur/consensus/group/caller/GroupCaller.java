@@ -59,6 +59,8 @@ public final class GroupCaller implements Requester {
         private final long number;
         private final long submittedNanos;
         private final int timeoutMillis;
+        /// The run in which this read began, or null.
+        private @Nullable DissolvedRun run;
         private @Nullable OpenCommand previous;
         private @Nullable OpenCommand next;
         /// The number of times that the command has been sent.
@@ -125,7 +127,7 @@ public final class GroupCaller implements Requester {
     private final LookupTable<Long, OpenCommand> lastOfConnection = new LookupTable<>();
     private final BlockedCalls blockedCalls;
     private final ReadRuns readRuns =
-            new ReadRuns((request, timeoutMillis, step) -> begin(request, null, timeoutMillis, step));
+            new ReadRuns((request, run, step) -> open(request, null, run.timeoutMillis, run, step));
 
     /// The most recent entries whose notices were delivered to subscribers.
     private final TreeSet<EntryId> announcedEntries =
@@ -209,6 +211,7 @@ public final class GroupCaller implements Requester {
         boolean mayOvertake = lastOfConnection.contains(connection) || mustLogThrough != 0;
         if (self.node().equals(step.knownLeader())
                 && !(mayOvertake && settings.safeguards().has(Safeguard.READ_RUN_FOLLOWS_EARLIER))) {
+            recordProgressIfIdle(step);
             readRuns.begin(self, reads, timeoutMillis, step);
         } else {
             reads.forEach(read -> begin(read, null, timeoutMillis, step));
@@ -221,16 +224,28 @@ public final class GroupCaller implements Requester {
         }
     }
 
-    /// Numbers a command, adds it to the list of its connection, and sends it.
     private void begin(GroupRequest request, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
+        recordProgressIfIdle(step);
+        open(request, waiter, timeoutMillis, null, step);
+    }
+
+    /// Numbers a command, adds it to the list of its connection, and sends it.
+    ///
+    /// @param run the run in which the command began, or null. The timeout counts from the start of that run
+    private void open(
+            GroupRequest request,
+            GroupMessage.@Nullable Waiter waiter,
+            int timeoutMillis,
+            @Nullable DissolvedRun run,
+            CallerStep step) {
         if (openCommands.isEmpty()) {
             lastMessageNanos = step.now().nanos();
             retryNanos = lastMessageNanos;
-            recordProgress(step);
             adoptKnownLeader(step);
         }
-        OpenCommand command = new OpenCommand(
-                request, waiter, openCommands.nextNumber(), step.now().nanos(), timeoutMillis);
+        long startNanos = run == null ? step.now().nanos() : run.submittedNanos;
+        OpenCommand command = new OpenCommand(request, waiter, openCommands.nextNumber(), startNanos, timeoutMillis);
+        command.run = run;
         // The leader logs a command that may have run even if it changes nothing. RELEASE relies on this.
         command.mayHaveRun = request.id() == RELEASE.id();
         OpenCommand previous = lastOfConnection.put(request.connection(), command);
@@ -292,6 +307,12 @@ public final class GroupCaller implements Requester {
         return openCommands.first();
     }
 
+    private void recordProgressIfIdle(CallerStep step) {
+        if (openCommands.isEmpty() && readRuns.isEmpty()) {
+            recordProgress(step);
+        }
+    }
+
     private void recordProgress(CallerStep step) {
         lastProgressNanos = step.now().nanos();
         lastBusyNanos = lastProgressNanos;
@@ -326,7 +347,8 @@ public final class GroupCaller implements Requester {
         }
         declineCount = 0;
         command.reply = answered.reply();
-        command.served = servedBy(from, answered, Objects.requireNonNull(command.departure), step);
+        Served served = servedBy(from, answered, Objects.requireNonNull(command.departure), step);
+        command.served = command.run == null ? served : command.run.addTo(served);
         lastAnsweredNumber = Math.max(lastAnsweredNumber, command.number);
         if (command.number > mustLogThrough) {
             mustLogThrough = 0;
@@ -468,6 +490,9 @@ public final class GroupCaller implements Requester {
     /// @return the next command of the same connection, or null
     private @Nullable OpenCommand remove(OpenCommand command) {
         openCommands.remove(command.number);
+        if (command.run != null) {
+            readRuns.forget(command.run);
+        }
         if (command.next != null) {
             command.next.previous = command.previous;
         } else {
@@ -524,7 +549,7 @@ public final class GroupCaller implements Requester {
         }
         for (OpenCommand command : openCommands.toList()) {
             if (step.now().nanos() - command.submittedNanos < lostNanos) {
-                // The remaining commands are younger still.
+                // The remaining commands were sent later still.
                 break;
             } else if (waitedNanos(command, step) >= lostNanos) {
                 command.mayHaveRun = true;

@@ -51,17 +51,21 @@ public final class ReadRun {
     final List<GroupRequest> requests;
     final int timeoutMillis;
     final long submittedNanos;
+    /// Tells when the request to confirm the leader left this node.
+    final Departure departure;
+
     private final AttemptId id;
     private final Reply[] replies;
     private final long[] ranNanos;
     private long replyBytes;
     private @Nullable Lookups lookups;
 
-    ReadRun(AttemptId id, List<GroupRequest> requests, int timeoutMillis, long submittedNanos) {
+    ReadRun(AttemptId id, List<GroupRequest> requests, int timeoutMillis, long submittedNanos, Departure departure) {
         this.id = id;
         this.requests = requests;
         this.timeoutMillis = timeoutMillis;
         this.submittedNanos = submittedNanos;
+        this.departure = departure;
         this.replies = new Reply[requests.size()];
         this.ranNanos = new long[requests.size()];
     }

@@ -33,13 +33,16 @@ final class ReadRuns {
     /// Starts a read as an ordinary command.
     @FunctionalInterface
     interface Fallback {
-        void begin(GroupRequest request, int timeoutMillis, CallerStep step);
+        void begin(GroupRequest request, DissolvedRun run, CallerStep step);
     }
 
     private final Fallback fallback;
     private final NumberedQueue<ReadRun> runs = new NumberedQueue<>();
     private final LookupTable<Long, ReadRun> byConnection = new LookupTable<>();
     private long replyBytes;
+
+    /// The dissolved runs by number, until the first of their reads has ended.
+    private final LookupTable<Long, DissolvedRun> dissolvedRuns = new LookupTable<>();
 
     ReadRuns(Fallback fallback) {
         this.fallback = fallback;
@@ -56,7 +59,7 @@ final class ReadRuns {
     /// Starts a run for a connection that has neither a run nor open commands.
     void begin(Caller self, List<GroupRequest> reads, int timeoutMillis, CallerStep step) {
         AttemptId id = new AttemptId(self, runs.nextNumber(), RUN_ATTEMPT);
-        ReadRun run = new ReadRun(id, reads, timeoutMillis, step.now().nanos());
+        ReadRun run = new ReadRun(id, reads, timeoutMillis, step.now().nanos(), step.departure());
         // Add the run first, so that it is dissolved in time even if the replica fails on a corrupt row.
         runs.add(run);
         byConnection.put(run.connection(), run);
@@ -67,13 +70,24 @@ final class ReadRuns {
         }
     }
 
-    /// Delivers the replies of a run that the leader has confirmed, unless the run was dissolved before.
+    /// Delivers the replies of a run that the leader has confirmed. If the run was dissolved, records only its times.
     void onConfirmed(Answered confirmation, CallerStep step) {
-        ReadRun run = runs.get(confirmation.attemptId().number());
+        AttemptId id = confirmation.attemptId();
+        ReadRun run = runs.get(id.number());
         if (run != null) {
             remove(run);
             run.answer(confirmation, step);
+            return;
         }
+        DissolvedRun dissolved = dissolvedRuns.get(id.number());
+        if (dissolved != null) {
+            dissolved.onConfirmed(Served.of(id.caller().node(), confirmation));
+        }
+    }
+
+    /// Stops waiting for the confirmation of a dissolved run, which may never come.
+    void forget(DissolvedRun run) {
+        dissolvedRuns.remove(run.number);
     }
 
     void onDeclined(AttemptId id, CallerStep step) {
@@ -99,7 +113,9 @@ final class ReadRuns {
 
     private void dissolve(ReadRun run, CallerStep step) {
         remove(run);
-        run.requests.forEach(request -> fallback.begin(request, run.timeoutMillis, step));
+        DissolvedRun dissolved = new DissolvedRun(run, step.now().nanos());
+        dissolvedRuns.put(dissolved.number, dissolved);
+        run.requests.forEach(request -> fallback.begin(request, dissolved, step));
     }
 
     private void remove(ReadRun run) {
