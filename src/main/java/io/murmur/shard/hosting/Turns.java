@@ -49,8 +49,11 @@ final class Turns {
     /// Followers within this round trip count as near, however short the turn.
     private static final long NEAR_NANOS = 1_000_000;
 
-    /// The time for which other connections count as active after a visit without a long turn.
-    private static final long ACTIVE_NANOS = 1_000_000_000;
+    /// The least time for which other connections count as active after a visit without a long turn. It is short, so
+    /// that a rare command such as a health check does not slow a load all the time.
+    private static final long ACTIVE_NANOS_MIN = 100_000_000;
+
+    private static final long ACTIVE_NANOS_MAX = 1_000_000_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -78,6 +81,10 @@ final class Turns {
     private long lastCommandNanos;
     private boolean isVisitShort;
     private long lastShortVisitNanos;
+
+    /// The time for which other connections count as active. It includes the last heavy turn and the longest wait for
+    /// its commit, because a client may be unable to send its next command before those end.
+    private long activeNanos = ACTIVE_NANOS_MIN;
 
     /// The tests of the commits for which the slow pipelines wait.
     private final List<BooleanSupplier> awaitedCommits = new ArrayList<>();
@@ -109,7 +116,7 @@ final class Turns {
         this.arrivals = arrivals;
         this.openBatchAfterMillis = openBatchAfterMillis;
         this.pauseEndNanos = nowNanos;
-        this.lastShortVisitNanos = nowNanos - ACTIVE_NANOS;
+        this.lastShortVisitNanos = nowNanos - ACTIVE_NANOS_MAX;
     }
 
     /// Decides whether a new batch continues the slow pipelines.
@@ -140,7 +147,7 @@ final class Turns {
     }
 
     private boolean areOthersActive(long nowNanos) {
-        return nowNanos - lastShortVisitNanos < ACTIVE_NANOS;
+        return nowNanos - lastShortVisitNanos < activeNanos;
     }
 
     /// Returns whether another batch has work to do at once.
@@ -231,6 +238,7 @@ final class Turns {
                 awaitedCommits.add(replication.watchCommit(nearNanos));
                 long waitNanos = Math.max(COMMIT_WAIT_FACTOR * turnNanos, COMMIT_WAIT_NANOS_MIN);
                 commitDeadlineNanos = nowNanos + waitNanos;
+                activeNanos = Math.min(ACTIVE_NANOS_MIN + turnNanos + waitNanos, ACTIVE_NANOS_MAX);
                 openBatchAfterMillis.accept(Math.ceilDiv(waitNanos, NANOS_PER_MILLI));
             }
         }

@@ -144,6 +144,50 @@ final class TurnsTest {
     }
 
     @Test
+    void rareSmallCommandLimitsALoadOnlyBriefly() {
+        bulkNanos = MILLI;
+        pipeline(1, 1, 1);
+        pipeline(1, BULK, 10, LARGE);
+        assertEquals(List.of(1L, BULK), batch());
+
+        nanos += 125 * MILLI;
+        assertEquals(List.of(BULK + 1, BULK + 2, BULK + 3), batch());
+        isCommitted = false;
+        assertEquals(List.of(BULK + 4, BULK + 5, BULK + 6), batch());
+    }
+
+    @Test
+    void clientWithAHundredRequestsASecondStaysProtected() {
+        bulkNanos = MILLI;
+        pipeline(1, 1, 1);
+        pipeline(1, BULK, 50, LARGE);
+        assertEquals(List.of(1L, BULK), batch());
+        for (long round = 1; round < 50; round++) {
+            isCommitted = false;
+            nanos += 8 * MILLI;
+            pipeline(2, round + 1, 1);
+            assertEquals(List.of(round + 1), batch());
+            nanos += MILLI;
+            assertEquals(List.of(), batch());
+            isCommitted = true;
+            assertEquals(List.of(BULK + round), batch());
+        }
+    }
+
+    @Test
+    void clientStaysActiveWhileItWaitsForAVeryLongCommand() {
+        bulkNanos = 300 * MILLI;
+        isCommitted = false;
+        pipeline(1, 1, 1);
+        pipeline(1, BULK, 2);
+        assertEquals(List.of(1L, BULK), batch());
+        pipeline(1, 2, 1);
+        assertEquals(List.of(2L), batch());
+        nanos += 100 * MILLI;
+        assertEquals(List.of(), batch());
+    }
+
+    @Test
     void smallRequestsKeepTheirWholeTurnBesideOtherClients() {
         bulkNanos = MILLI;
         pipeline(1, 1, 1);
