@@ -55,12 +55,12 @@ public final class GroupReplica {
     /// its previous step has deleted, and a follower passes nothing else.
     private static final int EXAMINED_PER_ROW = 3;
 
-    /// The rows up to which a step grows at once to keep up with clients. They can write thousands of keys between two
-    /// steps.
+    /// The most rows of a step that has to keep up with clients, unless [#BACKLOG_DIVISOR] allows more. Clients can
+    /// write thousands of keys between two steps.
     private static final int CATCH_UP_ROWS = 8_000;
 
-    /// A step has at least this fraction of the rows by which expiry lags behind clients. Across regions they can write
-    /// more than [#CATCH_UP_ROWS] in every round trip, and expired rows would fill the disk.
+    /// A step may also have the rows by which expiry lags behind, divided by this number. Across regions, clients can
+    /// write more than [#CATCH_UP_ROWS] in every round trip, and expired rows would fill the disk.
     private static final int BACKLOG_DIVISOR = 8;
 
     /// The delay with which a follower searches for expired keys. The search also cleans up the index of expiry

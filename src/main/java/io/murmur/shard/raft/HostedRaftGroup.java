@@ -450,6 +450,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public boolean mayWrite() {
+        return host.mayWrite();
+    }
+
+    @Override
     public boolean mayCopy() {
         return host.mayCopy();
     }

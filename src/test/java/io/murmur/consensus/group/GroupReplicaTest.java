@@ -479,6 +479,36 @@ class GroupReplicaTest {
         assertEquals(0, keys.stream().filter(a::has).count());
     }
 
+    @Test
+    void boundsStepOfLongKeysBesideManyShortWrites() {
+        assertEquals(4, entriesInExpiryOfLongKeys());
+    }
+
+    @Test
+    void endsStepOfExpiryWhenTheLogHasNoSpace() {
+        a.mayWrite = false;
+        assertEquals(1, entriesInExpiryOfLongKeys());
+    }
+
+    /// The writes of short keys ask for a step that deletes all long keys, which would take six entries.
+    private long entriesInExpiryOfLongKeys() {
+        a.lead(b, c);
+        for (int i = 1; i <= 100; i++) {
+            a.submit(1, i, "SET", i + "k".repeat(60_000), "v", "PX", "1");
+        }
+        TestGroup.settle(a, b, c);
+        a.expire();
+        for (int i = 101; i <= 200; i++) {
+            a.submit(1, i, "SET", "k" + i, "v", "PX", "1000");
+        }
+        TestGroup.settle(a, b, c);
+        a.wallMillis++;
+        a.hasManyExpired = true;
+        long before = a.entries();
+        a.expire();
+        return a.entries() - before;
+    }
+
     private void writeExpiredKeys(long number, int count) {
         Request[] writes = IntStream.range(0, count)
                 .mapToObj(key -> Request.of("SET", number + ":" + key, "v", "PX", "1"))

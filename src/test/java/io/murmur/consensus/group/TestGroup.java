@@ -63,6 +63,7 @@ public final class TestGroup implements GroupStep {
     long roomBytes = Long.MAX_VALUE;
     public int stepRows = STEP_ROWS_MAX;
     boolean hasManyExpired;
+    boolean mayWrite = true;
     boolean mayCopy = true;
     public long nanos;
     /// The time that passes between two clock readings of a running command.
@@ -471,6 +472,11 @@ public final class TestGroup implements GroupStep {
     @Override
     public void addBatchBytes(long bytes) {
         roomBytes -= bytes;
+    }
+
+    @Override
+    public boolean mayWrite() {
+        return mayWrite;
     }
 
     @Override

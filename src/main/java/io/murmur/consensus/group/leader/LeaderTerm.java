@@ -217,6 +217,9 @@ public final class LeaderTerm {
     /// expired row can free many pages of a collection.
     private static final int EXPIRED_ROWS_MAX = 2_000;
 
+    /// The most entries of one round of expiry, each of about [#BATCH_BYTES]. They all go into one record of the log.
+    private static final int EXPIRY_ENTRIES_MAX = 4;
+
     /// The age from which the notices of an inherited entry are dropped. After a restart, a leader commits entries
     /// again that were announced long ago.
     private static final long NOTICE_AGE_MILLIS_MAX = 10_000;
@@ -942,11 +945,12 @@ public final class LeaderTerm {
     /// Deletes expired keys, usually as many as fit into one entry. Skips locked keys.
     ///
     /// @param candidates keys that have expired according to the committed rows
-    /// @param owedCount the number of candidates that have to be deleted now to keep up with clients. Long keys
-    ///     take several entries for that
+    /// @param owedCount the number of candidates that should be deleted now to keep up with clients. For long keys
+    ///     that can take up to [#EXPIRY_ENTRIES_MAX] entries
     public void expire(List<Key> candidates, int owedCount, GroupStep step) {
         int rowsMax = Math.max(EXPIRED_ROWS_MAX, 2 * candidates.size());
         int next = 0;
+        int entryCount = 0;
         boolean hasOnlyDeletedKeys;
         do {
             Workspace workspace = openWorkspace(true, Long.MAX_VALUE, step);
@@ -965,7 +969,11 @@ public final class LeaderTerm {
                     && workspace.changes().values().stream().allMatch(Objects::isNull);
             addChanges(workspace, raft.lastIndex() + 1, 0);
             endBatch(step);
-        } while (next < Math.min(owedCount, candidates.size()) && hasOnlyDeletedKeys);
+            entryCount++;
+        } while (next < Math.min(owedCount, candidates.size())
+                && hasOnlyDeletedKeys
+                && entryCount < EXPIRY_ENTRIES_MAX
+                && step.mayWrite());
         expiryIndex = raft.lastIndex();
     }
 

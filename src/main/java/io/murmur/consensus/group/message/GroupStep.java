@@ -38,6 +38,11 @@ public interface GroupStep extends RaftStep {
     /// Reports that a command has added about this number of bytes to the open batch.
     default void addBatchBytes(long bytes) {}
 
+    /// Returns whether the log has space for an entry that no command has asked for, such as one of expiry.
+    default boolean mayWrite() {
+        return true;
+    }
+
     /// Returns whether this node's rate limit for copying groups allows another snapshot page.
     default boolean mayCopy() {
         return true;
