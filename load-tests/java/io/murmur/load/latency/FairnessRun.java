@@ -161,8 +161,8 @@ final class FairnessRun {
         Quiet.await(this::workMicros, idleCores + BUSY_CORES, QUIET_SECONDS_MAX);
     }
 
-    /// Returns the CPU time of the nodes without that of their compilers. These go on long after a part has ended,
-    /// and waiting for them would dilute the part's period with requests beside no work.
+    /// Returns the CPU time of the nodes without that of their compilers. Compilers run long after a part has ended,
+    /// and waiting for them would add requests without any load to the part's period.
     private long workMicros() throws IOException {
         return ProcessCpu.ofProcesses(target.pids()) - CompilerCpu.micros(target.pids());
     }

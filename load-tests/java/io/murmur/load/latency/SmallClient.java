@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// Each request takes the next free connection, and its latency counts until its reply has been read. If all
 /// connections were busy when it was due, it counts from that time, so a pause of the server shows in every request
-/// that it delays. Otherwise it counts from the moment when its thread has woken up, which is not the server's doing.
+/// that it delays. Otherwise it counts from the wake-up of its thread, because the server does not cause that delay.
 ///
 /// The keys are in a database that the loads do not use. No key of a reader is ever written again.
 final class SmallClient implements AutoCloseable {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Two rules make this safe without invalidation or an undo log:
 ///
-/// - **A tree is valid only for the very array that its last save wrote as the root.** Every change of a collection
+/// - **A tree is valid only for the exact array that its last save wrote as the root.** Every change of a collection
 ///   writes a new array, so that array determines all pages. Equal bytes are not enough, because a changed leaf may
 ///   leave the bytes of the root as they were. A tree is therefore reused only while its root is in the heap, which is
 ///   normally until the change is committed.

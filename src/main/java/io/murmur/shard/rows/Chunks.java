@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// The memory of the [RowCache]. It allocates chunks when they are first needed, and decides which chunk to evict when
 /// all are in use. Used on the shard's thread, except for [#of].
 ///
-/// A chunk that nobody holds waits in one of three queues: cold, sparse or hot. The oldest chunk of a queue is evicted
+/// A chunk that is not held waits in one of three queues: cold, sparse or hot. The oldest chunk of a queue is evicted
 /// first, and a hot chunk only if the other queues are empty. A stream of writes to new keys therefore reuses its own
 /// chunks, and dead entries do not displace rows.
 final class Chunks {

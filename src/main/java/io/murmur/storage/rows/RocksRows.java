@@ -67,7 +67,7 @@ public final class RocksRows implements StoredRows {
 
     private static final int FILTER_BITS_PER_KEY = 10;
     private static final int OPEN_FILES_MAX = 256;
-    /// A checkpoint becomes a table file of its own if it has the size of the write buffer, divided by this number.
+    /// A checkpoint becomes a table file if it reaches the size of the write buffer divided by this number.
     private static final int TABLE_DIVISOR = 4;
     /// The number of new table files at which they are compacted. Large files are compacted earlier, when together they
     /// have the size of the base level.
@@ -278,7 +278,7 @@ public final class RocksRows implements StoredRows {
 
     private void writeTable(List<Changes> changes, WriteBatchWithIndex otherEntries)
             throws IOException, RocksDBException {
-        // The table is durable at once, and must not be without the checkpoints before it.
+        // The table is durable at once, so all earlier checkpoints must be durable first.
         rocks.flush(blockingFlush);
         unflushedBytes = 0;
         BytesWriter buffer = new BytesWriter(256);

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// it writes newer rows among older ones. Those rows stay if the transfer is abandoned, and even survive a restart.
 /// The rows are whole again when the replica has caught up with the leader of a later term, or when it completes a
 /// transfer from a leader that has committed an entry. An earlier snapshot can be older than the rows that were left.
-/// After a start, the replica must also catch up with a leader, because its checkpoint may be older than what it had.
+/// After a start, the replica must also catch up with a leader, because its checkpoint may lack applied entries.
 public final class LocalReplica {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
