@@ -78,6 +78,8 @@ public final class RocksRows implements StoredRows {
     /// If a search finds this number of past expiry times, the next search follows soon. The rows of the keys that
     /// were just deleted are then still in memory.
     private static final int MANY_EXPIRED = 50;
+    /// The total length of the expired keys at which a search ends.
+    private static final int EXPIRED_BYTES_MAX = 4 << 20;
     /// The number of deleted rows below which skipping them costs no noticeable time.
     private static final long DELETIONS_MIN = 10_000;
     /// Rows are flushed and compacted early when the deletions reach the number of rows divided by this value.
@@ -645,14 +647,21 @@ public final class RocksRows implements StoredRows {
         List<Key> found = new ArrayList<>();
         ExpiryMark next = ExpiryMark.NEVER;
         int examined = 0;
+        int foundBytes = 0;
         try (RowCursor expiryEntries = new RowCursor(rocks, start)) {
             for (; expiryEntries.hasEntry(); expiryEntries.next()) {
                 long millis = RowKeys.orderIn(expiryEntries.storageKey());
                 Key key = RowKeys.keyIn(expiryEntries.storageKey());
-                boolean shouldStop = millis > wallMillis || found.size() >= limit || ++examined > examinedMax;
+                boolean shouldStop = millis > wallMillis
+                        || found.size() >= limit
+                        || foundBytes >= EXPIRED_BYTES_MAX
+                        || ++examined > examinedMax;
                 ExpiryStatus status = shouldStop ? ExpiryStatus.CHANGING : judge.judge(key, millis);
                 switch (status) {
-                    case DUE -> found.add(key);
+                    case DUE -> {
+                        found.add(key);
+                        foundBytes += key.length();
+                    }
                     case GONE -> staleExpiries.add(expiryEntries.storageKey());
                     case CHANGING -> {}
                 }

@@ -175,7 +175,7 @@ public interface StoredRows extends AutoCloseable {
     ///
     /// @param from a position before which there is no expiry entry. Starting there avoids skipping many deleted
     ///     entries
-    /// @param limit the maximum number of keys, at least 1
+    /// @param limit the maximum number of keys, at least 1. Fewer are returned if the keys are very long
     /// @param examinedMax the maximum number of expiry entries to examine
     /// @param judge compares each expiry entry with its row. Stale entries are deleted
     ExpiredKeys findExpired(

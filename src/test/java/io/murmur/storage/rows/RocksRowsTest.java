@@ -241,6 +241,34 @@ final class RocksRowsTest {
         }
     }
 
+    @Test
+    void findsVeryLongExpiredKeysInSeveralSearches() throws IOException {
+        Map<Key, @Nullable Row> expiring = new TreeMap<>();
+        for (int i = 0; i < 100; i++) {
+            expiring.put(Key.of("k".repeat(60_000) + i), new Row(TEXT.item().withExpiry(500), 1));
+        }
+        try (RocksRows rows = open()) {
+            write(rows, GROUP, expiring);
+
+            StoredRows.ExpiredKeys first =
+                    rows.findExpired(GROUP, ExpiryMark.at(0), 500, 9_000, 9_000, (_, _) -> ExpiryStatus.DUE);
+
+            assertEquals(70, first.keys().size());
+            assertTrue(first.hasMore());
+            Map<Key, @Nullable Row> deletions = new TreeMap<>();
+            first.keys().forEach(key -> deletions.put(key, null));
+            write(rows, GROUP, deletions);
+            StoredRows.ExpiredKeys second = rows.findExpired(
+                    GROUP,
+                    first.next(),
+                    500,
+                    9_000,
+                    9_000,
+                    (key, _) -> deletions.containsKey(key) ? ExpiryStatus.GONE : ExpiryStatus.DUE);
+            assertEquals(30, second.keys().size());
+        }
+    }
+
     /// A crash can leave the new file as a second name of a table that RocksDB uses.
     @Test
     void deletesFileOfInterruptedCheckpoint() throws IOException {
