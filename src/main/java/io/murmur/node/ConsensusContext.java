@@ -175,6 +175,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public boolean hasSizeLimits() {
+                return features.has(Feature.SIZE_LIMITS);
+            }
+
+            @Override
             public long countSubscribers(byte[] channel, boolean isSharded) {
                 return broker.receivers(channel, isSharded);
             }

@@ -71,10 +71,13 @@ public enum Feature {
     ROW_PATCHES(12),
 
     /// A data directory can hold rows of leaderless keys that are only in its row journal.
-    WRITE_BACK(12);
+    WRITE_BACK(12),
+
+    /// Namespaces and databases can have size limits. Nodes exchange sizes and uses of keys, and store sizes.
+    SIZE_LIMITS(13);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 12;
+    static final int OWN_LEVEL = 13;
 
     private final int level;
 

@@ -1,5 +1,6 @@
 package io.murmur.cluster.namespace;
 
+import io.murmur.capacity.SizeLimit;
 import io.murmur.machine.Invariant;
 import java.util.List;
 
@@ -18,6 +19,7 @@ import java.util.List;
 ///     slot
 /// @param commit how a spread `raft` namespace commits a transaction across groups; off for all other namespaces
 /// @param locality where the commands of a `raft` or `paxos` namespace are executed
+/// @param limit the settings `size-max` and `when-full`
 public record Namespace(
         String name,
         int writeQuorum,
@@ -29,9 +31,10 @@ public record Namespace(
         boolean sloppy,
         boolean together,
         CommitProtocol commit,
-        Locality locality) {
+        Locality locality,
+        SizeLimit limit) {
 
-    /// Creates a namespace with automatic placement and linearizable reads.
+    /// Creates a namespace with automatic placement, linearizable reads and no size limit.
     public Namespace(
             String name,
             int writeQuorum,
@@ -54,7 +57,8 @@ public record Namespace(
                 sloppy,
                 together,
                 commit,
-                Locality.DEFAULT);
+                Locality.DEFAULT,
+                SizeLimit.NONE);
     }
 
     /// Creates a leaderless namespace.
@@ -108,7 +112,35 @@ public record Namespace(
     /// Returns a copy with other preferred leaders and read settings.
     public Namespace withLocality(Locality next) {
         return new Namespace(
-                name, writeQuorum, readQuorum, conflict, synced, protocol, repair, sloppy, together, commit, next);
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                sloppy,
+                together,
+                commit,
+                next,
+                limit);
+    }
+
+    /// Returns a copy with another size limit.
+    public Namespace withLimit(SizeLimit next) {
+        return new Namespace(
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                sloppy,
+                together,
+                commit,
+                locality,
+                next);
     }
 
     /// Returns the zones or node names that should lead or propose, best first. Empty if the cluster chooses.

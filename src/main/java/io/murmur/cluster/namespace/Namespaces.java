@@ -1,9 +1,11 @@
 package io.murmur.cluster.namespace;
 
+import io.murmur.capacity.SizeLimit;
 import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ public final class Namespaces implements NamespaceSource {
     private final byte @Nullable [] reservedPrefix;
     private final int reservedIndex;
     private final String reserved;
+    private final List<SizeLimit> databaseLimits;
 
     /// Creates the set of namespaces.
     ///
@@ -35,7 +38,8 @@ public final class Namespaces implements NamespaceSource {
                 named,
                 IntStream.rangeClosed(0, named.size()).boxed().toList(),
                 false,
-                null);
+                null,
+                Collections.nCopies(Key.DATABASES, SizeLimit.NONE));
     }
 
     private Namespaces(
@@ -43,7 +47,9 @@ public final class Namespaces implements NamespaceSource {
             List<Namespace> named,
             List<Integer> groupRanges,
             boolean isChanging,
-            @Nullable String reserved) {
+            @Nullable String reserved,
+            List<SizeLimit> databaseLimits) {
+        this.databaseLimits = List.copyOf(databaseLimits);
         this.isChanging = isChanging;
         this.groupRanges = List.copyOf(groupRanges);
         this.reserved = reserved == null ? "" : reserved;
@@ -69,14 +75,27 @@ public final class Namespaces implements NamespaceSource {
     /// @param reserved a namespace that is being added or changes its protocol, so that its keys must not be used;
     ///     null if there is none
     public Namespaces whileChanging(@Nullable String reserved) {
-        return new Namespaces(defaultNamespace, named, groupRanges, true, reserved);
+        return new Namespaces(defaultNamespace, named, groupRanges, true, reserved, databaseLimits);
     }
 
     /// Returns a copy with other ranges of numbers for the Raft groups.
     ///
     /// @param ranges the range of each namespace (see [#groupRangeAt]), in the order of [#all]
     public Namespaces withGroupRanges(List<Integer> ranges) {
-        return new Namespaces(defaultNamespace, named, ranges, false, null);
+        return new Namespaces(defaultNamespace, named, ranges, false, null, databaseLimits);
+    }
+
+    /// Returns a copy with other limits for the numbered databases.
+    ///
+    /// @param limits the limit of each database, in the order of their numbers
+    public Namespaces withDatabaseLimits(List<SizeLimit> limits) {
+        return new Namespaces(
+                defaultNamespace, named, groupRanges, isChanging, hasReserved() ? reserved : null, limits);
+    }
+
+    /// Returns the size limit of a numbered database, which covers its keys in all namespaces.
+    public SizeLimit limitOfDatabase(int database) {
+        return databaseLimits.get(database);
     }
 
     /// Returns the range of numbers for the Raft groups of the namespace at the index `index` of [#all]. The range

@@ -1,5 +1,6 @@
 package io.murmur.engine.keyspace;
 
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 
@@ -130,6 +131,16 @@ public interface CommandEnvironment {
     /// of a flush.
     default boolean hasTransactionTime() {
         return true;
+    }
+
+    /// Returns whether all nodes can read the rows and messages that size limits need.
+    default boolean hasSizeLimits() {
+        return false;
+    }
+
+    /// Returns the limits and sizes of this partition's namespace.
+    default NamespaceCapacity capacity() {
+        return NamespaceCapacity.UNLIMITED;
     }
 
     /// Returns the number of subscribers that would receive a message on a channel.

@@ -71,7 +71,8 @@ public final class ClusterRules {
                     namespace.sloppy(),
                     namespace.together(),
                     namespace.commit(),
-                    namespace.locality()));
+                    namespace.locality(),
+                    namespace.limit()));
         }
         return new Namespaces(merged.getFirst(), merged.subList(1, merged.size()))
                 .withGroupRanges(groupRangesOf(formed.rules()))

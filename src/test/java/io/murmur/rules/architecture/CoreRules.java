@@ -20,6 +20,7 @@ final class CoreRules {
         "bytes",
         "machine",
         "encoding",
+        "capacity",
         "resp",
         "cluster",
         "leaderless",

@@ -18,8 +18,8 @@ final class Modules {
     /// A wildcard for the modules that are listed in [#CORE] or are subpackages of one of them.
     private static final String ANY_CORE = "core.*";
 
-    private static final List<String> CORE =
-            List.of("bytes", "machine", "encoding", "cluster", "leaderless", "access.rules", "access.exchange");
+    private static final List<String> CORE = List.of(
+            "bytes", "machine", "encoding", "capacity", "cluster", "leaderless", "access.rules", "access.exchange");
     private static final String ANY_ACTOR = "actor.*";
     private static final String ANYTHING = "*";
 
@@ -35,6 +35,7 @@ final class Modules {
         module("machine.trace", "machine");
         module("machine.transfer", "bytes", "machine", "machine.dialogue");
         module("encoding", "bytes", "machine");
+        module("capacity", "bytes", "machine");
 
         protocol("cluster.ring");
         protocol("cluster.namespace");
@@ -72,7 +73,7 @@ final class Modules {
         module("actor.consensus", ANY_CORE, "wire", ANY_ACTOR);
 
         module("resp", "bytes");
-        module("engine", "bytes", "machine", "encoding", "resp");
+        module("engine", "bytes", "machine", "encoding", "capacity", "resp");
         // Scripting is separate from the engine, because the engine uses only the JDK.
         module("script", "bytes", "machine", "access.rules", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
@@ -83,6 +84,7 @@ final class Modules {
                 "machine",
                 "machine.dialogue",
                 "machine.trace",
+                "capacity",
                 "cluster.ring",
                 "cluster.namespace",
                 "cluster.bootstrap",
@@ -184,7 +186,7 @@ final class Modules {
     private static void protocol(String name, String... seen) {
         ALLOWED.put(
                 name,
-                Stream.concat(Stream.of("bytes", "machine", "machine.dialogue"), Stream.of(seen))
+                Stream.concat(Stream.of("bytes", "machine", "machine.dialogue", "capacity"), Stream.of(seen))
                         .toList());
     }
 

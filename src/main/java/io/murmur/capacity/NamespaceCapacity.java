@@ -1,0 +1,70 @@
+package io.murmur.capacity;
+
+import io.murmur.machine.Key;
+
+/// The limits and sizes of one namespace, as a protocol on one node sees them. Implementations are thread-safe, and no
+/// method blocks. The default methods describe a namespace without limits.
+///
+/// Every replica reports its size. From the reports of all nodes, each node estimates the size of the whole namespace
+/// and of each database. The replica that evicts for a partition then removes its share of the excess.
+public interface NamespaceCapacity {
+
+    NamespaceCapacity UNLIMITED = new NamespaceCapacity() {};
+
+    /// Returns the bit mask of the databases in which a limit applies to this namespace. Their sizes must follow every
+    /// write. The sizes of the other databases are only displayed, and may be estimates.
+    default int limitedDatabases() {
+        return 0;
+    }
+
+    /// Records the size of one database in this node's replica of a partition. A replica reports only while it holds
+    /// all data of the partition, and also reports that it is empty. Databases that it has never reported are empty.
+    ///
+    /// @param partition the partition, which for a Raft or Paxos group is its home partition
+    default void report(int partition, int database, Usage usage) {}
+
+    /// Forgets the reports for a partition, because the replica was dropped or is being filled again.
+    default void withdraw(int partition) {}
+
+    /// Returns which commands may add data. It is cheap enough to call for each command.
+    default Room room(int database) {
+        return Room.FREE;
+    }
+
+    /// Returns the text of the `OOM` error, which names the limit that is reached.
+    default String describeRefusal(int database) {
+        return "command not allowed when used memory > 'maxmemory'.";
+    }
+
+    /// Returns which keys may be evicted now. If only some limits are exceeded, this is what those limits allow.
+    default Evictable evictable(int database) {
+        return Evictable.NONE;
+    }
+
+    /// Returns the fraction of its bytes in a database that each partition should evict now, or 0 if no limit is
+    /// exceeded. The fraction follows the local reports without delay.
+    default double excessShare(int database) {
+        return 0;
+    }
+
+    /// Records that this node has evicted keys.
+    default void recordEvictions(int database, int keys) {}
+
+    /// Records that this node has searched all keys for which it evicts, and that none of them may be evicted.
+    default void recordNothingToEvict(int database) {}
+
+    /// Records that this node has refused a command with the error `OOM`.
+    default void recordRefusal(int database) {}
+
+    /// Records keyspace hits and misses. Only one node counts each lookup.
+    default void recordLookups(int database, int hits, int misses) {}
+
+    /// Records a use of a key in this node's memory, if the key may ever be evicted. Each replica calls this for the
+    /// writes that it applies. The Redis server reports reads, and sends them to the replicas.
+    default void touch(Key key) {}
+
+    /// Returns the time since the last use of a key, or [Long#MAX_VALUE] if this node does not remember a use.
+    default long idleMillis(Key key) {
+        return Long.MAX_VALUE;
+    }
+}

@@ -1,0 +1,13 @@
+package io.murmur.capacity;
+
+/// The settings `size-max` and `when-full` of a namespace or a database.
+///
+/// @param bytesMax the limit on the keys and values, counted once for all replicas, or 0 if there is no limit
+public record SizeLimit(long bytesMax, WhenFull whenFull) {
+
+    public static final SizeLimit NONE = new SizeLimit(0, WhenFull.AUTO);
+
+    public boolean isSet() {
+        return bytesMax > 0;
+    }
+}
