@@ -344,6 +344,8 @@ public enum Safeguard {
     /// A key rejects a fenced command whose token is below a token that it has seen. Protects: no stale write is
     /// accepted.
     REFUSE_STALE_TOKEN,
+    /// A size limit never evicts a key of `KV.LOCK`. Protects: mutual exclusion.
+    EVICTION_SPARES_LOCKS,
 
     /// An operation is rejected if its id has already been used with a higher sequence number. Protects: a retry
     /// takes effect once.

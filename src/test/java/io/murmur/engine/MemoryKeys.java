@@ -1,5 +1,6 @@
 package io.murmur.engine;
 
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.HiddenKeys;
@@ -28,6 +29,8 @@ public final class MemoryKeys implements CommandEnvironment {
     private boolean splitsStrings = true;
     private boolean correctsCounts = true;
     private boolean expiresFields = true;
+    private boolean storesSizes;
+    private NamespaceCapacity capacity = NamespaceCapacity.UNLIMITED;
 
     public MemoryKeys() {
         this(512 << 20);
@@ -65,6 +68,27 @@ public final class MemoryKeys implements CommandEnvironment {
     /// Sets whether hash fields may expire. False simulates a cluster with a node of an earlier release.
     void expireFields(boolean expires) {
         expiresFields = expires;
+    }
+
+    @Override
+    public boolean hasSizeLimits() {
+        return storesSizes;
+    }
+
+    @Override
+    public NamespaceCapacity capacity() {
+        return capacity;
+    }
+
+    /// Lets heads store their size from now on, as after an upgrade of the last node.
+    void storeSizes(boolean isLimited) {
+        storesSizes = true;
+        capacity = new NamespaceCapacity() {
+            @Override
+            public int limitedDatabases() {
+                return isLimited ? Key.ALL_DATABASES : 0;
+            }
+        };
     }
 
     /// Stops the clock at the given time.

@@ -319,6 +319,7 @@ class ActiveReplicationSimulationTest {
                     TOKEN_EXCEEDS_LAST,
                     TOKEN_FOLLOWS_TIME,
                     REFUSE_STALE_TOKEN,
+                    EVICTION_SPARES_LOCKS,
                     REFUSE_SUPERSEDED,
                     REMEMBER_WITHOUT_EFFECT,
                     NOTICE_SHRUNK_LOG,

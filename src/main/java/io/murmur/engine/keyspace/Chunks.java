@@ -18,7 +18,7 @@ import java.util.Arrays;
 final class Chunks {
     // Both sizes are part of the stored format.
     private static final int SMALL_BYTES = 4 << 10;
-    private static final int LARGE_BYTES = 64 << 10;
+    static final int LARGE_BYTES = 64 << 10;
 
     /// The number of copied bytes that count as one step of work; see [Workspace#spendSteps].
     private static final int COPIED_BYTES_PER_STEP = 128;

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// the counts. The descent of a lookup is remembered, because a command often changes the element that it has just
 /// looked up.
 ///
+/// The row of the key also stores the size of all leaves, for [Item#size]. It follows each change exactly, except when
+/// a range is removed without reading its leaves; see [#subtractFreed].
+///
 /// Changes reach the [Workspace] only in [#save], so a command may safely fail at any time before that. Only one
 /// instance per key may be modified at a time. An instance must not be used after its command has ended, because the
 /// next command may take over its pages; see [OpenTrees].
@@ -34,6 +37,13 @@ public final class Elements {
     private static final int VISITED_BYTES_PER_STEP = 128;
     private static final int LOOKUP_STEPS = 20;
     private static final int CHANGE_STEPS = 30;
+
+    /// The number of leaves from which the size of a collection is estimated.
+    private static final int SAMPLED_LEAVES = 32;
+
+    // The limits on the leaves that an instance reads only to learn their size before it frees them.
+    private static final int FREED_READS_MAX = 32;
+    private static final int FREED_READ_BYTES_MAX = 256 << 10;
 
     /// A page that is no longer part of the tree. Its row is freed in [#save].
     private record FreedPage(long number, boolean withChildren) {}
@@ -64,6 +74,17 @@ public final class Elements {
 
     /// The approximate size of the changed leaves, which stay in memory until they are saved.
     private long unsavedBytes;
+
+    /// The size of all leaves. It is meaningless while the collection is not [measured][#isMeasured].
+    private long leafBytes;
+
+    private boolean isMeasured = true;
+
+    /// The number of elements that have been removed since the last save, but are still included in [#leafBytes].
+    private long unreadCount;
+
+    private int freedReads;
+    private long freedReadBytes;
 
     /// An upper estimate of the memory of the attached inner pages.
     private long innerBytes;
@@ -105,7 +126,22 @@ public final class Elements {
         elements.expiresAt = item.expiresAt();
         elements.fieldExpiry = item.fieldExpiry();
         elements.exists = true;
+        elements.isMeasured = !item.needsMeasuring();
+        elements.leafBytes = elements.root.isLeaf() ? elements.root.bytes() : item.pageBytes();
         return elements;
+    }
+
+    /// Estimates and stores the size of a large collection that an earlier release has written. Does nothing for other
+    /// keys, or while some nodes cannot read the size.
+    public static void measure(Workspace workspace, Key key) {
+        Item item = workspace.find(key);
+        if (item != null
+                && item.needsMeasuring()
+                && item.content() instanceof Content.Head(var type, _)
+                && workspace.environment().hasSizeLimits()) {
+            workspace.write(
+                    key, item.withPageBytes(of(workspace, key, type, item).bytesInPages(SAMPLED_LEAVES)));
+        }
     }
 
     /// Creates an empty collection. When it is saved, it replaces the current value of the key.
@@ -335,15 +371,18 @@ public final class Elements {
     private void put(Page leaf, int at, boolean replaces, byte[] name, byte[] value) {
         isReusable = false;
         Page page = leaf;
+        int addedBytes;
         if (!replaces && leaf.parent != null && needsNewLeaf(leaf, at)) {
             page = leaf.parent;
-            unsavedBytes += page.addLeafBeside(leaf.position, leaf, name, value, at == 0)
+            addedBytes = page.addLeafBeside(leaf.position, leaf, name, value, at == 0)
                     .bytes();
         } else {
             int oldBytes = markChanged(leaf).bytes();
             leaf.entries.putElement(at, replaces ? at + 1 : at, name, value);
-            unsavedBytes += leaf.bytes() - oldBytes;
+            addedBytes = leaf.bytes() - oldBytes;
         }
+        unsavedBytes += addedBytes;
+        leafBytes += addedBytes;
         int added = replaces ? 0 : 1;
         for (; page.parent != null; page = page.parent) {
             markChanged(page).count += added;
@@ -412,6 +451,7 @@ public final class Elements {
         leaf.entries.remove(from, to);
         leaf.count = leaf.size();
         unsavedBytes -= oldBytes - leaf.bytes();
+        leafBytes -= oldBytes - leaf.bytes();
     }
 
     /// Removes the elements from rank `from` (inclusive) to `to` (exclusive). Only the pages at the two ends of the
@@ -506,8 +546,59 @@ public final class Elements {
     }
 
     private void removeChild(Page parent, int at) {
+        subtractFreed(parent, at);
         free(parent, at);
         parent.removeChild(at);
+    }
+
+    /// Subtracts the leaves of a subtree from [#leafBytes]. Leaves that are not in memory are read only under a size
+    /// limit, and only a few. [#updateSize] accounts for the others.
+    private void subtractFreed(Page parent, int at) {
+        boolean isInMemory =
+                parent.attachedAt(at) != null || (lastReadLeaf != null && lastReadLeaf.number == parent.numberAt(at));
+        if (!isInMemory
+                && (freedReads >= FREED_READS_MAX || freedReadBytes > FREED_READ_BYTES_MAX || !needsTrueSize())) {
+            unreadCount += parent.countAt(at);
+            return;
+        }
+        Page child = read(parent, at);
+        leafBytes -= child.bytes();
+        if (!isInMemory) {
+            freedReads++;
+            freedReadBytes += child.bytes();
+        }
+        for (int index = 0; index < child.childCount(); index++) {
+            subtractFreed(child, index);
+        }
+    }
+
+    /// Returns whether the size is worth reading pages that the command does not need.
+    private boolean needsTrueSize() {
+        return maySample() && key.isInAnyOf(workspace.environment().capacity().limitedDatabases());
+    }
+
+    /// A cross-group transaction would have to fetch each page from another node.
+    private boolean maySample() {
+        return workspace.environment().hasSizeLimits() && !workspace.isAcrossGroups();
+    }
+
+    /// Brings [#leafBytes] up to date before a save.
+    private void updateSize() {
+        if (root.isLeaf()) {
+            leafBytes = root.bytes();
+            isMeasured = true;
+        } else if (!isMeasured && maySample()) {
+            leafBytes = bytesInPages(SAMPLED_LEAVES);
+            isMeasured = true;
+        } else if (unreadCount > 0) {
+            // Subtracting the average also removes a share of any earlier error, so errors do not add up in a queue.
+            leafBytes = needsTrueSize()
+                    ? Math.min(leafBytes, bytesInPages(SAMPLED_LEAVES))
+                    : Math.round((double) leafBytes * size() / (size() + unreadCount));
+        }
+        // Exact removals after an estimate that was too low could make the size negative.
+        leafBytes = Math.max(leafBytes, size());
+        unreadCount = 0;
     }
 
     /// Frees a child and its subtree. The stored row of a changed page lists outdated children, so its current
@@ -553,6 +644,7 @@ public final class Elements {
     public void save(String... events) {
         isReusable = false;
         lastSearch = null;
+        updateSize();
         for (FreedPage page : freedPages) {
             // A page with number 0 was never written, so it has no row to free.
             if (page.number() != 0) {
@@ -568,7 +660,13 @@ public final class Elements {
             pages.writeDescendants(root);
             root.setStored(root.toRow(attributes), attributes.length);
             finishSave(root);
-            Item item = new Item(new Content.Head(type, Value.ofOwned(root.stored)), expiresAt, fieldExpiry);
+            boolean storesSize =
+                    isMeasured && !root.isLeaf() && workspace.environment().hasSizeLimits();
+            Item item = new Item(
+                    new Content.Head(type, Value.ofOwned(root.stored)),
+                    expiresAt,
+                    fieldExpiry,
+                    storesSize ? leafBytes : Item.UNMEASURED);
             if (exists) {
                 workspace.write(key, item);
             } else {

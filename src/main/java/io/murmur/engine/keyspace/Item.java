@@ -3,15 +3,23 @@ package io.murmur.engine.keyspace;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 
 /// The stored row of a key: its content and its expiry time.
 ///
 /// @param expiresAt the expiry time in wall-clock milliseconds, or [#NEVER]
 /// @param fieldExpiry a summary of the expiry times of the fields, if the key is a hash
-public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
+/// @param pageBytes the size of the elements in the [Pages] of the content. It is [#UNMEASURED] if there are no pages,
+///     or if an earlier release has written the row
+public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry, long pageBytes) {
 
     public static final long NEVER = Long.MAX_VALUE;
+
+    static final long UNMEASURED = 0;
+
+    /// The size that is assumed for each element of a collection that has not been measured.
+    private static final int ASSUMED_ELEMENT_BYTES = 64;
 
     private static final int OVERHEAD_BYTES = 32;
 
@@ -20,6 +28,13 @@ public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
     private static final int EXPIRING_TEXT = 2;
     private static final int HEAD = 3;
     private static final int HEAD_WITH_FIELD_EXPIRY = 4;
+    /// Followed by [#pageBytes] and by one of the two kinds of head.
+    private static final int MEASURED = 5;
+
+    /// Creates an item that does not know the size of its pages.
+    public Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
+        this(content, expiresAt, fieldExpiry, UNMEASURED);
+    }
 
     /// Creates an item that has no expiring fields.
     public Item(Content content, long expiresAt) {
@@ -34,6 +49,27 @@ public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
     /// Returns the approximate size of the item in bytes, both in memory and in a message.
     public long weight() {
         return content.value().length() + (long) OVERHEAD_BYTES;
+    }
+
+    /// Returns the bytes that a client's key counts against a size limit: its name, and its value including all pages.
+    /// The result depends only on this row, so a sum of the differences between rows never drifts.
+    public long size(Key key) {
+        long valueBytes = pageBytes != UNMEASURED
+                ? pageBytes
+                : content.hasPages() ? assumePageBytes() : content.value().length();
+        return key.length() - key.nameOffset() + valueBytes;
+    }
+
+    private long assumePageBytes() {
+        long count = Page.of(content.value()).count;
+        return content.isString()
+                ? Math.min(StoredString.lengthOf(content), count * Chunks.LARGE_BYTES)
+                : count * ASSUMED_ELEMENT_BYTES;
+    }
+
+    /// Returns whether [#size] is only a guess; see [Elements#measure].
+    public boolean needsMeasuring() {
+        return pageBytes == UNMEASURED && content.hasPages();
     }
 
     public boolean expires() {
@@ -58,7 +94,16 @@ public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
 
     /// Returns a copy of this item with a different expiry time.
     public Item withExpiry(long expiryMillis) {
-        return new Item(content, expiryMillis, fieldExpiry);
+        return new Item(content, expiryMillis, fieldExpiry, pageBytes);
+    }
+
+    /// Returns a copy of this item with another encoding of its content. The expiry times and the size stay.
+    public Item withContent(Content other) {
+        return new Item(other, expiresAt, fieldExpiry, pageBytes);
+    }
+
+    Item withPageBytes(long bytes) {
+        return new Item(content, expiresAt, fieldExpiry, bytes);
     }
 
     public void writeTo(BytesWriter out) {
@@ -71,6 +116,9 @@ public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
                 out.shared(value.bytes());
             }
             case Content.Head(var type, var value) -> {
+                if (pageBytes != UNMEASURED) {
+                    out.u8(MEASURED).varint(pageBytes);
+                }
                 out.u8(fieldExpiry.hasAny() ? HEAD_WITH_FIELD_EXPIRY : HEAD);
                 out.u8(type.letter()).shared(value.bytes()).i64(expiresAt);
                 if (fieldExpiry.hasAny()) {
@@ -88,12 +136,22 @@ public record Item(Content content, long expiresAt, FieldExpiry fieldExpiry) {
                 long expiryMillis = in.i64();
                 yield text(in.bytes()).withExpiry(expiryMillis);
             }
-            case HEAD, HEAD_WITH_FIELD_EXPIRY ->
-                new Item(
-                        new Content.Head(CollectionType.fromLetter(in.u8()), Value.ofOwned(in.bytes())),
-                        in.i64(),
-                        tag == HEAD ? FieldExpiry.NONE : new FieldExpiry(in.i64(), in.i64()));
-            default -> throw new MalformedBytes("no item has the number " + tag);
+            case MEASURED -> {
+                long bytes = in.varint();
+                yield readHead(in.u8(), bytes, in);
+            }
+            default -> readHead(tag, UNMEASURED, in);
         };
+    }
+
+    private static Item readHead(int tag, long pageBytes, BytesReader in) {
+        if (tag != HEAD && tag != HEAD_WITH_FIELD_EXPIRY) {
+            throw new MalformedBytes("no item has the number " + tag);
+        }
+        return new Item(
+                new Content.Head(CollectionType.fromLetter(in.u8()), Value.ofOwned(in.bytes())),
+                in.i64(),
+                tag == HEAD ? FieldExpiry.NONE : new FieldExpiry(in.i64(), in.i64()),
+                pageBytes);
     }
 }

@@ -14,6 +14,7 @@ public sealed interface Notice {
     char GENERIC = 'g';
     char TEXT = '$';
     char EXPIRED = 'x';
+    char EVICTED = 'e';
     char NEW = 'n';
 
     /// A message that a transaction or script has published.

@@ -161,8 +161,7 @@ public record Pages(Workspace workspace, Key owner) {
         }
         Page root = Page.of(head);
         copyBelow(root, target);
-        return new Item(
-                new Content.Head(type, Value.ofOwned(root.toRow(root.suffix()))), item.expiresAt(), item.fieldExpiry());
+        return item.withContent(new Content.Head(type, Value.ofOwned(root.toRow(root.suffix()))));
     }
 
     private void copyBelow(Page parent, Pages target) {

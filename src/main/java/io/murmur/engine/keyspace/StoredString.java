@@ -100,7 +100,7 @@ public final class StoredString {
     /// Splits a large string that an earlier release has stored in one row. Call this method when that row is about
     /// to be written anyway.
     public static void splitIfLarge(Workspace workspace, Key key) {
-        if (workspace.find(key) instanceof Item(Content.Text(var value), var end, _)
+        if (workspace.find(key) instanceof Item(Content.Text(var value), var end, _, _)
                 && needsChunks(workspace, value.bytes())) {
             put(workspace, key, value.bytes(), end);
         }

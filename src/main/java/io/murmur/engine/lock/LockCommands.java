@@ -44,7 +44,7 @@ public record LockCommands(CommandTable table, Safeguards safeguards) implements
             "not all members of the cluster run a version with locks and fencing tokens; upgrade all of them first");
 
     private static final Reply ONE = Reply.number(1);
-    private static final int TOKEN_DIGITS_MAX = 16;
+    static final int TOKEN_DIGITS_MAX = 16;
 
     /// The parsed value of a lock.
     ///

@@ -20,6 +20,10 @@ final class Tokens {
     /// available.
     private static final long MILLIS_MAX = (MAX - (1L << 40)) / TOKENS_PER_MILLI;
 
+    /// The lowest time that is used for tokens, in 2001. Even if a clock is far behind, a token then has the 16 digits
+    /// by which [Eviction] recognizes a lock.
+    private static final long MILLIS_MIN = 1_000_000_000_000L;
+
     private static final String INVALID_TOKEN = "a fencing token is an integer from 1 to " + MAX;
 
     private Tokens() {}
@@ -28,7 +32,10 @@ final class Tokens {
     /// clocks. The token is also derived from the time, which matters only if the counter was lost.
     static long issue(Workspace workspace, Safeguards safeguards) {
         long lastToken = safeguards.has(Safeguard.TOKEN_EXCEEDS_LAST) ? read(workspace, HiddenKeys.LAST_TOKEN) : 0;
-        long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME) ? Math.min(workspace.wallMillis(), MILLIS_MAX) : 0;
+        long millisMin = workspace.environment().hasSizeLimits() ? MILLIS_MIN : 0;
+        long millis = safeguards.has(Safeguard.TOKEN_FOLLOWS_TIME)
+                ? Math.clamp(workspace.wallMillis(), millisMin, MILLIS_MAX)
+                : 0;
         if (lastToken >= MAX) {
             throw new CommandError("all fencing tokens are used up");
         }

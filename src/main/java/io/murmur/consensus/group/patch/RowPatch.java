@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// The change of one row in a log entry, relative to the previous row of its key.
 ///
 /// @param baseIndex the index of the entry that wrote the previous row
-/// @param item the new item with its type and expiry times, but with a [BytePatch] in place of its bytes
+/// @param item the new item with its type, size and expiry times, but with a [BytePatch] in place of its bytes
 record RowPatch(long baseIndex, Item item) {
 
     /// The first byte of an encoded patch. The encoding of an item never starts with it.
@@ -40,7 +40,7 @@ record RowPatch(long baseIndex, Item item) {
             case Content.Text _ -> new Content.Text(Value.ofOwned(bytes));
             case Content.Head head -> new Content.Head(head.type(), Value.ofOwned(bytes));
         };
-        return new Item(content, item.expiresAt(), item.fieldExpiry());
+        return item.withContent(content);
     }
 
     void writeTo(BytesWriter out) {
