@@ -91,6 +91,34 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} rejects new clients because it has too many connections"
+    - name: murmur-sizes
+      rules:
+        - alert: MurmurSizeNearLimit
+          expr: max by (namespace, scope, name) (murmur_size_unevictable_bytes / murmur_size_limit_bytes) >= 0.8
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.scope }} {{ $labels.name }} will soon refuse writes: {{ $value | humanizePercentage }} of its limit cannot be evicted"
+            runbook: src/docs/runbooks.md#a-size-limit-is-reached
+        - alert: MurmurSizeLimitRefuses
+          # The counter catches a limit that was reached only between two scrapes.
+          expr: >-
+            max by (namespace, scope, name) (murmur_size_refusing > 0
+            or (increase(murmur_size_refusals_total[5m]) > 0 and murmur_size_refusing == 0))
+          labels:
+            severity: critical
+          annotations:
+            summary: "writes to {{ $labels.scope }} {{ $labels.name }} fail with OOM because a size limit is reached"
+            runbook: src/docs/runbooks.md#a-size-limit-is-reached
+        - alert: MurmurTombstonesPileUp
+          expr: murmur_tombstones >= 1000000
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} stores {{ $value | humanize }} tombstones of deleted or evicted keys"
+            runbook: src/docs/runbooks.md#tombstones-pile-up
     - name: murmur-raft
       rules:
         - alert: MurmurRaftNoLeader

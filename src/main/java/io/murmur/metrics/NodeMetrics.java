@@ -11,6 +11,7 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
+import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.consensus.group.local.ReadOutcome;
 import io.murmur.leaderless.antientropy.message.Flaw;
@@ -57,6 +58,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final KeyStatistics keys = new KeyStatistics();
     private volatile @Nullable ServerStatistics serverStatistics;
     private volatile @Nullable RaftMetrics raft;
+    private volatile @Nullable SizeMetrics sizes;
 
     /// Returns the counters of key lookups and expired keys, which the Redis server and the replicas update.
     public KeyStatistics keys() {
@@ -170,6 +172,15 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the metrics of `raft` namespaces.
     public void bindRaft(RaftStatistics statistics) {
         raft = new RaftMetrics(registry, bindings, statistics);
+    }
+
+    /// Registers the sizes of namespaces and databases.
+    ///
+    /// @param tombstones provides the number of deleted leaderless keys that this node stores
+    public void bindSizes(Supplier<SizeSummary> summary, LongSupplier tombstones) {
+        sizes = new SizeMetrics(registry, summary);
+        bindings.gauge(
+                "murmur.tombstones", "Deleted leaderless keys that this node still stores", asDouble(tombstones));
     }
 
     /// Registers the metrics of `paxos` namespaces.
@@ -452,6 +463,10 @@ public final class NodeMetrics implements AutoCloseable {
         RaftMetrics raftMetrics = raft;
         if (raftMetrics != null) {
             raftMetrics.refresh();
+        }
+        SizeMetrics sizeMetrics = sizes;
+        if (sizeMetrics != null) {
+            sizeMetrics.refresh();
         }
         return registry.scrape() + operations.histogramText() + latencies.histogramText();
     }

@@ -30,6 +30,7 @@ import io.murmur.node.watch.NodeLifecycle;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.Sizes;
 import io.murmur.server.redis.session.RefusedSelects;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.hosting.ShardStatistics;
@@ -82,7 +83,8 @@ final class NodeReport implements NodeView {
             OutageWatch outages,
             LongSupplier connections,
             FeatureTracker features,
-            RefusedSelects refusedSelects) {
+            RefusedSelects refusedSelects,
+            Supplier<Sizes> sizes) {
 
         AgreedSettings agreed() {
             return agreedSettings.get();
@@ -411,6 +413,12 @@ final class NodeReport implements NodeView {
         return current == null
                 ? new NodeStatus.Keys(0, 0, 0)
                 : current.models().status().keys();
+    }
+
+    @Override
+    public @Nullable Sizes sizes() {
+        Membership current = membership;
+        return current == null ? null : current.sizes().get();
     }
 
     @Override

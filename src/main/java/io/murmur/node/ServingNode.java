@@ -10,10 +10,12 @@ import io.murmur.actor.membership.StartsFile;
 import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.replica.ReplicaGate;
 import io.murmur.actor.replica.ReplicaStatistics;
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkTimes;
@@ -47,10 +49,12 @@ import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.transport.OwnAddress;
 import io.murmur.node.watch.ClockWatch;
 import io.murmur.node.watch.ReadinessGate;
+import io.murmur.node.watch.SizeWatch;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Loop;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
+import io.murmur.server.http.status.Sizes;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.statistics.NodeStatistics;
@@ -105,6 +109,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final ClientOperations unmeasuredOperations;
     private final MeasuredOperations operations;
     private final ClusterClock clock = new ClusterClock();
+    private final Capacities capacities = Capacities.UNLIMITED;
     private final ClusterTracker tracker;
     private final GossipView gossip;
     private final Broker broker;
@@ -263,6 +268,20 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         });
     }
 
+    private void watchSizes() {
+        metrics.bindSizes(this::sizeSummary, () -> 0);
+        SizeWatch watch = new SizeWatch(settings.place().name(), text -> LOG.warn("Check the sizes: {}", text));
+        actors.schedulePeriodically(SizeWatch.INTERVAL, () -> watch.check(sizes(), System.nanoTime()));
+    }
+
+    private SizeSummary sizeSummary() {
+        return SizeSummary.of(cluster.current(), capacities);
+    }
+
+    private Sizes sizes() {
+        return Sizes.of(sizeSummary(), 0);
+    }
+
     /// Returns whether this node has waited long enough for other members to contact it. The backup of a single node
     /// may date from before its cluster grew, and the node can learn this only when a member contacts it.
     private boolean hasWaitedForMembers() {
@@ -384,7 +403,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         users.users(),
                         broker,
                         tracking,
-                        new NodeStatistics(metrics.keys(), actors.statistics()::bytesIn, actors.statistics()::bytesOut),
+                        new NodeStatistics(
+                                metrics.keys(),
+                                capacities,
+                                actors.statistics()::bytesIn,
+                                actors.statistics()::bytesOut),
                         new LastBackup(opened.dataDirectory(), metrics)::recordCompletion,
                         tls,
                         consensusServices()),
@@ -411,7 +434,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 outages,
                 redisServer::connections,
                 features,
-                redisServer.statistics().refusedSelects()));
+                redisServer.statistics().refusedSelects(),
+                this::sizes));
         recovery = newRecoveryHandler();
         ClientEndpoints endpoints =
                 new ClientEndpoints(settings.place().address().host(), redisServer.port(), report.httpPort());
@@ -429,6 +453,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         listeningSinceNanos = System.nanoTime();
         plans = new Plans(epochs, prefixSearch, settings.exchange().bytesPerSecond());
         watchClocks();
+        watchSizes();
         actors.schedulePeriodically(Duration.ofSeconds(1), () -> metrics.setLinkTimes(tracker.roundTripSeconds()));
         actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);
         lookForDuplicate();

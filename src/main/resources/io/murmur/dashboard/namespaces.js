@@ -1,8 +1,9 @@
-// Shows each namespace with its protocol, its leaders and the latency breakdown of its commands.
+// Shows each namespace with its protocol, its leaders, its size and the latency breakdown of its commands.
 
 import { delayBar, PARTS, totalOf } from "./delay.js";
 import { badge, card, empty, html, legend, muted, show, table } from "./dom.js";
 import { duration, rate } from "./format.js";
+import { sizeCards } from "./sizes.js";
 
 function rulesOf(namespace) {
   if (namespace.protocol === "raft") return namespace.commit ? `with ${namespace.commit} commit` : "";
@@ -58,6 +59,7 @@ export function namespacesView() {
           `Commands of the clients of ${status.node.name} in the last seconds. Blocking commands are left out.`,
           delays(overview),
         ),
+        sizeCards(status),
         card(
           "Protocols",
           "Leaders are those that the replicas on this node follow.",

@@ -10,18 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Evaluates the alerts with `promtool`, which comes with Prometheus.
 final class AlertsTest {
 
     private static final Path ALERTS = Path.of("k8s/components/monitoring/alerts.yaml");
-    private static final Path CASES = Path.of("src/test/resources/monitoring/raft-alerts.yaml");
+    private static final Path CASES = Path.of("src/test/resources/monitoring");
     private static final String RULES_FROM = "\nspec:\n";
 
-    @Test
-    void firesRaftAlertsOnlyForPersistentProblems(@TempDir Path folder) throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-alerts.yaml", "size-alerts.yaml"})
+    void firesAlertsOnlyForRealProblems(String file, @TempDir Path folder) throws IOException, InterruptedException {
         Optional<Path> promtool = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .map(directory -> Path.of(directory, "promtool").toAbsolutePath())
@@ -32,7 +34,7 @@ final class AlertsTest {
         Files.writeString(
                 folder.resolve("murmur-alerts.yml"),
                 framed.substring(framed.indexOf(RULES_FROM) + RULES_FROM.length()));
-        Path cases = Files.copy(CASES, folder.resolve("cases.yaml"));
+        Path cases = Files.copy(CASES.resolve(file), folder.resolve("cases.yaml"));
         Process run = new ProcessBuilder(promtool.orElseThrow().toString(), "test", "rules", cases.toString())
                 .redirectErrorStream(true)
                 .start();

@@ -6,6 +6,7 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
+import io.murmur.cluster.namespace.FakeCapacities;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.machine.NodeId;
@@ -40,6 +41,7 @@ final class BoundMetrics {
         metrics.bindPulls(new PullStatistics(List.of(), () -> 0));
         metrics.bindRaft(led());
         metrics.bindPaxos(decided());
+        metrics.bindSizes(FakeCapacities::exampleSummary, () -> 87);
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindLocalReads(_ -> 0);
         metrics.setLinkTimes(Map.of("b", 0.011));

@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.namespace.FakeCapacities;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -167,8 +172,8 @@ final class NodeMetricsTest {
                 metrics.operations().recordEnd(kind, new Outcome.Failed(failure), 1_000);
             }
         }
-        int series =
-                seriesOf(name -> !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_).*")
+        int series = seriesOf(name ->
+                !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_|size_|tombstones).*")
                         && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
@@ -221,6 +226,42 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfSeriesOfTracking() {
         assertEquals(3, seriesOf(name -> name.startsWith("murmur_tracking_")));
+    }
+
+    /// Each namespace and each database in use has 6 series, and a limit adds 3.
+    @Test
+    void showsSizesOfTheClusterAndCountersOfTheNode() {
+        assertEquals(6 * (4 + 2) + 3 * 4, seriesOf(name -> name.startsWith("murmur_size_")));
+        assertSize("murmur_size_keys", "namespace", "default", 2_000);
+        assertSize("murmur_size_bytes", "database", "3", 49 << 20);
+        assertSize("murmur_size_limit_bytes", "database", "3", 50 << 20);
+        assertSize("murmur_size_evictions_total", "namespace", "cache", 5_000);
+        assertSize("murmur_size_refusals_total", "namespace", "jobs", 4);
+        assertSize("murmur_size_unevictable_bytes", "namespace", "cache", 0);
+        assertSize("murmur_size_unevictable_bytes", "namespace", "uploads", 170 << 20);
+        assertSize("murmur_size_refusing", "namespace", "cache", 0);
+        assertSize("murmur_size_refusing", "namespace", "jobs", 1);
+        String lookups = "murmur_size_lookups_total";
+        assertEquals(900, page().sample(lookups, lookups + "{name=\"cache\",result=\"hit\",scope=\"namespace\"}"));
+        assertSample("murmur_tombstones", 87);
+    }
+
+    @Test
+    void seriesOfLimitsFollowAPlan() {
+        Namespaces unlimited = new Namespaces(Namespace.raft("default", 2, true), List.of());
+        var settings = new AtomicReference<>(FakeCapacities.EXAMPLE_SETTINGS);
+        try (NodeMetrics changing = new NodeMetrics()) {
+            changing.bindSizes(() -> SizeSummary.of(settings.get(), FakeCapacities.example()), () -> 0);
+            assertTrue(changing.scrape().contains("murmur_size_limit_bytes{"));
+            settings.set(unlimited);
+            String page = changing.scrape();
+            assertFalse(page.contains("murmur_size_limit_bytes{") || page.contains("name=\"cache\""), page);
+            assertTrue(page.contains("murmur_size_keys{name=\"default\",scope=\"namespace\"} 2000"), page);
+        }
+    }
+
+    private void assertSize(String metric, String scope, String name, double expected) {
+        assertEquals(expected, page().sample(metric, metric + "{name=\"" + name + "\",scope=\"" + scope + "\"}"));
     }
 
     @Test

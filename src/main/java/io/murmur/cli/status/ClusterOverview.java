@@ -2,6 +2,7 @@ package io.murmur.cli.status;
 
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeStatus.Member;
+import io.murmur.server.http.status.Sizes;
 import io.murmur.tool.Address;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,6 +54,18 @@ record ClusterOverview(List<Row> rows) {
             }
         }
         return statuses;
+    }
+
+    /// Returns the sizes of namespaces and databases, as the node that reaches the most members estimates them.
+    /// Returns null if no node reports sizes.
+    @Nullable
+    Sizes sizes() {
+        return statuses().stream()
+                .filter(status -> status.sizes() != null)
+                .max(Comparator.comparingLong(status ->
+                        status.members().stream().filter(Member::reachable).count()))
+                .map(NodeStatus::sizes)
+                .orElse(null);
     }
 
     /// Returns whether any server responded, even with an error.

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Formats the status as human-readable text: first the problems, then a table of the nodes, then a table of which
+/// Formats the status as human-readable text: first the problems, then tables of the nodes, of the sizes, and of which
 /// node can reach which.
 final class StatusText {
 
@@ -20,19 +20,20 @@ final class StatusText {
 
     static String text(ClusterOverview overview) {
         StringBuilder text = new StringBuilder();
-        List<String> warnings = Warnings.of(overview);
-        warnings.forEach(warning -> text.append("! ").append(warning).append('\n'));
+        Warnings.of(overview)
+                .forEach(warning -> text.append("! ").append(warning).append('\n'));
         if (overview.statuses().isEmpty()) {
             return text.append(overview.hasAnyResponse() ? "No node returned its status.\n" : "No node answered.\n")
                     .toString();
         }
-        if (warnings.isEmpty()) {
+        if (Warnings.ofNodes(overview).isEmpty()) {
             int count = overview.rows().size();
             text.append(count == 1 ? "The only node is ready.\n" : "All " + count + " nodes are ready.\n");
         }
         return text.append('\n')
                 .append(cluster(overview))
                 .append(nodes(overview))
+                .append(SizeTables.text(overview))
                 .append('\n')
                 .append(reachabilityTable(overview))
                 .append(gossipTable(overview))

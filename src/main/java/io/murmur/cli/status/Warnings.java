@@ -2,6 +2,8 @@ package io.murmur.cli.status;
 
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeWarnings;
+import io.murmur.server.http.status.SizeWarning;
+import io.murmur.server.http.status.Sizes;
 import io.murmur.server.http.status.Texts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,6 +24,16 @@ final class Warnings {
     }
 
     static List<String> of(ClusterOverview overview) {
+        List<String> all = new ArrayList<>(ofNodes(overview));
+        Sizes sizes = overview.sizes();
+        if (sizes != null) {
+            SizeWarning.ofLimits(sizes).forEach(warning -> all.add(warning.text()));
+        }
+        return all;
+    }
+
+    /// Returns all warnings except those about size limits, which are no reason to postpone the restart of a node.
+    static List<String> ofNodes(ClusterOverview overview) {
         Warnings warnings = new Warnings(overview);
         warnings.collect();
         return List.copyOf(warnings.messages);

@@ -19,8 +19,12 @@ public final class Lookups {
     private final CommandEnvironment environment;
     private boolean isCounting;
     private @Nullable Key lastKey;
+    /// The database of the first lookup, to which [#hits] and [#misses] belong.
+    private int database;
     private int hits;
     private int misses;
+    /// The counts of the next database, if a transaction or script has looked up keys in several.
+    private @Nullable Lookups others;
     private int expired;
     private boolean hasExpiredFields;
 
@@ -35,6 +39,7 @@ public final class Lookups {
             // This is the marker at the end of an internal transaction. Forget the lookups of that transaction.
             hits = 0;
             misses = 0;
+            others = null;
         }
     }
 
@@ -48,8 +53,20 @@ public final class Lookups {
     void recordLookup(Key key, boolean exists) {
         if (isCounting && !Objects.equals(key, lastKey) && !HiddenKeys.isHidden(key)) {
             lastKey = key;
+            count(key.database(), exists);
+        }
+    }
+
+    private void count(int keyDatabase, boolean exists) {
+        if (keyDatabase == database || hits + misses == 0) {
+            database = keyDatabase;
             hits += exists ? 1 : 0;
             misses += exists ? 0 : 1;
+        } else {
+            if (others == null) {
+                others = new Lookups(environment);
+            }
+            others.count(keyDatabase, exists);
         }
     }
 
@@ -70,6 +87,12 @@ public final class Lookups {
     public void report() {
         if (hits + misses + expired > 0) {
             environment.recordLookups(hits, misses, expired);
+        }
+        if (hits + misses > 0) {
+            environment.capacity().recordLookups(database, hits, misses);
+        }
+        if (others != null) {
+            others.report();
         }
     }
 

@@ -6,6 +6,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.ClusterHealth;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeWarnings;
+import io.murmur.server.http.status.SizeWarning;
 import io.murmur.server.http.status.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,6 +182,9 @@ final class HealthReport {
             status.blockedTransactions().forEach(blocked -> warnings.add(NodeWarnings.of(blocked)));
         }
         warnings.addAll(NodeWarnings.of(List.of(status)));
+        if (status.sizes() != null) {
+            SizeWarning.ofLimits(status.sizes()).forEach(warning -> warnings.add(warning.text()));
+        }
         NodeStatus.Cluster cluster = status.cluster();
         if (cluster != null && cluster.overruled() != null) {
             warnings.addAll(cluster.overruled());

@@ -16,6 +16,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.Sizes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -230,6 +231,10 @@ public interface NodeView {
     List<Member> members();
 
     NodeStatus.Keys keys();
+
+    /// Returns the sizes of namespaces and databases, or null while this node is not in a cluster.
+    @Nullable
+    Sizes sizes();
 
     NodeStatus.Traffic traffic();
 

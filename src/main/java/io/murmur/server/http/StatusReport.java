@@ -63,7 +63,8 @@ final class StatusReport {
                 view.databases(),
                 view.certificates(),
                 view.consensusPartitions(),
-                blockedTransactions());
+                blockedTransactions(),
+                view.sizes());
     }
 
     private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {

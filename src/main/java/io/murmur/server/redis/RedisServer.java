@@ -126,7 +126,8 @@ public final class RedisServer {
                         new LookupCommands(services.users().commands()),
                         services.namespaces(),
                         new ExpiryOptions(cluster)::now,
-                        services.statistics().keys()),
+                        services.statistics().keys(),
+                        services.statistics().capacities()),
                 new MemoryBudget(settings.totalBytesMax()),
                 LargeArguments.forHeap(
                         Runtime.getRuntime().maxMemory(),

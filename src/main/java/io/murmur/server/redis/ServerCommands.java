@@ -94,6 +94,7 @@ final class ServerCommands {
                 connectionDependencies.sessions(),
                 connectionDependencies.statistics(),
                 services.statistics(),
+                services.namespaces(),
                 services.users().audit(),
                 services.broker(),
                 services.tracking(),

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.namespace.FakeCapacities;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.Sizes;
 import io.murmur.tool.Address;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -153,6 +155,31 @@ final class StatusTextTest {
     @Test
     void showsClusterThatDoesNotAnswer() throws IOException {
         assertGolden("nobody.txt", StatusText.text(picture(silent(0), silent(1), silent(2))));
+    }
+
+    /// Node a runs an older release, which reports no sizes.
+    @Test
+    void showsSizesAndWarnsOnceOfEachLimit() throws IOException {
+        b.have(Sizes.of(FakeCapacities.exampleSummary(), 4_200));
+        c.have(Sizes.of(FakeCapacities.exampleSummary(), 0));
+        ClusterOverview picture = picture(told(a), told(b), told(c));
+        assertGolden("sizes.txt", SizeTables.text(picture));
+        String text = StatusText.text(picture);
+        assertTrue(text.contains(SizeTables.text(picture)), text);
+        assertEquals(
+                List.of(
+                        "! namespace jobs is full and refuses writes",
+                        "! namespace uploads will soon refuse writes",
+                        "All 3 nodes are ready."),
+                text.lines().limit(3).map(line -> line.split(":", 2)[0]).toList());
+        assertTrue(picture.isHealthy());
+    }
+
+    @Test
+    void warnsOfTombstonesThatPileUp() {
+        b.have(new Sizes(List.of(), List.of(), 2_000_000));
+        String text = StatusText.text(picture(told(a), told(b), told(c)));
+        assertTrue(text.startsWith("! b stores 2000000 tombstones"), text);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.murmur.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.cluster.namespace.FakeCapacities;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.audit.KeyReport;
@@ -21,6 +22,7 @@ import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.Sizes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,6 +119,26 @@ final class DashboardTest {
         browser().awaitText("orders\twrites\t1,500\t0\t200 ms\t750 ms", "paxos", "W=2 R=2");
         assertEquals(
                 "network 60%,processing 10%,waiting 30%",
+                browser()
+                        .evaluate("[...document.querySelectorAll('.bar i')].map(i => i.className + ' ' +"
+                                + " i.style.width).join()")
+                        .asText());
+    }
+
+    @Test
+    void showsSizesAndTheStateOfLimits() throws Exception {
+        view.have(Sizes.of(FakeCapacities.exampleSummary(), 4_200));
+        open("#namespaces");
+
+        browser()
+                .awaitText(
+                        "Needs attention",
+                        "namespace jobs is full and refuses writes",
+                        "cache\t70,000\t90.0%\t10,000\t0\t101 MiB\t100 MiB\tevict",
+                        "Size by database",
+                        "a stores 4,200 tombstones.");
+        assertEquals(
+                "healthy 100%,failing 100%,warning 85%,healthy 98%",
                 browser()
                         .evaluate("[...document.querySelectorAll('.bar i')].map(i => i.className + ' ' +"
                                 + " i.style.width).join()")

@@ -24,6 +24,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.Sizes;
 import io.murmur.storage.Identity;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ public final class FakeNodeView implements NodeView {
     private volatile OutageHistory cuts = OutageHistory.EMPTY;
     private volatile ConflictOutcome fate = ConflictOutcome.SUPERSEDED;
     private volatile NodeStatus.Databases databases = new NodeStatus.Databases(true, true, List.of());
+    private volatile @Nullable Sizes sizes;
     private volatile boolean broken;
     private volatile int fetching;
     private volatile Activity activity = Activity.NONE;
@@ -423,6 +425,16 @@ public final class FakeNodeView implements NodeView {
                         .build(),
                 true,
                 List.of(new Group("orders", voters, id(0)), new Group("locks", voters, null)));
+    }
+
+    @Override
+    public @Nullable Sizes sizes() {
+        return sizes;
+    }
+
+    /// Sets the sizes. By default the node reports none, like a node of an older release.
+    public void have(Sizes changed) {
+        sizes = changed;
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.access.TestUsers;
 import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
@@ -97,7 +98,7 @@ class LimitsTest {
                         TestUsers.of(List.of()),
                         MemoryHost.alone(BrokerSettings.DEFAULT),
                         LoneHost.tracking(),
-                        new NodeStatistics(new KeyStatistics(), () -> 0, () -> 0),
+                        new NodeStatistics(new KeyStatistics(), Capacities.UNLIMITED, () -> 0, () -> 0),
                         () -> {},
                         null,
                         null),

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param led the state of the `raft` and `paxos` partitions; null if there are no such namespaces, or if the node
 ///     runs an older release
 /// @param blockedTransactions the blocked transactions; null if there are none, or if the node runs an older release
+/// @param sizes the sizes and limits; null while the node is not in a cluster, or if it runs an older release
 public record NodeStatus(
         int format,
         Self node,
@@ -41,7 +42,8 @@ public record NodeStatus(
         @Nullable Databases databases,
         @Nullable Certificates certificates,
         @Nullable ConsensusPartitions led,
-        @Nullable List<BlockedTransactions> blockedTransactions) {
+        @Nullable List<BlockedTransactions> blockedTransactions,
+        @Nullable Sizes sizes) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;

@@ -28,6 +28,7 @@ public final class NodeWarnings {
         nodes.forEach(warnings::checkHandoff);
         nodes.forEach(warnings::checkFetching);
         nodes.forEach(warnings::disk);
+        nodes.forEach(warnings::tombstones);
         nodes.forEach(warnings::clock);
         nodes.forEach(warnings::integrity);
         nodes.forEach(warnings::databases);
@@ -71,6 +72,15 @@ public final class NodeWarnings {
         if (!disk.hasRoom()) {
             messages.add(status.node().name() + " refuses writes: its disk has " + Texts.bytes(disk.freeBytes())
                     + " free, and keeps " + Texts.bytes(disk.reserveBytes()) + " in reserve");
+        }
+    }
+
+    private void tombstones(NodeStatus status) {
+        Sizes sizes = status.sizes();
+        SizeWarning warning =
+                sizes == null ? null : SizeWarning.ofTombstones(status.node().name(), sizes);
+        if (warning != null) {
+            messages.add(warning.text());
         }
     }
 

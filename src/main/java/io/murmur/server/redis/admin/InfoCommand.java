@@ -54,7 +54,7 @@ final class InfoCommand {
         StringBuilder text = new StringBuilder();
         appendSection(text, requestedSections, "Server", () -> serverLines(call.session()));
         appendSection(text, requestedSections, "Clients", this::clientLines);
-        appendSection(text, requestedSections, "Memory", this::memoryLines);
+        appendSection(text, requestedSections, "Memory", () -> memoryLines(call.session()));
         appendSection(text, requestedSections, "Persistence", () -> PERSISTENCE);
         appendSection(text, requestedSections, "Stats", () -> StatsSection.lines(server));
         appendSection(text, requestedSections, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
@@ -65,6 +65,7 @@ final class InfoCommand {
         appendSection(
                 text, requestedSections, "Latencystats", server.statistics().byCommand()::latencyLines);
         appendSection(text, requestedSections, "Cluster", this::clusterLines);
+        appendSection(text, requestedSections, "Sizes", () -> SizesSection.lines(server.sizes()));
         if (!isRequested(requestedSections, KEYSPACE)) {
             call.answer(new Reply.Verbatim(text.toString()));
             return;
@@ -119,12 +120,18 @@ final class InfoCommand {
                 + sessions.watching() + "\r\n";
     }
 
-    /// Returns the `Memory` section. `maxmemory` is 0 (no limit), because keys are stored on disk. `CONFIG GET
-    /// maxmemory` returns the same value.
-    private String memoryLines() {
-        return ProcessUsage.memoryLines() + "mem_clients_normal:"
-                + server.sessions().totals().bytes()
-                + "\r\nmaxmemory:0\r\nmaxmemory_human:0B\r\nmaxmemory_policy:noeviction\r\n";
+    /// Returns the `Memory` section. Tools compare `used_memory` with `maxmemory`, so with a limit it is the size of
+    /// the limited data. It must come first, because `redis-cli --stat` takes the first field whose name contains
+    /// that text.
+    private String memoryLines(Session session) {
+        MaxMemory limit = MaxMemory.of(server, session.database());
+        return (limit.bytesMax() > 0
+                        ? ProcessUsage.sizeLines("used_memory", limit.usedBytes())
+                        : ProcessUsage.residentLines("used_memory"))
+                + ProcessUsage.memoryLines() + "mem_clients_normal:"
+                + server.sessions().totals().bytes() + "\r\n"
+                + ProcessUsage.sizeLines("maxmemory", limit.bytesMax())
+                + "maxmemory_policy:" + limit.policy() + "\r\n";
     }
 
     private String clusterLines() {

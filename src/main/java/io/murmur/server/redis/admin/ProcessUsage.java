@@ -21,24 +21,27 @@ final class ProcessUsage {
 
     private ProcessUsage() {}
 
-    /// Returns the lines for `INFO memory`. `used_memory` must come first, because `redis-cli --stat` takes the first
-    /// field whose name contains that text.
+    /// Returns the resident memory as the two `INFO` lines of `field`.
+    static String residentLines(String field) {
+        return sizeLines(field, readProcFile("self/status"), "VmRSS");
+    }
+
+    /// Returns the lines of `INFO memory` that always describe the process or the machine.
     static String memoryLines() {
         String status = readProcFile("self/status");
-        return sizeLines("used_memory", status, "VmRSS")
-                + sizeLines("used_memory_rss", status, "VmRSS")
+        return sizeLines("used_memory_rss", status, "VmRSS")
                 + sizeLines("used_memory_peak", status, "VmHWM")
                 + sizeLines("total_system_memory", readProcFile("meminfo"), "MemTotal");
     }
 
-    /// Finds a line such as `VmRSS: 1024 kB`, and returns its size as two `INFO` lines: in bytes and
-    /// human-readable.
+    /// Finds a line such as `VmRSS: 1024 kB`, and returns its size as two `INFO` lines.
     private static String sizeLines(String field, String fileContent, String label) {
         Matcher size = Pattern.compile(label + ":\\s+(\\d+) kB").matcher(fileContent);
-        if (!size.find()) {
-            return "";
-        }
-        long bytes = 1024 * Long.parseLong(size.group(1));
+        return size.find() ? sizeLines(field, 1024 * Long.parseLong(size.group(1))) : "";
+    }
+
+    /// Returns a size as two `INFO` lines: in bytes and human-readable.
+    static String sizeLines(String field, long bytes) {
         return field + ":" + bytes + "\r\n" + field + "_human:" + humanReadable(bytes) + "\r\n";
     }
 

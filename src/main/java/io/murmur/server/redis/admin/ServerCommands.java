@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /// Implements `CONFIG GET`, `CONFIG SET`, `TIME` and `LOLWUT`.
 final class ServerCommands {
@@ -26,25 +26,33 @@ final class ServerCommands {
             "NOTSUPPORTED",
             "CONFIG SET supports only " + EVENTS_SETTING
                     + ". Change other settings in the node's configuration file or with bin/murmur.");
+    private static final Reply UNSUPPORTED_LIMIT = new Reply.Failure(
+            "NOTSUPPORTED",
+            "CONFIG SET cannot change maxmemory or its policy. Set size-max and when-full for a namespace or a"
+                    + " database, and apply them with bin/murmur plan.");
 
     private final ServerFacts server;
-    /// The Redis settings that `CONFIG GET` shows. Most are constants that describe Murmur in the terms of Redis.
-    private final Map<String, Supplier<String>> settings = new LinkedHashMap<>();
+    /// The Redis settings that `CONFIG GET` shows, as functions of the selected database. Most are constants that
+    /// describe Murmur in the terms of Redis.
+    private final Map<String, IntFunction<String>> settings = new LinkedHashMap<>();
 
     ServerCommands(ServerFacts server) {
         this.server = server;
-        settings.put("save", () -> "");
-        settings.put("appendonly", () -> "yes");
-        settings.put("appendfsync", () -> "always");
-        settings.put("maxmemory", () -> "0");
-        settings.put("maxmemory-policy", () -> "noeviction");
-        settings.put("maxclients", () -> Integer.toString(server.connectionsMax()));
-        settings.put("proto-max-bulk-len", () -> Integer.toString(server.argumentBytesMax()));
-        settings.put("databases", () -> Integer.toString(server.cluster().databases()));
-        settings.put("timeout", () -> "0");
-        settings.put("cluster-enabled", () -> server.cluster().mode() == ServerMode.CLUSTER ? "yes" : "no");
-        settings.put("cluster-require-full-coverage", () -> "no");
-        settings.put(EVENTS_SETTING, () -> server.broker().events().text());
+        settings.put("save", _ -> "");
+        settings.put("appendonly", _ -> "yes");
+        settings.put("appendfsync", _ -> "always");
+        settings.put(
+                "maxmemory",
+                database -> Long.toString(MaxMemory.of(server, database).bytesMax()));
+        settings.put(
+                "maxmemory-policy", database -> MaxMemory.of(server, database).policy());
+        settings.put("maxclients", _ -> Integer.toString(server.connectionsMax()));
+        settings.put("proto-max-bulk-len", _ -> Integer.toString(server.argumentBytesMax()));
+        settings.put("databases", _ -> Integer.toString(server.cluster().databases()));
+        settings.put("timeout", _ -> "0");
+        settings.put("cluster-enabled", _ -> server.cluster().mode() == ServerMode.CLUSTER ? "yes" : "no");
+        settings.put("cluster-require-full-coverage", _ -> "no");
+        settings.put(EVENTS_SETTING, _ -> server.broker().events().text());
     }
 
     void configGet(Call call) {
@@ -58,7 +66,7 @@ final class ServerCommands {
                 // A setting that matches several patterns is listed once.
                 if (pattern.matches(name.getBytes(StandardCharsets.UTF_8)) && matchedNames.put(name, name) == null) {
                     pairs.add(Reply.bulk(name));
-                    pairs.add(Reply.bulk(value.get()));
+                    pairs.add(Reply.bulk(value.apply(call.session().database())));
                 }
             });
         }
@@ -70,6 +78,8 @@ final class ServerCommands {
         // After `CONFIG SET` come pairs of a name and a value.
         if (request.size() % 2 != 0) {
             call.answer(Reply.error("syntax error"));
+        } else if (request.text(2).toLowerCase(Locale.ROOT).startsWith("maxmemory")) {
+            call.answer(UNSUPPORTED_LIMIT);
         } else if (request.size() > 4 || !request.is(2, EVENTS_SETTING)) {
             call.answer(UNSUPPORTED_SETTING);
         } else {

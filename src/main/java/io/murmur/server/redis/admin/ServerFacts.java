@@ -1,6 +1,8 @@
 package io.murmur.server.redis.admin;
 
 import io.murmur.access.Audit;
+import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.TopologyView;
@@ -28,6 +30,7 @@ public record ServerFacts(
         SessionDirectory sessions,
         ServerStatistics statistics,
         NodeStatistics node,
+        NamespaceSource namespaces,
         Audit audit,
         Broker broker,
         Tracking tracking,
@@ -36,4 +39,8 @@ public record ServerFacts(
     /// The version of Redis that this server is compatible with. Clients use it to decide which features are
     /// available.
     public static final String REDIS_VERSION = "7.2.0";
+
+    SizeSummary sizes() {
+        return SizeSummary.of(namespaces.current(), node.capacities());
+    }
 }

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.admin;
 
 import io.murmur.access.Audit;
+import io.murmur.capacity.Capacities;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.BrokerStatistics;
 import io.murmur.pubsub.Topic;
@@ -24,7 +25,7 @@ final class StatsSection {
         section.add("total_net_repl_input_bytes", server.node().peerBytesIn().getAsLong());
         section.add("total_net_repl_output_bytes", server.node().peerBytesOut().getAsLong());
         section.addAccessDenials(server.audit());
-        section.addKeys(server.node().keys());
+        section.addKeys(server.node().keys(), server.node().capacities());
         section.addPubSub(server.broker());
         section.addTracking(server.tracking().figures());
         return section.lines.toString();
@@ -53,12 +54,15 @@ final class StatsSection {
         add("acl_access_denied_channel", audit.count(Audit.Reason.CHANNEL));
     }
 
-    /// Adds the key counters. `evicted_keys` is always 0, because Murmur never evicts a key.
-    private void addKeys(KeyStatistics keys) {
+    private void addKeys(KeyStatistics keys, Capacities capacities) {
         add("keyspace_hits", keys.hits().sum());
         add("keyspace_misses", keys.misses().sum());
         add("expired_keys", keys.expired().sum());
-        add("evicted_keys", 0);
+        add(
+                "evicted_keys",
+                capacities.figures().stream()
+                        .mapToLong(figures -> figures.own().evictions())
+                        .sum());
     }
 
     private void addPubSub(Broker broker) {

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.statistics;
 
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -13,13 +14,19 @@ import java.util.function.LongSupplier;
 ///
 /// @param wallMillis provides the time that decides whether a key has expired
 public record LookupCounter(
-        LookupCommands commands, NamespaceSource namespaces, LongSupplier wallMillis, KeyStatistics keys) {
+        LookupCommands commands,
+        NamespaceSource namespaces,
+        LongSupplier wallMillis,
+        KeyStatistics keys,
+        Capacities capacities) {
 
     /// Counts a hit or a miss after `request` has read `object` from the replicas of `key`. Does nothing if the
     /// command is not one of the [LookupCommands].
     public void recordRead(Request request, Key key, StoredObject object) {
         if (commands.includes(request)) {
-            (exists(key, object) ? keys.hits() : keys.misses()).increment();
+            int hits = exists(key, object) ? 1 : 0;
+            keys.add(hits, 1 - hits, 0);
+            capacities.of(namespaces.of(key).name()).recordLookups(key.database(), hits, 1 - hits);
         }
     }
 
