@@ -51,6 +51,9 @@ import picocli.CommandLine.Spec;
             "  replicas NUMBER              set the number of copies of each key",
             "  namespace NAME KEY=VALUE...  add a namespace, or change its settings",
             "  namespace NAME leaders=A,B   prefer zones or nodes as leaders; [] resets",
+            "  namespace NAME size-max=2GiB limit its size; unlimited removes the limit",
+            "    when-full=POLICY           refuse (default), evict or evict-expiring",
+            "  database NUMBER KEY=VALUE... set size-max and when-full of a database",
             "  balance                      give each node its share again",
             "",
             "These actions take effect immediately:",
@@ -128,6 +131,7 @@ public final class PlanCommand implements Callable<Integer> {
             case "", COMMIT, WATCH, "pause", "resume", "abort", "token", "balance" -> arguments.isEmpty();
             case "join" -> true;
             case "leave", "namespace" -> !arguments.isEmpty();
+            case "database" -> arguments.size() >= 2;
             case "replace" -> arguments.size() == 1 || arguments.size() == 2;
             case "weight", "zone", "address" -> arguments.size() == 2;
             case "replicas" -> arguments.size() == 1;

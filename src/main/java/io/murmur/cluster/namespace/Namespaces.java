@@ -93,6 +93,11 @@ public final class Namespaces implements NamespaceSource {
                 defaultNamespace, named, groupRanges, isChanging, hasReserved() ? reserved : null, limits);
     }
 
+    /// Returns the size limits of the numbered databases, in the order of their numbers.
+    public List<SizeLimit> databaseLimits() {
+        return databaseLimits;
+    }
+
     /// Returns the size limit of a numbered database, which covers its keys in all namespaces.
     public SizeLimit limitOfDatabase(int database) {
         return databaseLimits.get(database);

@@ -30,6 +30,15 @@ final class Changes {
     /// @throws PlanRefused when a change is not possible
     static void commit(NextEpoch nextEpoch) {
         Planning.Plan runningPlan = nextEpoch.plan;
+        FormedCluster.Rules drafted =
+                nextEpoch.draft.size() == 1 ? nextEpoch.draft.getFirst().rules() : null;
+        if (runningPlan != null && drafted != null && Orders.mayChangeDuringPlan(nextEpoch.lastEpoch, drafted)) {
+            // The change does not become a part of the running plan, so an abort does not undo it.
+            nextEpoch.rules = drafted;
+            nextEpoch.plan = runningPlan.withRules(drafted);
+            nextEpoch.draft.clear();
+            return;
+        }
         FormedCluster.Rules targetRules = runningPlan == null ? nextEpoch.rules : runningPlan.rules();
         Changes changes = new Changes(nextEpoch);
         for (Planning.Change change : nextEpoch.draft) {
@@ -37,15 +46,16 @@ final class Changes {
             if (rules != null && runningPlan != null) {
                 throw new PlanRefused("replicas and namespaces change only while no other plan runs");
             } else if (rules != null && !targetRules.equals(nextEpoch.rules)) {
-                throw new PlanRefused("replicas and namespaces change one at a time, and the draft already has such a"
-                        + " change. Execute it with murmur plan commit, or discard it with murmur plan abort");
+                throw new PlanRefused("replicas and namespaces change one at a time, as do databases, and the draft"
+                        + " already has such a change. Execute it with murmur plan commit, or discard it with"
+                        + " murmur plan abort");
             }
             targetRules = rules == null ? targetRules : rules;
             changes.apply(change);
         }
         PreferredLeaders.requireKnown(nextEpoch.rules, targetRules, nextEpoch.members.values());
-        if (runningPlan == null && nextEpoch.rules.isEqualApartFromLeaders(targetRules)) {
-            // No quorum changes, so no member has to catch up. Leaders can therefore be changed while a node is down.
+        if (runningPlan == null && nextEpoch.rules.isEqualApartFromLimitsAndLeaders(targetRules)) {
+            // No quorum changes, so no member has to catch up. These changes therefore work while a node is down.
             nextEpoch.rules = targetRules;
         } else if (runningPlan == null && !targetRules.equals(nextEpoch.rules)) {
             // Raise the epoch of every partition, so that no operation that began with only the old quorums can
@@ -79,7 +89,7 @@ final class Changes {
                 nextEpoch.put(nextEpoch.member(name).at(change.value(), true));
             }
             // These changes need no edit of the members. The new plan executes them.
-            case REPLICAS, NAMESPACE, BALANCE -> {}
+            case REPLICAS, NAMESPACE, DATABASE, BALANCE -> {}
         }
     }
 

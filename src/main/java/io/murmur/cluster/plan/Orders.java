@@ -57,6 +57,12 @@ public final class Orders {
         }
     }
 
+    /// Returns whether the rules may change although a plan runs. Size limits may, unless that plan changes the rules
+    /// too. Otherwise a namespace that refuses writes would have to wait for all moves before its limit can rise.
+    public static boolean mayChangeDuringPlan(FormedCluster lastEpoch, FormedCluster.Rules rules) {
+        return lastEpoch.nextRules() == null && lastEpoch.rules().differsOnlyInLimits(rules);
+    }
+
     /// Returns the error for a change of replicas or namespaces that requests the current rules.
     public static PlanRefused nothingToChange(FormedCluster lastEpoch) {
         return lastEpoch.planning().draft().stream()

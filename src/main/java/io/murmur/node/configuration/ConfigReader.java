@@ -141,6 +141,22 @@ public final class ConfigReader {
         return reference.hasPath(at) ? reference.getMemorySize(at).toBytes() : min;
     }
 
+    /// Reads a size in bytes, or a word that stands for one.
+    ///
+    /// @param mappedValue the size that `word` stands for
+    /// @param allowed a description of the allowed values, which follows "it must be" in the message
+    public long sizeOrKeyword(String word, long mappedValue, String key, long min, long max, String allowed) {
+        if (word.equals(tryRead(Config::getString, key))) {
+            return mappedValue;
+        }
+        Long bytes = tryRead(Config::getBytes, key);
+        if (bytes == null || bytes < min || bytes > max) {
+            reject(key, allowed);
+            return mappedValue;
+        }
+        return bytes;
+    }
+
     /// Reads a duration in milliseconds.
     public long millis(String key, long min, long max) {
         String allowed =

@@ -28,10 +28,12 @@ public final class ConfigurationFile {
     private static final String CORES = "murmur.node.cores";
     private static final int CORES_MAX = 4096;
     private static final String NAMESPACES = "murmur.namespaces";
+    private static final String DATABASES = "murmur.databases";
     static final String USERS = "murmur.access.users";
     /// The blocks whose entries the user names freely, each with the entry in `reference.conf` that serves as the
     /// template for the allowed keys.
-    private static final Map<String, String> TEMPLATE_BY_OPEN_BLOCK = Map.of(NAMESPACES, "default", USERS, "default");
+    private static final Map<String, String> TEMPLATE_BY_OPEN_BLOCK =
+            Map.of(NAMESPACES, "default", DATABASES, "0", USERS, "default");
 
     private ConfigurationFile() {}
 
@@ -207,7 +209,7 @@ public final class ConfigurationFile {
         return settablePaths(config, known.paths()).stream().sorted().toList();
     }
 
-    /// Returns the keys of `reference.conf`, plus the corresponding keys for each configured namespace and user.
+    /// Returns the keys of `reference.conf`, plus the corresponding keys for each namespace, database and user.
     private static List<String> settablePaths(Config config, List<String> known) {
         List<String> paths = new ArrayList<>(known);
         TEMPLATE_BY_OPEN_BLOCK.forEach((block, templateName) -> {

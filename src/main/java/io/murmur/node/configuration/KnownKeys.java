@@ -82,6 +82,12 @@ final class KnownKeys {
     }
 
     private String adviceFor(String keyPath, String parent, ConfigObject siblings) {
+        String replacement = RedisNames.settingFor(lastSegment(keyPath));
+        if (replacement != null) {
+            return siblings.containsKey(replacement)
+                    ? "did you mean " + parent + "." + replacement + "?"
+                    : "set " + replacement + " in murmur.namespaces.NAME or murmur.databases.NUMBER";
+        }
         String nearest = nearest(keyPath, paths);
         return nearest == null
                 ? parent + " has the keys " + String.join(", ", sortedKeys(siblings))

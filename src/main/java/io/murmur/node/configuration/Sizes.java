@@ -13,6 +13,11 @@ public final class Sizes {
         return Units.size(bytes < MIB ? bytes : bytes / MIB * MIB);
     }
 
+    /// Formats a size exactly and without a space, such as `2GiB`.
+    public static String exactWord(long bytes) {
+        return Units.size(bytes).replace(" ", "");
+    }
+
     /// Returns the default of `murmur.consensus.cache` for a size of `murmur.storage.cache`. A small size is used
     /// as it is. A large size is reduced, because it was chosen for a machine that has no memory for a second cache
     /// of that size.

@@ -63,7 +63,7 @@ public final class Plans implements PlanService {
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {
         Planning.Kind kind = Planning.Kind.fromLowercaseName(action);
         // Check a namespace change here, because the search for keys blocks and must not run in the epoch actor.
-        if (kind == Planning.Kind.NAMESPACE && !arguments.isEmpty()) {
+        if ((kind == Planning.Kind.NAMESPACE || kind == Planning.Kind.DATABASE) && !arguments.isEmpty()) {
             FormedCluster.Rules planned = Objects.requireNonNull(
                     parseChanges(kind, arguments, host.formed()).getFirst().rules());
             ClusterRules.requireSupport(planned, host.features());
@@ -103,12 +103,14 @@ public final class Plans implements PlanService {
         }
     }
 
-    /// Returns the rules that result from a change. Refuses the change if a plan is running or if the rules stay the
-    /// same.
+    /// Returns the rules that result from a change. Refuses the change if a running plan is in its way, or if the
+    /// rules stay the same.
     private static FormedCluster.Rules applyRuleChange(
             FormedCluster current, UnaryOperator<FormedCluster.Rules> change) {
-        Orders.requireNoPlan(current);
         FormedCluster.Rules rules = change.apply(current.rules());
+        if (!Orders.mayChangeDuringPlan(current, rules)) {
+            Orders.requireNoPlan(current);
+        }
         if (rules.equals(current.rules())) {
             throw Orders.nothingToChange(current);
         }
@@ -150,11 +152,14 @@ public final class Plans implements PlanService {
                         number,
                         applyRuleChange(current, oldRules -> ClusterRules.withReplicas(oldRules, number))));
             }
-            case NAMESPACE -> {
+            case NAMESPACE, DATABASE -> {
                 List<String> settings =
                         requireCount(arguments, 1, Integer.MAX_VALUE).subList(1, arguments.size());
                 FormedCluster.Rules rules = applyRuleChange(
-                        current, oldRules -> ClusterRules.withNamespace(oldRules, arguments.getFirst(), settings));
+                        current,
+                        oldRules -> kind == Planning.Kind.DATABASE
+                                ? ClusterRules.withDatabase(oldRules, arguments.getFirst(), settings)
+                                : ClusterRules.withNamespace(oldRules, arguments.getFirst(), settings));
                 yield List.of(new Planning.Change(kind, arguments.getFirst(), String.join(" ", settings), rules));
             }
             case BALANCE -> List.of(new Planning.Change(kind, "", ""));

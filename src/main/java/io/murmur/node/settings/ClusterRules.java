@@ -3,6 +3,7 @@ package io.murmur.node.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
+import io.murmur.capacity.WhenFull;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
@@ -14,11 +15,13 @@ import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.machine.Key;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigReader;
 import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.configuration.Problems;
+import io.murmur.node.configuration.RedisNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,9 +30,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
-/// Reads and changes the rules that a cluster stores in its epochs: the number of replicas, and the namespaces as a
-/// text ([SettingsText]). The rules are validated in the same way as a configuration file.
+/// Reads and changes the rules that a cluster stores in its epochs: the number of replicas, and the namespaces and
+/// databases as a text ([SettingsText]). The rules are validated in the same way as a configuration file.
 public final class ClusterRules {
 
     private static final String NAMESPACES = "namespaces";
@@ -76,11 +80,17 @@ public final class ClusterRules {
         }
         return new Namespaces(merged.getFirst(), merged.subList(1, merged.size()))
                 .withGroupRanges(groupRangesOf(formed.rules()))
+                .withDatabaseLimits(current.databaseLimits())
                 .whileChanging(formed.reservedNamespace());
     }
 
-    private static Namespaces read(FormedCluster.Rules rules) throws BadSettings {
-        return read(valuesOf(rules), rules.replicas()).namespaces().withGroupRanges(groupRangesOf(rules));
+    /// Returns the namespaces and the limits of the databases.
+    ///
+    /// @throws BadSettings if a later version has stored settings that this version does not know
+    public static Namespaces read(FormedCluster.Rules rules) throws BadSettings {
+        return read(valuesOf(rules), databaseValuesOf(rules), rules.replicas())
+                .namespaces()
+                .withGroupRanges(groupRangesOf(rules));
     }
 
     /// Returns the group range of each namespace. The group range selects the block of group ids that the Raft or
@@ -99,9 +109,9 @@ public final class ClusterRules {
     /// Adds each group range that differs from the index of its namespace to the settings text. If no range differs,
     /// the text stays readable for earlier versions.
     private static String withGroupRanges(String canonical, List<Integer> ranges) {
-        // The text has one "name{key=value,...}" per namespace, separated by spaces.
+        // The text has one "name{key=value,...}" per namespace, separated by spaces. The databases follow them.
         String[] texts = canonical.split(" ", -1);
-        for (int index = 0; index < texts.length; index++) {
+        for (int index = 0; index < ranges.size(); index++) {
             if (ranges.get(index) != index) {
                 texts[index] =
                         texts[index].replace("}", "," + SettingsText.GROUP_RANGE + "=" + ranges.get(index) + "}");
@@ -121,7 +131,15 @@ public final class ClusterRules {
         return values;
     }
 
-    private static NamespaceReader.NamespaceSettings read(Map<String, Map<String, String>> texts, int replicas)
+    /// Returns the values by key of each database, in the order of their numbers.
+    private static List<Map<String, String>> databaseValuesOf(FormedCluster.Rules rules) {
+        return IntStream.range(0, Key.DATABASES)
+                .<Map<String, String>>mapToObj(database -> SettingsText.valuesOfDatabase(rules.settings(), database))
+                .toList();
+    }
+
+    private static NamespaceReader.NamespaceSettings read(
+            Map<String, Map<String, String>> texts, List<Map<String, String>> databases, int replicas)
             throws BadSettings {
         Problems problems = new Problems();
         Config reference = ConfigurationFile.reference();
@@ -134,25 +152,42 @@ public final class ClusterRules {
                         ConfigUtil.joinPath(ConfigurationFile.ROOT, NAMESPACES, name, key),
                         key.equals(SettingsText.LEADERS) ? SettingsText.elementsOf(value) : value);
             } else {
-                problems.add("the cluster was formed with murmur.namespaces." + name + "." + key
-                        + ", which this version does not know; start a later version");
+                problems.add(unknownSetting(NAMESPACES + "." + name + "." + key));
             }
         }));
+        for (int database = 0; database < databases.size(); database++) {
+            String prefix = "databases." + database + ".";
+            databases.get(database).forEach((key, value) -> {
+                if (SizeLimitSettings.KEYS.contains(key)) {
+                    values.put(ConfigurationFile.ROOT + "." + prefix + key, value);
+                } else {
+                    problems.add(unknownSetting(prefix + key));
+                }
+            });
+        }
         ConfigReader all = ConfigReader.of(ConfigFactory.parseMap(values, "the plan"), reference, problems)
                 .at(ConfigurationFile.ROOT);
         List<String> namespaceNames = texts.keySet().stream()
                 .filter(name -> !name.equals(NamespaceReader.DEFAULT))
                 .toList();
-        var read = NamespaceReader.read(all.at(NAMESPACES), namespaceNames, replicas);
+        var read = NamespaceReader.read(all, namespaceNames, replicas);
         problems.throwIfAny();
         return read;
     }
 
+    private static String unknownSetting(String path) {
+        return "the cluster was formed with murmur." + path
+                + ", which this version does not know; start a later version";
+    }
+
     private static FormedCluster.Rules rulesOf(
-            Map<String, Map<String, String>> values, int replicas, FormedCluster.Rules before) {
+            Map<String, Map<String, String>> values,
+            List<Map<String, String>> databases,
+            int replicas,
+            FormedCluster.Rules before) {
         try {
             String suffix = before.settings().endsWith(SettingsText.WITH_DATABASES) ? SettingsText.WITH_DATABASES : "";
-            String canonical = read(values, replicas).canonical();
+            String canonical = read(values, databases, replicas).canonical();
             var rules = new FormedCluster.Rules(
                     replicas, withGroupRanges(canonical, groupRangesAfter(before, canonical)) + suffix);
             if (rules.settings().length() > ClusterTerms.SETTINGS_LENGTH_MAX) {
@@ -186,7 +221,8 @@ public final class ClusterRules {
     /// Returns one warning for each guarantee that the rules give up.
     public static List<String> warningsOf(FormedCluster.Rules rules) {
         try {
-            return read(valuesOf(rules), rules.replicas()).warnings();
+            return read(valuesOf(rules), databaseValuesOf(rules), rules.replicas())
+                    .warnings();
         } catch (BadSettings invalid) {
             return invalid.problems();
         }
@@ -210,7 +246,7 @@ public final class ClusterRules {
                             ? quorum
                             : "" + scaleQuorum(Integer.parseInt(quorum), rules.replicas(), replicas)));
         }
-        return rulesOf(values, replicas, rules);
+        return rulesOf(values, databaseValuesOf(rules), replicas, rules);
     }
 
     private static int scaleQuorum(int quorum, int before, int replicas) {
@@ -221,7 +257,7 @@ public final class ClusterRules {
     }
 
     /// Returns the rules with a namespace added or changed. A new namespace inherits omitted settings from the
-    /// default namespace.
+    /// default namespace, except for its size limit.
     ///
     /// @param settings the settings, each as `key=value`
     /// @throws PlanRefused if the resulting rules are invalid
@@ -230,13 +266,17 @@ public final class ClusterRules {
         Map<String, String> before = values.get(name);
         Map<String, String> after =
                 new TreeMap<>(before == null ? Objects.requireNonNull(values.get(NamespaceReader.DEFAULT)) : before);
-        Map<String, String> givenSettings = parsePairs(settings, after.keySet());
+        if (before == null) {
+            SizeLimitSettings.KEYS.forEach(key -> after.put(key, SettingsText.defaultOf(key)));
+        }
+        Map<String, String> givenSettings = parsePairs("namespace", settings, after.keySet());
         String protocol = givenSettings.getOrDefault(PROTOCOL, after.getOrDefault(PROTOCOL, ""));
         // A switch to or from `passive` resets the quorums to the defaults of the new protocol.
         if (protocol.equals(PASSIVE) != PASSIVE.equals(after.get(PROTOCOL))) {
             QUORUMS.forEach(key -> after.put(key, protocol.equals(PASSIVE) ? "1" : "majority"));
         }
         after.putAll(givenSettings);
+        SizeLimitSettings.resetWhenFullIfUnlimited(after, givenSettings, WhenFull.REFUSE);
         if (!givenSettings.containsKey(NamespaceReader.COMMIT)
                 && !NamespaceReader.mayCommit(protocol, after.get(TOGETHER))) {
             after.put(NamespaceReader.COMMIT, CommitProtocol.OFF.settingName());
@@ -257,11 +297,28 @@ public final class ClusterRules {
             });
         }
         values.put(name, after);
-        return rulesOf(values, rules.replicas(), rules);
+        return rulesOf(values, databaseValuesOf(rules), rules.replicas(), rules);
+    }
+
+    /// Returns the rules with another size limit for a numbered database.
+    ///
+    /// @param settings the settings, each as `key=value`
+    /// @throws PlanRefused if the resulting rules are invalid
+    public static FormedCluster.Rules withDatabase(FormedCluster.Rules rules, String number, List<String> settings) {
+        int database = SizeLimitSettings.DATABASE_NAMES.indexOf(number);
+        if (database < 0) {
+            throw new PlanRefused(number + " is not a database; " + SizeLimitSettings.DATABASE_RANGE);
+        }
+        List<Map<String, String>> databases = databaseValuesOf(rules);
+        Map<String, String> values = databases.get(database);
+        Map<String, String> givenSettings = parsePairs("database", settings, values.keySet());
+        values.putAll(givenSettings);
+        SizeLimitSettings.resetWhenFullIfUnlimited(values, givenSettings, WhenFull.AUTO);
+        return rulesOf(valuesOf(rules), databases, rules.replicas(), rules);
     }
 
     /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit` and the
-    /// [LocalitySettings].
+    /// [LocalitySettings], and every protocol has the [SizeLimitSettings].
     private static void requireApplicable(String key, ReplicationProtocol protocol) {
         // The argument is `together`, which makes no difference here.
         String reason = switch (protocol.kind(true)) {
@@ -269,10 +326,14 @@ public final class ClusterRules {
             case NamespaceKind.Raft _ ->
                 key.equals(TOGETHER)
                         ? null
-                        : "which has only the settings together, commit, leaders, reads and max-staleness";
-            case NamespaceKind.Paxos _ -> "which has only the setting leaders";
+                        : "which has only the settings together, commit, leaders, reads, max-staleness, size-max and"
+                                + " when-full";
+            case NamespaceKind.Paxos _ -> "which has only the settings leaders, size-max and when-full";
         };
-        if (reason != null && !key.equals(NamespaceReader.COMMIT) && !LocalitySettings.KEYS.contains(key)) {
+        if (reason != null
+                && !key.equals(NamespaceReader.COMMIT)
+                && !LocalitySettings.KEYS.contains(key)
+                && !SizeLimitSettings.KEYS.contains(key)) {
             throw new PlanRefused(key + " has no meaning with protocol = " + protocol.settingName() + ", " + reason);
         }
     }
@@ -295,7 +356,22 @@ public final class ClusterRules {
                     throw unsupported("the setting " + key);
                 }
             }
+            if (hasLimit(namespace) && !features.has(Feature.SIZE_LIMITS)) {
+                throw unsupported("size limits");
+            }
         }
+        List<Map<String, String>> databases = databaseValuesOf(rules);
+        if (databases.stream().anyMatch(ClusterRules::hasLimit) && !features.has(Feature.SIZE_LIMITS)) {
+            throw unsupported("size limits");
+        } else if (databases.stream().skip(1).anyMatch(ClusterRules::hasLimit) && !features.has(Feature.DATABASES)) {
+            throw new PlanRefused(
+                    "this cluster has only database 0; murmur databases shows how to switch on the others");
+        }
+    }
+
+    private static boolean hasLimit(Map<String, String> values) {
+        return SizeLimitSettings.KEYS.stream()
+                .anyMatch(key -> !SettingsText.defaultOf(key).equals(values.get(key)));
     }
 
     private static PlanRefused unsupported(String setting) {
@@ -303,16 +379,25 @@ public final class ClusterRules {
                 "not all members run a version that supports " + setting + "; upgrade all of them first");
     }
 
-    private static Map<String, String> parsePairs(List<String> settings, Set<String> keys) {
+    private static Map<String, String> parsePairs(String subject, List<String> settings, Set<String> keys) {
         Map<String, String> pairs = new TreeMap<>();
         for (String setting : settings) {
             String[] pair = setting.split("=", 2);
             if (pair.length < 2 || !keys.contains(pair[0])) {
-                throw new PlanRefused(
-                        "each setting of a namespace must be KEY=VALUE, and the keys are " + String.join(", ", keys));
+                throw new PlanRefused("each setting of a " + subject + " must be KEY=VALUE, and the keys are "
+                        + String.join(", ", keys) + hintFor(pair[0]));
             }
             pairs.put(pair[0], pair[1]);
         }
         return pairs;
+    }
+
+    /// Returns advice for a word that is not a key, or an empty string if there is none.
+    private static String hintFor(String word) {
+        String replacement = RedisNames.settingFor(word);
+        if (replacement != null) {
+            return "; instead of " + word + ", use " + replacement;
+        }
+        return word.matches("(?i)[kmgt]i?b?") ? "; write a size without a space, as in size-max=2GiB" : "";
     }
 }

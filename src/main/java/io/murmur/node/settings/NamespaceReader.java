@@ -1,6 +1,7 @@
 package io.murmur.node.settings;
 
 import com.typesafe.config.ConfigUtil;
+import io.murmur.capacity.SizeLimit;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.ConflictRule;
@@ -18,10 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `murmur.namespaces`. The caller must already have filled in the values that a namespace omits from the
-/// default namespace.
+/// Reads `murmur.namespaces`, and the limits in `murmur.databases`. The caller must already have filled in the values
+/// that a namespace omits from the default namespace.
 final class NamespaceReader {
 
     static final String DEFAULT = "default";
@@ -55,13 +57,14 @@ final class NamespaceReader {
 
     /// Reads all namespaces.
     ///
-    /// @param namespacesConfig the settings below `murmur.namespaces`
+    /// @param murmurConfig the settings below `murmur`
     /// @param names all namespaces except the default one, in ascending order
-    static NamespaceSettings read(ConfigReader namespacesConfig, List<String> names, int replicas) {
-        return new NamespaceReader(namespacesConfig, replicas).readAll(names);
+    static NamespaceSettings read(ConfigReader murmurConfig, List<String> names, int replicas) {
+        return new NamespaceReader(murmurConfig.at("namespaces"), replicas)
+                .readAll(names, murmurConfig.at("databases"));
     }
 
-    private NamespaceSettings readAll(List<String> names) {
+    private NamespaceSettings readAll(List<String> names, ConfigReader databasesConfig) {
         if (names.size() > NAMESPACES_MAX) {
             namespacesConfig
                     .problems()
@@ -72,8 +75,12 @@ final class NamespaceReader {
         List<Namespace> named = names.stream().map(this::readNamespace).toList();
         StringBuilder canonical = new StringBuilder(toSettingsText(defaultNamespace));
         named.forEach(namespace -> canonical.append(' ').append(toSettingsText(namespace)));
+        List<SizeLimit> databaseLimits = SizeLimitSettings.readDatabases(databasesConfig);
+        canonical.append(SizeLimitSettings.toSettingsText(databaseLimits));
         return new NamespaceSettings(
-                new Namespaces(defaultNamespace, named), canonical.toString(), List.copyOf(warnings));
+                new Namespaces(defaultNamespace, named).withDatabaseLimits(databaseLimits),
+                canonical.toString(),
+                List.copyOf(warnings));
     }
 
     private Namespace readNamespace(String name) {
@@ -114,7 +121,7 @@ final class NamespaceReader {
         if (locality.maxStalenessMillis() > 0 && !locality.readsStale()) {
             warnings.add(namespaceConfig.path() + ": max-staleness has no effect, since reads is linearizable");
         }
-        return namespace.withLocality(locality);
+        return namespace.withLocality(locality).withLimit(SizeLimitSettings.readNamespace(namespaceConfig));
     }
 
     /// Returns whether a namespace with these values can have a commit protocol. Other namespaces do not inherit
@@ -186,7 +193,10 @@ final class NamespaceReader {
                 + (namespace.commit() == CommitProtocol.OFF
                         ? ""
                         : ",commit=" + namespace.commit().settingName())
-                + LocalitySettings.storedValuesOf(namespace.locality()).entrySet().stream()
+                + Stream.of(
+                                LocalitySettings.storedValuesOf(namespace.locality()),
+                                SizeLimitSettings.storedValuesOf(namespace.limit()))
+                        .flatMap(values -> values.entrySet().stream())
                         .map(setting -> "," + setting.getKey() + "=" + setting.getValue())
                         .collect(Collectors.joining())
                 + "}";

@@ -81,6 +81,12 @@ final class SettingsReader {
                     merged = merged.withValue(setting, reference.getValue(setting));
                 }
             }
+            // A namespace never inherits a size limit, so no namespace evicts keys without saying so.
+            for (String setting : SizeLimitSettings.KEYS) {
+                if (!configured.hasPathOrNull(setting)) {
+                    merged = merged.withValue(setting, reference.getValue(setting));
+                }
+            }
             result = result.withValue(NAMESPACES + "." + key, merged.root());
         }
         return result;
@@ -100,7 +106,8 @@ final class SettingsReader {
         ClusterReader clusterReader = new ClusterReader(murmurConfig, baseDirectory);
         NodePlace place = clusterReader.readPlace();
         int replicas = clusterReader.replicas();
-        var namespaces = NamespaceReader.read(murmurConfig.at("namespaces"), namedNamespaces(), replicas);
+        var namespaces = NamespaceReader.read(murmurConfig, namedNamespaces(), replicas);
+        SizeLimitSettings.checkDatabaseNames(murmurConfig.at("databases"));
         ClusterSettings cluster = clusterReader.cluster(replicas, namespaces.canonical());
         TransferLimits transfer = TransferReader.read(murmurConfig.at("transfer"));
         long messageBytesMax = transfer == null ? TransferLimits.DEFAULT.messageBytesMax() : transfer.messageBytesMax();

@@ -33,7 +33,7 @@ final class Documents {
     private static final Pattern FENCED = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
-    private static final Pattern SETTING = Pattern.compile("`(murmur(?:\\.[a-z-]+)+)(?<!\\.conf)[` ]");
+    private static final Pattern SETTING = Pattern.compile("`(murmur(?:\\.[a-z0-9-]+)+)(?<!\\.conf)[` ]");
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```\\n(murmur[ .].*?)^```$");
     private static final Pattern COMMAND = Pattern.compile("bin/murmur (?!help)([a-z]+)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+[a-z](?:Test|IT))`");
@@ -115,10 +115,11 @@ final class Documents {
         });
     }
 
-    /// Returns whether the setting exists. Namespaces and users may have any name.
+    /// Returns whether the setting exists. Namespaces and users may have any name, and databases any number.
     private static boolean isSetting(Config settings, String path) {
         return settings.hasPathOrNull(
-                path.replaceFirst("^murmur\\.(namespaces|access\\.users)\\.[a-z-]+", "murmur.$1.default"));
+                path.replaceFirst("^murmur\\.(namespaces|access\\.users)\\.[a-z-]+", "murmur.$1.default")
+                        .replaceFirst("^murmur\\.databases\\.\\d+", "murmur.databases.0"));
     }
 
     private void judgeMentions(Path file, String text) {

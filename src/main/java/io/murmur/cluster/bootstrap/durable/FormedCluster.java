@@ -105,9 +105,18 @@ public record FormedCluster(
             return SettingsText.namesIn(settings).contains(namespace);
         }
 
-        /// Returns whether `next` is equal to these rules, apart from the preferred leaders of namespaces.
-        public boolean isEqualApartFromLeaders(Rules next) {
-            return replicas == next.replicas && SettingsText.isEqualApartFromLeaders(settings, next.settings);
+        /// Returns whether `next` is equal to these rules, apart from size limits and preferred leaders.
+        public boolean isEqualApartFromLimitsAndLeaders(Rules next) {
+            return isEqualApartFrom(next, SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.LEADERS);
+        }
+
+        /// Returns whether `next` differs from these rules in size limits, and in nothing else.
+        public boolean differsOnlyInLimits(Rules next) {
+            return !equals(next) && isEqualApartFrom(next, SettingsText.SIZE_MAX, SettingsText.WHEN_FULL);
+        }
+
+        private boolean isEqualApartFrom(Rules next, String... keys) {
+            return replicas == next.replicas && SettingsText.isEqualApartFrom(List.of(keys), settings, next.settings);
         }
 
         /// Returns the namespace that `next` adds or stores differently, or null if there is none.

@@ -22,7 +22,7 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
 
     /// One requested change.
     ///
-    /// @param name the node or namespace that changes; empty if the change concerns neither
+    /// @param name the node, namespace or database that changes; empty if the change concerns none of them
     /// @param value the new value, as the operator typed it; may be empty
     /// @param rules the rules after the change; null if they stay the same
     public record Change(Kind kind, String name, String value, FormedCluster.@Nullable Rules rules) {
@@ -37,7 +37,7 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
             String text = switch (kind) {
                 case LOSE -> "leave " + name + " --lost";
                 case JOIN -> "join " + name + (value.isEmpty() ? "" : "=" + value);
-                case LEAVE, REPLACE, WEIGHT, ZONE, ADDRESS, REPLICAS, NAMESPACE, BALANCE ->
+                case LEAVE, REPLACE, WEIGHT, ZONE, ADDRESS, REPLICAS, NAMESPACE, DATABASE, BALANCE ->
                     kind.lowercaseName() + (name.isEmpty() ? "" : " " + name) + " " + value;
             };
             return text.strip();
@@ -56,6 +56,8 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
         ADDRESS,
         REPLICAS,
         NAMESPACE,
+        /// Changes the size limit of a numbered database.
+        DATABASE,
         /// Only rebalances the replicas, so that each node holds its share.
         BALANCE;
 
@@ -96,6 +98,10 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) 
 
         public Plan withPaused(boolean shouldPause) {
             return new Plan(changes, target, rules, awaited, moves, begunMillis, shouldPause);
+        }
+
+        public Plan withRules(FormedCluster.Rules next) {
+            return new Plan(changes, target, next, awaited, moves, begunMillis, isPaused);
         }
 
         public Plan withAwaited(List<NodeId> nodes) {

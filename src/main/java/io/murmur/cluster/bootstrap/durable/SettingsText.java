@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// consists of entries of the form `name{key=value,...}`, separated by spaces, such as `default{protocol=active}
 /// orders{protocol=raft,together=off}`.
 ///
+/// After the namespaces, each numbered database with a size limit has an entry, such as `:1{size-max=2GiB}`.
+///
 /// The suffix [#WITH_DATABASES] marks a cluster that has had numbered databases from the beginning. It looks like an
 /// entry, but with a name that no namespace can have.
 public final class SettingsText {
@@ -26,6 +28,12 @@ public final class SettingsText {
 
     /// The key for the preferred leaders. [#parse] returns its value as a list in brackets, such as `[a,b]`.
     public static final String LEADERS = "leaders";
+
+    public static final String SIZE_MAX = "size-max";
+    public static final String WHEN_FULL = "when-full";
+
+    /// Begins the name of each entry that is not a namespace. The number of a database follows it.
+    public static final String DATABASE_PREFIX = ":";
 
     /// Separates the elements of a list in the text, where a comma already separates the settings.
     public static final String LIST_SEPARATOR = "+";
@@ -44,8 +52,10 @@ public final class SettingsText {
         values.put("protocol", "active");
         values.put("read-repair", "blocking");
         values.put("reads", "linearizable");
+        values.put(SIZE_MAX, "unlimited");
         values.put("sloppy", "off");
         values.put("together", "on");
+        values.put(WHEN_FULL, "auto");
         return values;
     }
 
@@ -76,13 +86,14 @@ public final class SettingsText {
                 .anyMatch(protocol -> protocol == ReplicationProtocol.RAFT || protocol == ReplicationProtocol.PAXOS);
     }
 
-    /// Returns whether two texts are equal apart from the preferred leaders.
-    static boolean isEqualApartFromLeaders(String one, String other) {
+    /// Returns whether two texts are equal apart from the databases, and from the values that namespaces have for
+    /// `keys`.
+    static boolean isEqualApartFrom(List<String> keys, String one, String other) {
         var first = parse(one);
         var second = parse(other);
         Stream.concat(first.values().stream(), second.values().stream())
                 .toList()
-                .forEach(values -> values.remove(LEADERS));
+                .forEach(values -> values.keySet().removeAll(keys));
         return !first.isEmpty() && first.equals(second);
     }
 
@@ -105,8 +116,7 @@ public final class SettingsText {
     public static List<String> namesIn(String text) {
         return Stream.of(text.split(" ", -1))
                 .map(entry -> entry.substring(0, Math.max(0, entry.indexOf('{'))))
-                // The entry named ":" is the suffix for databases, and not a namespace.
-                .filter(name -> !name.isEmpty() && !name.equals(":"))
+                .filter(name -> !name.isEmpty() && !name.startsWith(DATABASE_PREFIX))
                 .toList();
     }
 
@@ -137,13 +147,32 @@ public final class SettingsText {
     /// Returns the values by namespace and key, or an empty map if `text` has another format.
     public static SortedMap<String, SortedMap<String, String>> parse(String text) {
         SortedMap<String, SortedMap<String, String>> namespaces = new TreeMap<>();
+        parseEntries(text).forEach((name, values) -> {
+            if (!name.startsWith(DATABASE_PREFIX)) {
+                SortedMap<String, String> complete = new TreeMap<>(DEFAULTS);
+                complete.putAll(values);
+                namespaces.put(name, complete);
+            }
+        });
+        return namespaces;
+    }
+
+    /// Returns the values of a numbered database by key, including those that have their defaults.
+    public static SortedMap<String, String> valuesOfDatabase(String text, int database) {
+        SortedMap<String, String> values = parseEntries(text).getOrDefault(DATABASE_PREFIX + database, new TreeMap<>());
+        List.of(SIZE_MAX, WHEN_FULL).forEach(key -> values.putIfAbsent(key, defaultOf(key)));
+        return values;
+    }
+
+    private static SortedMap<String, SortedMap<String, String>> parseEntries(String text) {
+        SortedMap<String, SortedMap<String, String>> entries = new TreeMap<>();
         int end = hasDatabases(text) ? text.length() - WITH_DATABASES.length() : text.length();
         for (String entry : text.substring(0, end).split(" ", -1)) {
             int braceIndex = entry.indexOf('{');
             if (braceIndex < 1 || !entry.endsWith("}")) {
                 return Collections.emptySortedMap();
             }
-            SortedMap<String, String> values = new TreeMap<>(DEFAULTS);
+            SortedMap<String, String> values = new TreeMap<>();
             for (String pair :
                     entry.substring(braceIndex + 1, entry.length() - 1).split(",", -1)) {
                 int equalsIndex = pair.indexOf('=');
@@ -156,8 +185,8 @@ public final class SettingsText {
                         configurationKeyOf(storedKey),
                         storedKey.equals(LEADERS) ? "[" + value.replace(LIST_SEPARATOR, ",") + "]" : value);
             }
-            namespaces.put(entry.substring(0, braceIndex), values);
+            entries.put(entry.substring(0, braceIndex), values);
         }
-        return namespaces;
+        return entries;
     }
 }

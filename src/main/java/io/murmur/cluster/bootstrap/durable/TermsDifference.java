@@ -49,6 +49,13 @@ public record TermsDifference(String key, String here, String there) {
         compare("murmur.cluster.partitions", here.partitions(), partitions, differences);
         if (!here.settings().equals(there.settings())) {
             compareNamespaces(here.settings(), there.settings(), differences);
+            for (int database = 0; database < Key.DATABASES; database++) {
+                compareValues(
+                        "murmur.databases." + database,
+                        SettingsText.valuesOfDatabase(here.settings(), database),
+                        SettingsText.valuesOfDatabase(there.settings(), database),
+                        differences);
+            }
         }
         return differences;
     }
