@@ -1,6 +1,8 @@
 package io.murmur.capacity;
 
+import io.murmur.machine.Key;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The limits and sizes of all namespaces and databases, as one node sees them. Implementations are thread-safe.
 @FunctionalInterface
@@ -15,5 +17,18 @@ public interface Capacities {
     /// Returns the figures of each namespace in each database in which it has keys, lookups or evictions.
     default List<SizeFigures> figures() {
         return List.of();
+    }
+
+    /// Returns whether a limit may evict any keys, so that their uses are recorded.
+    default boolean tracksUses() {
+        return false;
+    }
+
+    /// Records that a client of this node has used a key, which need not exist. The key's replicas learn of it soon.
+    default void recordRead(Key key) {}
+
+    /// Returns what this node knows about the last use of a key, or null if no limit may evict the key.
+    default @Nullable IdleTime idleTime(Key key) {
+        return null;
     }
 }

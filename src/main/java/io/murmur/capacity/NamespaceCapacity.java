@@ -2,8 +2,8 @@ package io.murmur.capacity;
 
 import io.murmur.machine.Key;
 
-/// The limits and sizes of one namespace, as a protocol on one node sees them. Implementations are thread-safe, and no
-/// method blocks. The default methods describe a namespace without limits.
+/// The limits and sizes of one namespace, as a protocol on one node sees them. Implementations are thread-safe,
+/// and no method blocks. The default methods describe a namespace without limits.
 ///
 /// Every replica reports its size. From the reports of all nodes, each node estimates the size of the whole namespace
 /// and of each database. The replica that evicts for a partition then removes its share of the excess.
@@ -17,8 +17,14 @@ public interface NamespaceCapacity {
         return 0;
     }
 
-    /// Records the size of one database in this node's replica of a partition. A replica reports only while it holds
-    /// all data of the partition, and also reports that it is empty. Databases that it has never reported are empty.
+    /// Returns the smallest limit that applies to this namespace in a database.
+    default long bytesMax(int database) {
+        return Long.MAX_VALUE;
+    }
+
+    /// Records the size of one database in this node's replica of a partition. A replica reports only while it
+    /// holds all data of the partition, and also reports that it is empty. Databases that it has never reported are
+    /// empty.
     ///
     /// @param partition the partition, which for a Raft or Paxos group is its home partition
     default void report(int partition, int database, Usage usage) {}
@@ -59,8 +65,8 @@ public interface NamespaceCapacity {
     /// Records keyspace hits and misses. Only one node counts each lookup.
     default void recordLookups(int database, int hits, int misses) {}
 
-    /// Records a use of a key in this node's memory, if the key may ever be evicted. Each replica calls this for the
-    /// writes that it applies. The Redis server reports reads, and sends them to the replicas.
+    /// Records a use of a key in this node's memory, if a limit may evict the key. Each replica calls this for the
+    /// writes that it applies. Reads arrive through [Capacities#recordRead].
     default void touch(Key key) {}
 
     /// Returns the time since the last use of a key, or [Long#MAX_VALUE] if this node does not remember a use.

@@ -67,6 +67,7 @@ final class Modules {
         module("actor.transport", ANY_CORE, "wire", ANY_ACTOR);
         module("actor.access", ANY_CORE, "wire", ANY_ACTOR);
         module("actor.gossip", ANY_CORE, "wire", ANY_ACTOR);
+        module("actor.capacity", ANY_CORE, "wire", ANY_ACTOR);
         module("actor.background", ANY_CORE, "wire", ANY_ACTOR);
         module("actor.replica", ANY_CORE, "wire", "storage", ANY_ACTOR);
         module("actor.coordinator", ANY_CORE, "wire", ANY_ACTOR);

@@ -1,0 +1,156 @@
+package io.murmur.capacity;
+
+import io.murmur.capacity.SizeFigures.Counters;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import org.jspecify.annotations.Nullable;
+
+/// The size and the counters of one namespace in one database, on one node. Thread-safe.
+///
+/// The size is the sum of this node's replicas, which follows each report at once, and of a [Remote] part, which
+/// [SizeExchange] replaces at its ticks.
+final class Account {
+
+    /// What the messages of other nodes add to this node's own figures.
+    ///
+    /// @param usage the size of the partitions without a replica here, and the correction of outvoted replicas
+    /// @param partitionCount the number of partitions that have a report from any node
+    /// @param ownBytesBefore the size of this node's replicas at about the time when the messages were sent
+    /// @param weight the number of partitions that only other nodes report, for each one that this node reports
+    record Remote(
+            Usage usage,
+            Counters counters,
+            long emptySearches,
+            int partitionCount,
+            long ownBytesBefore,
+            double weight) {
+
+        static final Remote NONE = new Remote(Usage.NONE, Counters.NONE, 0, 0, 0, 0);
+    }
+
+    private static final VarHandle REPORTS = MethodHandles.arrayElementVarHandle(SharedLongs[].class);
+
+    private static final int BYTES = 0;
+    private static final int EVICTIONS = 1;
+    private static final int REFUSALS = 2;
+    private static final int HITS = 3;
+    private static final int MISSES = 4;
+    private static final int EMPTY_SEARCHES = 5;
+
+    private final int partitionCount;
+    private final SharedLongs sums = new SharedLongs(EMPTY_SEARCHES + 1);
+    /// Holds the keys and the bytes of each partition. Most databases stay empty, so it is filled on demand.
+    private final @Nullable SharedLongs[] reports = new SharedLongs[1];
+
+    private volatile Remote remote = Remote.NONE;
+
+    Account(int partitionCount) {
+        this.partitionCount = partitionCount;
+    }
+
+    void report(int partition, long keys, long bytes) {
+        SharedLongs sizes = reports();
+        if (sizes == null) {
+            if (keys == 0 && bytes == 0) {
+                return;
+            }
+            sizes = createReports();
+        }
+        sizes.set(2 * partition, keys);
+        sums.add(BYTES, bytes - sizes.swap(2 * partition + 1, bytes));
+    }
+
+    private @Nullable SharedLongs reports() {
+        return (SharedLongs) REPORTS.getAcquire(reports, 0);
+    }
+
+    private SharedLongs createReports() {
+        SharedLongs created = new SharedLongs(2 * partitionCount);
+        SharedLongs earlier = (SharedLongs) REPORTS.compareAndExchange(reports, 0, (SharedLongs) null, created);
+        return earlier == null ? created : earlier;
+    }
+
+    /// Returns the size of this node's replica of a partition.
+    Usage ownUsage(int partition) {
+        SharedLongs sizes = reports();
+        return sizes == null ? Usage.NONE : new Usage(sizes.get(2 * partition), sizes.get(2 * partition + 1));
+    }
+
+    long ownKeys() {
+        SharedLongs sizes = reports();
+        long keys = 0;
+        for (int partition = 0; sizes != null && partition < partitionCount; partition++) {
+            keys += sizes.get(2 * partition);
+        }
+        return keys;
+    }
+
+    long ownBytes() {
+        return sums.get(BYTES);
+    }
+
+    /// Returns the size in the whole cluster.
+    long bytes() {
+        return Math.max(0, ownBytes() + remote.usage().bytes());
+    }
+
+    /// Returns the size in the whole cluster, if the other partitions have shrunk like this node's since their last
+    /// reports. Otherwise each node would go on evicting for an excess that the others have already removed.
+    long bytesAfterEvictions() {
+        Remote known = remote;
+        long ownBytes = ownBytes();
+        long remoteBytes = known.usage().bytes();
+        long assumedDrop = (long) ((known.ownBytesBefore() - ownBytes) * known.weight());
+        return Math.max(0, ownBytes + remoteBytes - Math.clamp(assumedDrop, 0, Math.max(0, remoteBytes)));
+    }
+
+    Usage usage() {
+        return new Usage(Math.max(0, ownKeys() + remote.usage().keys()), bytes());
+    }
+
+    Remote remote() {
+        return remote;
+    }
+
+    void setRemote(Remote next) {
+        remote = next;
+    }
+
+    void addEvictions(int keys) {
+        sums.add(EVICTIONS, keys);
+    }
+
+    void addRefusal() {
+        sums.add(REFUSALS, 1);
+    }
+
+    void addLookups(int hits, int misses) {
+        sums.add(HITS, hits);
+        sums.add(MISSES, misses);
+    }
+
+    void addEmptySearch() {
+        sums.add(EMPTY_SEARCHES, 1);
+    }
+
+    Counters ownCounters() {
+        return new Counters(sums.get(EVICTIONS), sums.get(REFUSALS), sums.get(HITS), sums.get(MISSES));
+    }
+
+    long ownEmptySearches() {
+        return sums.get(EMPTY_SEARCHES);
+    }
+
+    long clusterEvictions() {
+        return sums.get(EVICTIONS) + remote.counters().evictions();
+    }
+
+    long clusterEmptySearches() {
+        return ownEmptySearches() + remote.emptySearches();
+    }
+
+    /// Returns whether this node has never had keys here, and has counted nothing.
+    boolean isUnused() {
+        return reports() == null && ownEmptySearches() == 0 && ownCounters().equals(Counters.NONE);
+    }
+}

@@ -1,0 +1,149 @@
+package io.murmur.capacity;
+
+import io.murmur.machine.Key;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The [NamespaceCapacity] of a node: an [Account] and a [Policy] for each database, and the uses of the keys.
+/// Thread-safe.
+final class NamespaceAccounts implements NamespaceCapacity {
+
+    private static final long NOT_HELD = Long.MIN_VALUE;
+
+    private final LongSupplier clockMillis;
+    private final Account[] accounts = new Account[Key.DATABASES];
+    /// For each partition, the time from which this node's replica has reported, or [#NOT_HELD].
+    private final SharedLongs heldSinceMillis;
+    private final NamespaceUses uses;
+
+    /// The policies by database. The array is replaced, and never changed.
+    private volatile Policy[] policies = new Policy[Key.DATABASES];
+
+    private volatile int limitedDatabases;
+
+    NamespaceAccounts(int partitionCount, LongSupplier clockMillis) {
+        this.clockMillis = clockMillis;
+        this.heldSinceMillis = new SharedLongs(partitionCount);
+        this.uses = new NamespaceUses(clockMillis);
+        Arrays.setAll(accounts, _ -> new Account(partitionCount));
+        Arrays.fill(policies, Policy.NONE);
+        IntStream.range(0, partitionCount).forEach(partition -> heldSinceMillis.set(partition, NOT_HELD));
+    }
+
+    /// Applies the policy of each database, in the order of their numbers.
+    void setPolicies(List<Policy> next) {
+        int limited = 0;
+        int evicting = 0;
+        for (int database = 0; database < Key.DATABASES; database++) {
+            limited |= next.get(database).isLimited() ? 1 << database : 0;
+            evicting |= next.get(database).mayEvict() ? 1 << database : 0;
+        }
+        uses.track(evicting);
+        policies = next.toArray(Policy[]::new);
+        limitedDatabases = limited;
+    }
+
+    Account account(int database) {
+        return accounts[database];
+    }
+
+    NamespaceUses uses() {
+        return uses;
+    }
+
+    int partitionCount() {
+        return heldSinceMillis.length();
+    }
+
+    /// Returns whether this node's replica of a partition has reported.
+    boolean holds(int partition) {
+        return heldSinceMillis.get(partition) != NOT_HELD;
+    }
+
+    @Override
+    public int limitedDatabases() {
+        return limitedDatabases;
+    }
+
+    @Override
+    public long bytesMax(int database) {
+        return policies[database].bytesMax();
+    }
+
+    @Override
+    public void report(int partition, int database, Usage usage) {
+        // A replica's estimate can fall below zero.
+        accounts[database].report(partition, Math.max(0, usage.keys()), Math.max(0, usage.bytes()));
+        if (!holds(partition)) {
+            heldSinceMillis.set(partition, clockMillis.getAsLong());
+        }
+    }
+
+    @Override
+    public void withdraw(int partition) {
+        heldSinceMillis.set(partition, NOT_HELD);
+        for (Account account : accounts) {
+            account.report(partition, 0, 0);
+        }
+    }
+
+    @Override
+    public Room room(int database) {
+        return limitedDatabases == 0 ? Room.FREE : policies[database].room();
+    }
+
+    @Override
+    public String describeRefusal(int database) {
+        Quota quota = policies[database].tightest();
+        return quota == null ? UNLIMITED.describeRefusal(database) : quota.refusal();
+    }
+
+    @Override
+    public Evictable evictable(int database) {
+        return policies[database].evictable();
+    }
+
+    @Override
+    public double excessShare(int database) {
+        return policies[database].excessShare();
+    }
+
+    @Override
+    public void recordEvictions(int database, int keys) {
+        accounts[database].addEvictions(keys);
+    }
+
+    @Override
+    public void recordNothingToEvict(int database) {
+        accounts[database].addEmptySearch();
+    }
+
+    @Override
+    public void recordRefusal(int database) {
+        accounts[database].addRefusal();
+    }
+
+    @Override
+    public void recordLookups(int database, int hits, int misses) {
+        accounts[database].addLookups(hits, misses);
+    }
+
+    @Override
+    public void touch(Key key) {
+        uses.record(key, true);
+    }
+
+    @Override
+    public long idleMillis(Key key) {
+        return uses.idleMillis(key);
+    }
+
+    /// See [NamespaceUses#idleTime]. Without a replica of the partition, this node knows nothing.
+    @Nullable
+    IdleTime idleTime(int partition, Key key) {
+        return uses.idleTime(key, holds(partition) ? heldSinceMillis.get(partition) : Long.MAX_VALUE);
+    }
+}

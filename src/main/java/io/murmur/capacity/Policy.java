@@ -1,0 +1,89 @@
+package io.murmur.capacity;
+
+import org.jspecify.annotations.Nullable;
+
+/// The limits that apply to one namespace in one database.
+///
+/// @param byNamespace which keys the namespace's limit may evict
+/// @param byDatabase which keys the database's limit may evict
+record Policy(
+        @Nullable Quota namespace,
+        Evictable byNamespace,
+        @Nullable Quota database,
+        Evictable byDatabase) {
+
+    static final Policy NONE = new Policy(null, Evictable.NONE, null, Evictable.NONE);
+
+    /// Returns which keys a limit evicts, unless their namespace objects.
+    static Evictable evictableBy(SizeLimit limit) {
+        return limit.isSet() ? evictableWith(limit.whenFull()) : Evictable.NONE;
+    }
+
+    /// Returns which keys of a namespace the limit of a database may evict. The stricter of the two settings wins.
+    static Evictable evictableBy(SizeLimit database, SizeLimit namespace) {
+        Evictable wanted = evictableBy(database);
+        Evictable allowed = namespace.equals(SizeLimit.NONE) ? Evictable.ALL : evictableWith(namespace.whenFull());
+        return wanted.compareTo(allowed) <= 0 ? wanted : allowed;
+    }
+
+    private static Evictable evictableWith(WhenFull whenFull) {
+        return switch (whenFull) {
+            case AUTO, REFUSE -> Evictable.NONE;
+            case EVICT_EXPIRING -> Evictable.EXPIRING;
+            case EVICT -> Evictable.ALL;
+        };
+    }
+
+    boolean isLimited() {
+        return namespace != null || database != null;
+    }
+
+    boolean mayEvict() {
+        return byNamespace != Evictable.NONE || byDatabase != Evictable.NONE;
+    }
+
+    long bytesMax() {
+        return Math.min(
+                namespace == null ? Long.MAX_VALUE : namespace.bytesMax(),
+                database == null ? Long.MAX_VALUE : database.bytesMax());
+    }
+
+    Room room() {
+        Room inNamespace = roomOf(namespace);
+        Room inDatabase = roomOf(database);
+        return inNamespace.compareTo(inDatabase) >= 0 ? inNamespace : inDatabase;
+    }
+
+    /// Returns the quota that leaves the least room, or null if there is no limit.
+    @Nullable
+    Quota tightest() {
+        return database == null || (namespace != null && roomOf(namespace).compareTo(roomOf(database)) >= 0)
+                ? namespace
+                : database;
+    }
+
+    Evictable evictable() {
+        Evictable forNamespace = shareOf(namespace, byNamespace) > 0 ? byNamespace : Evictable.NONE;
+        Evictable forDatabase = shareOf(database, byDatabase) > 0 ? byDatabase : Evictable.NONE;
+        return forNamespace.compareTo(forDatabase) >= 0 ? forNamespace : forDatabase;
+    }
+
+    /// Returns the share for the keys that [#evictable] names. If both limits are exceeded and only one may evict all
+    /// keys, that one goes first. The excess of the other must not cost keys that it may not evict.
+    double excessShare() {
+        double forNamespace = shareOf(namespace, byNamespace);
+        double forDatabase = shareOf(database, byDatabase);
+        if (forNamespace > 0 && forDatabase > 0 && byNamespace != byDatabase) {
+            return byNamespace == Evictable.ALL ? forNamespace : forDatabase;
+        }
+        return Math.max(forNamespace, forDatabase);
+    }
+
+    private static Room roomOf(@Nullable Quota quota) {
+        return quota == null ? Room.FREE : quota.room();
+    }
+
+    private static double shareOf(@Nullable Quota quota, Evictable evictable) {
+        return quota == null || evictable == Evictable.NONE ? 0 : quota.excessShare();
+    }
+}

@@ -1,0 +1,155 @@
+package io.murmur.capacity;
+
+import java.util.List;
+
+/// Enforces one limit on the sum of some accounts: all databases of a namespace, or all namespaces of a database. Any
+/// thread may ask, and one thread calls [#tick].
+///
+/// | size | keys can be evicted | nothing can be evicted |
+/// |---|---|---|
+/// | below the limit | [Room#FREE] | [Room#FREE] |
+/// | up to 5 % above | [Room#FREE], and replicas evict | [Room#HEADROOM] |
+/// | more | [Room#EVICTION_BEHIND] | [Room#HEADROOM], and [Room#NONE] beyond the headroom |
+///
+/// Whether a key can be evicted is known only after a search. So a quota counts as *exhausted* when eviction has been
+/// behind for a while without any progress. It recovers with the next eviction, or when the size is below the limit.
+final class Quota {
+
+    /// An account that counts towards the limit.
+    ///
+    /// @param evictable which of its keys this limit may evict
+    record Member(Account account, Evictable evictable) {}
+
+    /// Eviction aims at this fraction of the limit, so that it works in batches.
+    private static final double TARGET = 0.98;
+    /// Writes wait above this multiple of the limit. The margin also covers the differences between the nodes'
+    /// estimates.
+    private static final double BEHIND = 1.05;
+
+    private static final long HEADROOM_BYTES_MIN = 1L << 20;
+    private static final int HEADROOM_DIVISOR = 2;
+
+    /// How long writes wait for the other nodes after one node has found nothing to evict.
+    private static final long EMPTY_SEARCH_WAIT_MILLIS = 1_000;
+    /// How long writes wait if no node evicts or reports an empty search. It is longer than a failover.
+    private static final long STALL_WAIT_MILLIS = 5_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final long bytesMax;
+    private final String refusal;
+    private final Member[] members;
+
+    private volatile boolean isExhausted;
+    /// The size at which the headroom ends.
+    private volatile long headroomEnd = NEVER;
+
+    private long behindSinceMillis = NEVER;
+    private long evictionsSeen;
+    private long emptySearchesSeen;
+    private long partitionsSeen;
+
+    /// @param refusal the text of the `OOM` error
+    Quota(long bytesMax, String refusal, List<Member> members) {
+        this.bytesMax = bytesMax;
+        this.refusal = refusal;
+        this.members = members.toArray(Member[]::new);
+    }
+
+    long bytesMax() {
+        return bytesMax;
+    }
+
+    String refusal() {
+        return refusal;
+    }
+
+    Room room() {
+        long bytes = bytes();
+        if (bytes < bytesMax) {
+            return Room.FREE;
+        }
+        if (isFull()) {
+            return bytes < headroomEnd ? Room.HEADROOM : Room.NONE;
+        }
+        return bytes > bytesMax * BEHIND ? Room.EVICTION_BEHIND : Room.FREE;
+    }
+
+    /// Returns the fraction of their bytes that the evictable members should give up.
+    double excessShare() {
+        long bytes = 0;
+        long evictableBytes = 0;
+        for (Member member : members) {
+            long memberBytes = member.account().bytesAfterEvictions();
+            bytes += memberBytes;
+            evictableBytes += member.evictable() == Evictable.NONE ? 0 : memberBytes;
+        }
+        return bytes <= bytesMax || evictableBytes == 0 ? 0 : Math.min(1, (bytes - bytesMax * TARGET) / evictableBytes);
+    }
+
+    private long bytes() {
+        long bytes = 0;
+        for (Member member : members) {
+            bytes += member.account().bytes();
+        }
+        return bytes;
+    }
+
+    /// Returns whether eviction cannot make room.
+    private boolean isFull() {
+        for (Member member : members) {
+            if (member.evictable() != Evictable.NONE && member.account().bytes() > 0) {
+                return isExhausted;
+            }
+        }
+        return true;
+    }
+
+    void tick(long nowMillis) {
+        long bytes = bytes();
+        watchEviction(bytes, nowMillis);
+        placeHeadroom(bytes);
+    }
+
+    private void watchEviction(long bytes, long nowMillis) {
+        long evictions = 0;
+        long emptySearches = 0;
+        for (Member member : members) {
+            if (member.evictable() != Evictable.NONE) {
+                evictions += member.account().clusterEvictions();
+                emptySearches += member.account().clusterEmptySearches();
+            }
+        }
+        // The sums fall when a node becomes unreachable, which is no progress.
+        boolean hasProgress = evictions > evictionsSeen;
+        evictionsSeen = evictions;
+        emptySearchesSeen = Math.min(emptySearchesSeen, emptySearches);
+        if (hasProgress || bytes < bytesMax) {
+            isExhausted = false;
+            behindSinceMillis = NEVER;
+            emptySearchesSeen = emptySearches;
+        } else if (bytes > bytesMax * BEHIND) {
+            behindSinceMillis = Math.min(behindSinceMillis, nowMillis);
+            long waitMillis = emptySearches > emptySearchesSeen ? EMPTY_SEARCH_WAIT_MILLIS : STALL_WAIT_MILLIS;
+            if (nowMillis - behindSinceMillis >= waitMillis) {
+                isExhausted = true;
+            }
+        } else {
+            behindSinceMillis = NEVER;
+        }
+    }
+
+    /// Lets the headroom begin at the lowest size since the limit was reached, and not at the limit. Otherwise
+    /// workers could not drain a queue whose limit was set far below its size.
+    private void placeHeadroom(long bytes) {
+        long partitions = 0;
+        for (Member member : members) {
+            partitions += member.account().remote().partitionCount();
+        }
+        // After a start, the size grows with each partition that reports, although no client writes.
+        long previousEnd = partitions > partitionsSeen ? NEVER : headroomEnd;
+        partitionsSeen = partitions;
+        long headroom = Math.max(bytesMax / HEADROOM_DIVISOR, HEADROOM_BYTES_MIN);
+        headroomEnd = bytes >= bytesMax && isFull() ? Math.min(previousEnd, bytes + headroom) : NEVER;
+    }
+}

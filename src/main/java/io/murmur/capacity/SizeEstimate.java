@@ -1,0 +1,116 @@
+package io.murmur.capacity;
+
+import io.murmur.capacity.CapacityMessage.OfDatabase;
+import io.murmur.capacity.SizeFigures.Counters;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Computes what other nodes add to this node's figures for one namespace in one database. Not thread-safe.
+///
+/// Each partition counts once:
+///
+/// - With a replica on this node, that replica's report counts, because it is the newest.
+/// - Otherwise the median of the other nodes' reports counts, so that one stale replica has no effect.
+/// - Without any report, it counts as empty. Guessing from other partitions could evict a whole cache, because one
+///   partition may hold most of the data.
+///
+/// This node's replicas may be the stale ones, for example after a restart. If their sum differs from that of the
+/// medians for a while, they are *outvoted*, and the medians count instead.
+final class SizeEstimate {
+
+    private static final Comparator<Usage> BY_BYTES = Comparator.comparingLong(Usage::bytes);
+
+    /// The difference from the medians, as a fraction of the size, that the delay of messages may explain.
+    private static final double TOLERANCE = 0.04;
+    /// How long a larger difference must last. A single large write causes one too, until the others report it.
+    private static final long OUTVOTE_MILLIS = 500;
+    /// A median outvotes a replica only among this number of reports.
+    private static final int VOTES_MIN = 3;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final NamespaceAccounts namespace;
+    private final int database;
+    private long differsSinceMillis = NEVER;
+    private long previousOwnBytes;
+
+    SizeEstimate(NamespaceAccounts namespace, int database) {
+        this.namespace = namespace;
+        this.database = database;
+    }
+
+    /// Updates the account from the latest messages of the reachable nodes.
+    void update(List<PeerSizes> peers, long nowMillis) {
+        Account account = namespace.account(database);
+        Counters counters = Counters.NONE;
+        long emptySearches = 0;
+        boolean isUnused = account.isUnused();
+        for (PeerSizes peer : peers) {
+            OfDatabase sizes = peer.database(database);
+            if (sizes != null) {
+                isUnused = false;
+                counters = counters.plus(sizes.counters());
+                emptySearches += sizes.emptySearches();
+            }
+        }
+        if (isUnused) {
+            account.setRemote(Account.Remote.NONE);
+            return;
+        }
+        Sums sums = sum(peers);
+        Usage usage = isOutvoted(sums.correction.bytes(), account.ownBytes() + sums.others.bytes(), nowMillis)
+                ? sums.others.plus(sums.correction)
+                : sums.others;
+        double weight = (double) sums.otherCount / Math.max(1, sums.ownCount);
+        account.setRemote(new Account.Remote(
+                usage, counters, emptySearches, sums.ownCount + sums.otherCount, previousOwnBytes, weight));
+        previousOwnBytes = account.ownBytes();
+    }
+
+    private static final class Sums {
+        /// The size of the partitions that only other nodes report.
+        Usage others = Usage.NONE;
+        /// The medians minus this node's reports, in the partitions that it holds.
+        Usage correction = Usage.NONE;
+        int ownCount;
+        int otherCount;
+    }
+
+    private Sums sum(List<PeerSizes> peers) {
+        Sums sums = new Sums();
+        List<Usage> votes = new ArrayList<>();
+        for (int partition = 0; partition < namespace.partitionCount(); partition++) {
+            votes.clear();
+            for (PeerSizes peer : peers) {
+                if (peer.holds(partition)) {
+                    votes.add(peer.usage(database, partition));
+                }
+            }
+            if (namespace.holds(partition)) {
+                sums.ownCount++;
+                Usage own = namespace.account(database).ownUsage(partition);
+                votes.add(own);
+                Usage agreed = votes.size() < VOTES_MIN ? own : medianOf(votes);
+                sums.correction =
+                        sums.correction.plus(new Usage(agreed.keys() - own.keys(), agreed.bytes() - own.bytes()));
+            } else if (!votes.isEmpty()) {
+                sums.otherCount++;
+                sums.others = sums.others.plus(medianOf(votes));
+            }
+        }
+        return sums;
+    }
+
+    /// Returns the median. Of two middle values it returns the lower one, which evicts less.
+    private static Usage medianOf(List<Usage> votes) {
+        votes.sort(BY_BYTES);
+        return votes.get((votes.size() - 1) / 2);
+    }
+
+    private boolean isOutvoted(long differenceBytes, long totalBytes, long nowMillis) {
+        boolean differs = Math.abs(differenceBytes) > totalBytes * TOLERANCE;
+        differsSinceMillis = differs ? Math.min(differsSinceMillis, nowMillis) : NEVER;
+        return differs && nowMillis - differsSinceMillis >= OUTVOTE_MILLIS;
+    }
+}
