@@ -121,9 +121,16 @@ public final class Engine {
         }
     }
 
-    /// Executes a command like [#run], but throws [Aborted] if the command is unknown. Use this method for commands
-    /// from other nodes, which may run a newer version.
+    /// Executes a client's whole command like [#run]. It also throws [Aborted] if there is no room for the changes
+    /// ([RoomCheck]), or if the command is unknown, because it comes from a node that runs a newer version.
     public Reply runOrAbortIfUnknown(Request command, Workspace workspace, Client client) {
+        Reply reply = runPart(command, workspace, client);
+        RoomCheck.check(command, workspace);
+        return reply;
+    }
+
+    /// Executes a command like [#runOrAbortIfUnknown], but leaves the check for room to the enclosing operation.
+    Reply runPart(Request command, Workspace workspace, Client client) {
         Command known = commands.get(command.bytesAt(0));
         if (known == null) {
             throw new Aborted("NOTSUPPORTED", "the leader does not know " + command.text(0) + "; nothing was done");
@@ -138,7 +145,15 @@ public final class Engine {
 
     /// Executes the commands of a transaction, and returns the list of their replies. A [Sequenced] transaction may
     /// return a single reply instead, such as an error.
-    public Reply runAll(List<Request> commands, Workspace workspace, Client initialClient) {
+    ///
+    /// @throws Aborted if the transaction exceeds a limit, or if there is no room for its changes
+    public Reply runAll(List<Request> commands, Workspace workspace, Client client) {
+        Reply reply = runInOrder(commands, workspace, client);
+        RoomCheck.check(commands, workspace);
+        return reply;
+    }
+
+    private Reply runInOrder(List<Request> commands, Workspace workspace, Client initialClient) {
         List<Reply> results = new ArrayList<>(commands.size());
         long replyBytes = 0;
         Client client = initialClient;
@@ -149,14 +164,14 @@ public final class Engine {
                 // retry finds their stored reply.
                 List<Request> remainingCommands = commands.subList(results.size() + 1, commands.size());
                 Reply reply = sequencedReplies.run(
-                        command.bytesAt(1), workspace, () -> runAll(remainingCommands, workspace, initialClient));
+                        command.bytesAt(1), workspace, () -> runInOrder(remainingCommands, workspace, initialClient));
                 if (!(reply instanceof Reply.Array(var replies))) {
                     return reply;
                 }
                 results.addAll(replies);
                 break;
             }
-            results.add(runOrAbortIfUnknown(command, workspace, client));
+            results.add(runPart(command, workspace, client));
             if (safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
                 workspace.checkTransaction();
             }

@@ -32,7 +32,7 @@ record SequencedReplies(Safeguards safeguards) {
             return run(
                     call.request().bytesAt(1),
                     call.workspace(),
-                    () -> engine.runOrAbortIfUnknown(command, call.workspace(), call.client()));
+                    () -> engine.runPart(command, call.workspace(), call.client()));
         });
         commands.put(Sequenced.SETTLE, call -> {
             Reply reply = ReplyFormat.read(new BytesReader(call.request().bytesAt(3)));

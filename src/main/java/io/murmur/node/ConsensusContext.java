@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.bytes.SlotHash;
+import io.murmur.capacity.Room;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.CommitProtocol;
@@ -54,7 +55,17 @@ public record ConsensusContext(
     }
 
     @Override
+    public boolean leadersCheckDiskRoom() {
+        return features.has(Feature.SIZE_LIMITS);
+    }
+
+    @Override
     public CommandEnvironment environmentOf(GroupId group) {
+        return environmentOf(group, () -> Room.FREE);
+    }
+
+    @Override
+    public CommandEnvironment environmentOf(GroupId group, Supplier<Room> diskRoom) {
         return new CommandEnvironment() {
             @Override
             public boolean ownsKey(Key key) {
@@ -177,6 +188,11 @@ public record ConsensusContext(
             @Override
             public boolean hasSizeLimits() {
                 return features.has(Feature.SIZE_LIMITS);
+            }
+
+            @Override
+            public Room diskRoom() {
+                return diskRoom.get();
             }
 
             @Override

@@ -66,6 +66,9 @@ final class Sandbox {
         }
         Budget budget = budgetFor(call.workspace());
         budget.chargeSteps(START_STEPS);
+        if (script.allowsOom()) {
+            call.workspace().permitHeadroom();
+        }
         // Seed `math.random` from the workspace, so that the script behaves the same on every node.
         libraries.reset(call.workspace().random().nextLong());
         ScriptClient client = new ScriptClient(

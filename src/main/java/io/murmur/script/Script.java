@@ -14,7 +14,8 @@ import java.util.List;
 /// A compiled script, with the flags from its optional first line (`#!lua flags=...`).
 ///
 /// @param digest the SHA-1 of the source code, in lower-case hexadecimal
-record Script(String digest, Code code, Writes writes, int sourceBytes) {
+/// @param allowsOom whether the script has the flag `allow-oom`, with which it may use the headroom above a size limit
+record Script(String digest, Code code, Writes writes, boolean allowsOom, int sourceBytes) {
     static final int DIGEST_LENGTH = 40;
     private static final String FLAGS_OPTION = "flags=";
     private static final List<String> FLAGS =
@@ -45,16 +46,20 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
         try {
             // The compiler skips a first line that starts with #.
             Code code = Compiler.compile(source, "user_script", budget);
-            return new Script(digest, code, parseShebang(Values.text(source)), source.length);
+            String text = Values.text(source);
+            if (!text.startsWith("#!")) {
+                return new Script(digest, code, Writes.UNDECLARED, false, source.length);
+            }
+            List<String> flags = parseShebang(text);
+            Writes writes = flags.contains("no-writes") ? Writes.NEVER : Writes.DECLARED;
+            return new Script(digest, code, writes, flags.contains("allow-oom"), source.length);
         } catch (ScriptError invalid) {
             throw new CommandError("Error compiling script (new function): " + invalid.value());
         }
     }
 
-    private static Writes parseShebang(String source) {
-        if (!source.startsWith("#!")) {
-            return Writes.UNDECLARED;
-        }
+    /// Returns the flags in the first line of a script that begins with `#!`.
+    private static List<String> parseShebang(String source) {
         int end = source.indexOf('\n');
         if (end < 0) {
             throw new CommandError("Invalid script shebang");
@@ -63,11 +68,10 @@ record Script(String digest, Code code, Writes writes, int sourceBytes) {
         if (!tokens.getFirst().equals("#!lua")) {
             throw new CommandError("Unexpected engine in script shebang: " + tokens.getFirst());
         }
-        List<String> flags = tokens.stream()
+        return tokens.stream()
                 .skip(1)
                 .flatMap(option -> parseFlags(option).stream())
                 .toList();
-        return flags.contains("no-writes") ? Writes.NEVER : Writes.DECLARED;
     }
 
     private static List<String> parseFlags(String option) {

@@ -111,6 +111,7 @@ public final class Shard implements AutoCloseable {
                 dependencies.loop(),
                 peers,
                 files,
+                dependencies.context(),
                 () -> new DamageRepair(thread, peers, files, this::audit, this::replaceFiles));
         var shared = new GroupHost.Shared(
                 thread,

@@ -74,9 +74,12 @@ final class DiskSpace implements AutoCloseable {
     /// Queries the file system, and returns how the free space compares with the reserve.
     FreeSpace freeSpace() {
         long usable = usableBytes();
-        return usable > reserveBytes
-                ? FreeSpace.ENOUGH
-                : usable > reserveBytes / 4 ? FreeSpace.RESERVE : FreeSpace.NONE;
+        if (usable > reserveBytes) {
+            return FreeSpace.ENOUGH;
+        } else if (usable > reserveBytes / 8 * 3) {
+            return FreeSpace.RESERVE;
+        }
+        return usable > reserveBytes / 4 ? FreeSpace.RESERVE_LOW : FreeSpace.NONE;
     }
 
     /// Returns whether more than the reserve was free at the last periodic check.

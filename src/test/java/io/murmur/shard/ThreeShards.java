@@ -3,6 +3,7 @@ package io.murmur.shard;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesReader;
+import io.murmur.capacity.Room;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.consensus.audit.ShownKey;
@@ -69,6 +70,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -150,6 +152,9 @@ public final class ThreeShards implements AutoCloseable {
     long incarnation = 1;
     /// Whether later starts treat a blank disk as new, and not as lost.
     public boolean isWhole = true;
+
+    /// False simulates a cluster with a node of an earlier release.
+    public volatile boolean leadersCheckDiskRoom = true;
     /// The safeguards for later starts.
     Safeguards safeguards = Safeguards.ALL;
 
@@ -589,8 +594,23 @@ public final class ThreeShards implements AutoCloseable {
         }
 
         @Override
+        public boolean leadersCheckDiskRoom() {
+            return leadersCheckDiskRoom;
+        }
+
+        @Override
         public CommandEnvironment environmentOf(GroupId group) {
+            return environmentOf(group, () -> Room.FREE);
+        }
+
+        @Override
+        public CommandEnvironment environmentOf(GroupId group, Supplier<Room> diskRoom) {
             return new CommandEnvironment() {
+                @Override
+                public Room diskRoom() {
+                    return diskRoom.get();
+                }
+
                 @Override
                 public boolean countsLookups(Request command) {
                     whileExecuting.accept(command);

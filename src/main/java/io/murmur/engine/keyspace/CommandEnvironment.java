@@ -1,6 +1,7 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.Room;
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 
@@ -141,6 +142,11 @@ public interface CommandEnvironment {
     /// Returns the limits and sizes of this partition's namespace.
     default NamespaceCapacity capacity() {
         return NamespaceCapacity.UNLIMITED;
+    }
+
+    /// Returns which writes the disks of this partition's replicas have room for. It is never `EVICTION_BEHIND`.
+    default Room diskRoom() {
+        return Room.FREE;
     }
 
     /// Returns the number of subscribers that would receive a message on a channel.

@@ -57,6 +57,8 @@ public final class Workspace {
     private long validUntilMillis = Item.NEVER;
     /// The bit mask of the databases that may be flushed; see [FlushPermit].
     private int flushableDatabases;
+    private boolean mayUseHeadroom;
+
     private @Nullable Blocked blocked;
     private @Nullable Aborted refusal;
     /// The collections of the running command whose pages a later command may use, or null if there are none.
@@ -272,6 +274,12 @@ public final class Workspace {
         return found != null;
     }
 
+    /// Returns the item that a key had before this workspace changed it, even if it has expired.
+    @Nullable
+    Item findStored(Key key) {
+        return stored.find(key);
+    }
+
     /// Returns whether this workspace has changed a row.
     boolean hasChanged(Key key) {
         return changes.containsKey(key);
@@ -410,6 +418,16 @@ public final class Workspace {
                 "in a namespace with protocol = " + stored.protocol()
                         + " one command or transaction may change or return at most " + bytesMax
                         + " bytes; nothing was done");
+    }
+
+    /// Lets the changes use the headroom above a size limit. Commands call this when they consume entries of a stream,
+    /// which the size of the stream does not show.
+    public void permitHeadroom() {
+        mayUseHeadroom = true;
+    }
+
+    public boolean mayUseHeadroom() {
+        return mayUseHeadroom;
     }
 
     /// Permits a flush of these databases; see [FlushPermit].

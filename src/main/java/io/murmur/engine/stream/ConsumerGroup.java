@@ -245,9 +245,9 @@ final class ConsumerGroup {
     /// Saves the stream if a read, claim or acknowledgement has changed the group.
     void save() {
         if (hasNewConsumer) {
-            stream.save("xgroup-createconsumer");
+            stream.saveConsumed("xgroup-createconsumer");
         } else if (isChanged) {
-            stream.save();
+            stream.saveConsumed();
         }
     }
 }

@@ -111,6 +111,13 @@ final class StoredStream {
                 new Reply.Array(decodeFields(stored).stream().map(Reply::bulk).toList()));
     }
 
+    /// Saves the stream after entries were delivered, claimed, acknowledged or deleted. That drains a queue, so it may
+    /// use the headroom above a size limit.
+    void saveConsumed(String... events) {
+        workspace.permitHeadroom();
+        save(events);
+    }
+
     void save(String... events) {
         elements.setAttributes(new BytesWriter(3 * EntryId.BYTES)
                 .raw(lastId.bytes())

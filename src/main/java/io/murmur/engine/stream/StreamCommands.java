@@ -125,7 +125,7 @@ public final class StreamCommands {
             }
         }
         if (count > 0) {
-            stream.save("xdel");
+            stream.saveConsumed("xdel");
         }
         return Reply.number(count);
     }

@@ -1,13 +1,13 @@
 package io.murmur.shard.context;
 
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.engine.RoomCheck;
 import io.murmur.resp.Reply;
 
 /// Receives the outcome of each request that was passed to `Shard.call`.
 public interface ShardClients {
     /// The reply to a write that was not sent because too few replicas have disk space.
-    Reply DISK_FULL =
-            new Reply.Failure("DISKFULL", "too few replicas of the key have disk space for a write; not executed");
+    Reply DISK_FULL = RoomCheck.DISK_FULL;
 
     void onReply(long id, Reply reply, Served served);
 

@@ -1,10 +1,13 @@
 package io.murmur.shard.health;
 
+import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
+import io.murmur.engine.WriteKind;
 import io.murmur.log.Log;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Request;
+import io.murmur.shard.context.ShardContext;
 import io.murmur.shard.context.ShardLoop;
 import io.murmur.shard.hosting.Peers;
 import io.murmur.shard.hosting.ShardFiles;
@@ -41,6 +44,7 @@ public final class DiskWatch {
     private final Peers peers;
     private final DiskStates states;
     private final ShardFiles files;
+    private final ShardContext context;
     private final Supplier<DamageRepair> repairFactory;
     private final ProblemLogLimiter shortageLogLimiter = new ProblemLogLimiter();
     private Predicate<Request> isWrite = _ -> true;
@@ -52,11 +56,13 @@ public final class DiskWatch {
     /// able to.
     private volatile @Nullable String startObstacle = "prepares its log";
 
-    public DiskWatch(ShardLoop loop, Peers peers, ShardFiles files, Supplier<DamageRepair> repairFactory) {
+    public DiskWatch(
+            ShardLoop loop, Peers peers, ShardFiles files, ShardContext context, Supplier<DamageRepair> repairFactory) {
         this.loop = loop;
         this.peers = peers;
         this.states = peers.disks;
         this.files = files;
+        this.context = context;
         this.repairFactory = repairFactory;
     }
 
@@ -82,9 +88,10 @@ public final class DiskWatch {
     }
 
     /// Returns whether an operation must be rejected because it writes and too few replicas have disk space. Commands
-    /// that remove data may use the reserve.
+    /// that remove data may use the reserve. An operation that may drain a queue is passed on to the leader, which
+    /// judges its effects (`RoomCheck`).
     public boolean refuses(GroupOperation operation, List<NodeId> members) {
-        // The flag says whether the disks' reserve may be used. Only commands that remove data may use it.
+        // The flag says whether the disks' reserve may be used.
         if (!states.lacksDiskSpace(members, false)) {
             return false;
         }
@@ -95,7 +102,16 @@ public final class DiskWatch {
                 .filter(command -> !Sequenced.isOpeningCommand(command))
                 .map(Sequenced::unwrap)
                 .filter(command -> isSequenced || isWrite.test(command))
-                .anyMatch(write -> !Removals.isRemoval(write) || states.lacksDiskSpace(members, true));
+                .anyMatch(write -> !mayUseReserve(write, operation) || states.lacksDiskSpace(members, true));
+    }
+
+    private boolean mayUseReserve(Request write, GroupOperation operation) {
+        WriteKind kind = WriteKind.of(write);
+        // No single leader sees all effects of an operation across groups.
+        boolean isJudgedByLeader = context.leadersCheckDiskRoom()
+                && !(operation instanceof CrossGroup)
+                && (kind != WriteKind.ADDITION || operation instanceof GroupOperation.Transaction);
+        return kind == WriteKind.REMOVAL || isJudgedByLeader;
     }
 
     public void tick() {
@@ -136,9 +152,12 @@ public final class DiskWatch {
                                 : logShortage.getMessage());
             case ENDED -> LOG.info("The replicas of {} namespaces have disk space again", files.protocolNames());
         }
-        return isFull
-                ? DiskStates.State.FULL
-                : freeSpace == FreeSpace.RESERVE ? DiskStates.State.NEARLY_FULL : DiskStates.State.FINE;
+        if (isFull) {
+            return DiskStates.State.FULL;
+        } else if (freeSpace == FreeSpace.RESERVE_LOW && context.leadersCheckDiskRoom()) {
+            return DiskStates.State.RESERVE_LOW;
+        }
+        return freeSpace == FreeSpace.ENOUGH ? DiskStates.State.FINE : DiskStates.State.NEARLY_FULL;
     }
 
     /// Records that corrupt rows were found, and returns the pending repair.

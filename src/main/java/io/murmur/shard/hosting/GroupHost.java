@@ -1,6 +1,7 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.capacity.Room;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupStep;
@@ -90,7 +91,12 @@ public final class GroupHost {
     }
 
     public CommandEnvironment environment() {
-        return shared.context().environmentOf(id);
+        return shared.context().environmentOf(id, this::diskRoom);
+    }
+
+    private Room diskRoom() {
+        Peers peers = shared.peers();
+        return peers.disks.areAllFine() ? Room.FREE : peers.disks.roomOf(peers.votersOf(id));
     }
 
     /// Returns a new source of random numbers.

@@ -1,5 +1,6 @@
 package io.murmur.shard.peers;
 
+import io.murmur.capacity.Room;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.dialogue.Quorums;
@@ -17,11 +18,15 @@ import java.util.function.Supplier;
 /// No guarantee depends on these frames.
 public final class DiskStates {
 
-    /// The state of a node's disk.
+    /// The state of a node's disk, from the best to the worst.
     public enum State {
         FINE('f'),
-        /// Only the reserve is left. The node's replicas take part, but accept only writes that remove data.
+        /// Only the reserve is left. The node's replicas take part, but accept only writes that remove data or
+        /// drain a queue.
         NEARLY_FULL('n'),
+
+        /// Like [#NEARLY_FULL], but no write may add data. Nodes without size limits do not know this state.
+        RESERVE_LOW('l'),
         /// The node's replicas are paused until there is free space.
         FULL('u'),
         /// The node's replicas have stopped because of corrupt rows.
@@ -35,7 +40,7 @@ public final class DiskStates {
 
         /// Returns whether the node's replicas handle messages in this state.
         public boolean takesPart() {
-            return this == FINE || this == NEARLY_FULL;
+            return this == FINE || this == NEARLY_FULL || this == RESERVE_LOW;
         }
     }
 
@@ -78,6 +83,11 @@ public final class DiskStates {
         }
     }
 
+    /// Returns whether no disk of any node is known to have a problem.
+    public boolean areAllFine() {
+        return localState == State.FINE && announcements.isEmpty();
+    }
+
     public State stateOf(NodeId node) {
         if (node.equals(self)) {
             return localState;
@@ -90,7 +100,20 @@ public final class DiskStates {
     ///
     /// @param usesReserve whether the write may use the reserve
     public boolean lacksDiskSpace(List<NodeId> members, boolean usesReserve) {
-        if (localState == State.FINE && announcements.isEmpty()) {
+        return lacksMajority(members, usesReserve ? State.RESERVE_LOW : State.FINE);
+    }
+
+    /// Returns which writes a majority of the replicas has disk space for.
+    public Room roomOf(List<NodeId> members) {
+        if (!lacksMajority(members, State.FINE)) {
+            return Room.FREE;
+        }
+        return lacksMajority(members, State.NEARLY_FULL) ? Room.NONE : Room.HEADROOM;
+    }
+
+    /// Returns whether a majority is reachable, but fewer replicas than that are in the state `worst` or a better one.
+    private boolean lacksMajority(List<NodeId> members, State worst) {
+        if (areAllFine()) {
             return false;
         }
         List<State> reachableStates = members.stream()
@@ -100,7 +123,7 @@ public final class DiskStates {
                 .toList();
         int majority = Quorums.majorityOf(members.size());
         long replicasWithSpace = reachableStates.stream()
-                .filter(state -> usesReserve ? state.takesPart() : state == State.FINE)
+                .filter(state -> state.compareTo(worst) <= 0)
                 .count();
         return reachableStates.size() >= majority && replicasWithSpace < majority;
     }

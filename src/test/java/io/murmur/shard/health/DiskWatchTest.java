@@ -146,6 +146,39 @@ final class DiskWatchTest {
         assertEquals(ShardClients.DISK_FULL, shards.ask(2, 1, 1, "DEL", "count").join());
     }
 
+    @Test
+    void queuesDrainIntoTheReserveOnceAllLeadersCheckTheirWrites() {
+        shards.ask(0, 0, 1, "RPUSH", "queue", "a", "b", "c").join();
+        String[] move = {"RPOPLPUSH", "queue", "working"};
+        shards.leadersCheckDiskRoom = false;
+        for (int place = 0; place < 3; place++) {
+            shards.watchDisk(place);
+            shards.setRoom(place, FreeSpace.RESERVE_LOW);
+            // Earlier releases would take an unknown state for a disk that is fine.
+            awaitState(place, DiskStates.State.NEARLY_FULL);
+        }
+        assertEquals(ShardClients.DISK_FULL, shards.ask(1, 0, 1, move).join());
+
+        shards.leadersCheckDiskRoom = true;
+        awaitAllDisks(FreeSpace.RESERVE_LOW, DiskStates.State.RESERVE_LOW);
+        assertEquals(ShardClients.DISK_FULL, shards.ask(1, 0, 1, move).join());
+        assertEquals(Reply.bulk("c"), shards.ask(1, 0, 1, "RPOP", "queue").join());
+
+        awaitAllDisks(FreeSpace.RESERVE, DiskStates.State.NEARLY_FULL);
+        assertEquals(Reply.bulk("b"), shards.ask(1, 0, 1, move).join());
+        Request push = Request.of("LPUSH", "queue", "d");
+        assertEquals(
+                ShardClients.DISK_FULL,
+                shards.ask(1, 0, 1, true, List.of(), push).join());
+    }
+
+    private void awaitAllDisks(FreeSpace space, DiskStates.State state) {
+        for (int place = 0; place < 3; place++) {
+            shards.setRoom(place, space);
+            awaitState(place, state);
+        }
+    }
+
     /// Restarts a node, so that it has no row in memory, and changes a byte of a value in its files.
     private void corrupt(int place) throws IOException {
         shards.await(

@@ -18,9 +18,9 @@ final class Errors {
     static final Set<String> CODES_BEFORE_RETRY_LOOKUP =
             Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "CROSSSLOT", "EXECABORT", "TOOLARGE", "SUPERSEDED");
 
-    /// The codes that prove that a script has not started.
+    /// The codes that prove that a script has not started, or that all its changes were discarded.
     static final Set<String> CODES_BEFORE_SCRIPT_START =
-            Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED");
+            Set.of("NOAUTH", "NOPERM", "NOTSUPPORTED", "NOSCRIPT", "FENCED", "OOM");
 
     private Errors() {}
 

@@ -29,8 +29,8 @@ record Settlement(GroupSender sender, Call call, GroupId group, GroupRequest req
     /// The key argument for operations that cannot be in a `paxos` namespace. Only Paxos needs the key.
     static final byte[] NO_KEY = {};
 
-    /// The error codes of [Aborted], except for `TRYAGAIN`.
-    private static final List<String> ABORT_CODES = List.of("TOOLARGE", "CROSSSLOT", "NOTSUPPORTED", "NOSCRIPT");
+    /// The error codes of [Aborted], except for `TRYAGAIN` and `DISKFULL`, after which clients retry.
+    private static final List<String> ABORT_CODES = List.of("TOOLARGE", "CROSSSLOT", "NOTSUPPORTED", "NOSCRIPT", "OOM");
 
     /// Wraps `onReply` so that the reply is stored first if necessary. Returns `onReply` itself if the request is not a
     /// sequenced operation.
