@@ -2,6 +2,7 @@ package io.murmur.node;
 
 import io.murmur.access.Users;
 import io.murmur.actor.Outbox;
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.consensus.audit.ComparedReplicas;
@@ -161,6 +162,7 @@ final class ConsensusGroups implements AutoCloseable {
             Broker broker,
             Tracking tracking,
             KeyStatistics keys,
+            Capacities capacities,
             Predicate<NodeId> isReachable,
             ToLongFunction<NodeId> roundTripNanos,
             BooleanSupplier hasDatabases,

@@ -109,11 +109,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final ClientOperations unmeasuredOperations;
     private final MeasuredOperations operations;
     private final ClusterClock clock = new ClusterClock();
-    private final Capacities capacities = Capacities.UNLIMITED;
     private final ClusterTracker tracker;
     private final GossipView gossip;
     private final Broker broker;
     private final Tracking tracking;
+    private final CapacityHost capacityHost;
+    private final Capacities capacities;
     private final ConsensusGroups consensus;
     private final LeaderlessModel leaderless;
     private final ReplicationModels models;
@@ -179,6 +180,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.tracker = actors.newTracker(formed, cluster, gossip, clock);
         this.broker = openBroker();
         this.tracking = openTracking();
+        this.capacityHost = new CapacityHost(
+                actors.self().boot(),
+                formed.partitionMap().partitions(),
+                settings.resources().useBytesMax(),
+                agreedSettings.namespaces());
+        this.capacities = capacityHost.capacities();
         this.consensus = new ConsensusGroups(
                 ConsensusModel.planOf(formed, agreedSettings), actors.linkThread(), tracker::isConfirmed);
         var consensusDependencies = new ConsensusGroups.Dependencies(
@@ -190,6 +197,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 broker,
                 tracking,
                 metrics.keys(),
+                capacities,
                 tracker::isReachable,
                 node -> tracker.linkTimes().roundTripNanos(actors.self().node(), node),
                 tracker::hasDatabases,
@@ -392,6 +400,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new Outbox(actors.routes(), settings.frames()),
                 features,
                 tracker::isConfirmed);
+        capacityHost.start(actors.guardian(), () -> List.of(), new Outbox(actors.routes(), settings.frames()));
         NodeTopology topology = new NodeTopology(tracker, cluster, consensus, report);
         RedisServer redisServer = RedisServer.bind(
                 settings.redis(),
@@ -508,6 +517,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), nextEpoch);
         Set<NodeId> joined = new TreeSet<>(nextEpoch.nodes());
         formed.nodes().forEach(joined::remove);
+        capacityHost.applyEpoch(nextSettings.namespaces());
         models.prepareEpoch(nextEpoch, nextSettings);
         cluster.applyEpoch(nextEpoch, nextSettings.namespaces());
         if (settings.resources().warningFor(agreedSettings.namespaces()) == null) {

@@ -67,6 +67,7 @@ final class MemoryDefaults {
             "redis.tracking-bytes-max",
             "redis.pubsub.subscription-bytes-max",
             "commands.script-bytes-max",
+            "eviction.uses-bytes-max",
             "coordinator.read-bytes-max",
             "transfer.outgoing.bytes-max",
             "transfer.incoming.bytes-max");
@@ -201,6 +202,7 @@ final class MemoryDefaults {
         raise(TOTAL_BYTES, Math.max(Math.max(heapBytes / 3, 64 * MIB), values.size(REPLY_BYTES) + MIB - 1));
         raise("redis.tracking-bytes-max", heapBytes / 16);
         raise("redis.pubsub.subscription-bytes-max", heapBytes / 32);
+        raise("eviction.uses-bytes-max", heapBytes / 12);
         raise("transfer.outgoing.bytes-max", heapBytes / 12);
         raise("transfer.incoming.bytes-max", heapBytes / 24);
     }

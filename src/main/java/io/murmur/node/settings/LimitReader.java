@@ -70,6 +70,7 @@ final class LimitReader {
                         ? Sizes.consensusCacheBeside(storage.cacheBytes())
                         : consensus.size("cache", 8 * MIB, TIB),
                 consensus.size("write-buffer", 4 * MIB, 1024 * MIB),
+                murmurConfig.at("eviction").size("uses-bytes-max", MIB, TIB),
                 murmurConfig.at("storage").isChosen("lanes"));
     }
 

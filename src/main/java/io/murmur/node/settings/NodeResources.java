@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
 /// @param heapBytes the maximum heap of the node's JVM
 /// @param consensusCacheBytes the memory for the rows of `raft` and `paxos` namespaces
 /// @param consensusBufferBytes the size of RocksDB's write buffer for those rows
+/// @param useBytesMax the memory for the times at which evictable keys were last used
 /// @param areLanesChosen whether the operator has set the number of lanes
 public record NodeResources(
         @Nullable MemoryPlan memory,
         long heapBytes,
         long consensusCacheBytes,
         long consensusBufferBytes,
+        long useBytesMax,
         boolean areLanesChosen) {
 
     /// Returns the main sizes and thread counts as one line.

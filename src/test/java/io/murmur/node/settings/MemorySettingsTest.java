@@ -40,7 +40,9 @@ final class MemorySettingsTest {
     void smallestMemoryGivesTheDefaults() throws Exception {
         NodeSettings settings = load("node.memory = 512 MiB, " + MIXED);
         assertEquals(StorageSettings.DEFAULT, settings.storage());
-        assertEquals(new NodeResources(planOf(settings), 192 * MIB, 64 * MIB, 32 * MIB, false), settings.resources());
+        assertEquals(
+                new NodeResources(planOf(settings), 192 * MIB, 64 * MIB, 32 * MIB, 16 * MIB, false),
+                settings.resources());
         assertEquals(4 * MIB, settings.redis().valueBytesMax());
         assertEquals(64 * MIB, settings.redis().totalBytesMax());
         assertEquals(List.of(), settings.warnings());
