@@ -25,6 +25,7 @@ public final class Inbox<C> {
     private final AtomicLong bytes = new AtomicLong();
     private final ToLongFunction<? super C> weigher;
     private final AtomicBoolean isWakePending = new AtomicBoolean();
+    private final AtomicBoolean hasOverflowed = new AtomicBoolean();
     private volatile Runnable wakeCallback = () -> {};
 
     /// Creates an inbox that does not track the memory of its commands.
@@ -66,6 +67,7 @@ public final class Inbox<C> {
     private boolean offer(C command, Queue<C> queue) {
         if (size.incrementAndGet() > capacity) {
             size.decrementAndGet();
+            hasOverflowed.set(true);
             return false;
         }
         bytes.addAndGet(weigher.applyAsLong(command));
@@ -144,5 +146,10 @@ public final class Inbox<C> {
     /// Returns the number of queued commands.
     public int size() {
         return size.get();
+    }
+
+    /// Returns whether a command was refused since the last call.
+    public boolean takeOverflow() {
+        return hasOverflowed.getAndSet(false);
     }
 }

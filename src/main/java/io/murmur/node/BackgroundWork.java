@@ -77,6 +77,7 @@ final class BackgroundWork {
     /// Starts the background actor.
     ///
     /// @param boot the random number that identifies this start of the process
+    /// @param mayBatchPurges whether all nodes understand the requests that purge several keys
     /// @param catchesUpAll whether a plan is changing quorums, in which case this node must catch up in all its
     ///     partitions
     BackgroundWork(
@@ -86,6 +87,7 @@ final class BackgroundWork {
             ExchangeSettings exchangeSettings,
             ScrubSettings scrubSettings,
             PurgeSettings purgeSettings,
+            BooleanSupplier mayBatchPurges,
             Exchanges.Callbacks exchangeCallbacks,
             BooleanSupplier catchesUpAll) {
         ReplicaDependencies replicas = dataPath.replicas();
@@ -107,7 +109,7 @@ final class BackgroundWork {
         // A dialogue is a job's series of requests to other nodes. The table matches each reply to its dialogue.
         DialogueTable dialogues = new DialogueTable(DialogueTable.requesterOf(boot, Coordinators.BACKGROUND_INDEX));
         Purging purging = new Purging(
-                new PurgeMachine(clusterState, namespaces, purgeSettings, dialogues.openPermanent()),
+                new PurgeMachine(clusterState, namespaces, mayBatchPurges, purgeSettings, dialogues.openPermanent()),
                 purges,
                 jobContext);
         Restoring restoring = new Restoring(

@@ -6,6 +6,7 @@ import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterState;
@@ -74,6 +75,7 @@ final class LeaderlessModel implements ReplicationModel {
                 settings.exchange(),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
+                () -> cluster.order().features().has(Feature.SIZE_LIMITS),
                 new Exchanges.Callbacks(
                         this::sourcesNeeded,
                         // Both numbers only grow, so their sum changes whenever the data on disk or the cluster

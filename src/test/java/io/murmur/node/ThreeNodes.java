@@ -230,6 +230,7 @@ final class ThreeNodes {
                     EXCHANGE,
                     scrub,
                     purge,
+                    () -> true,
                     new Exchanges.Callbacks(
                             () -> 0,
                             () -> node.dataDirectory().syncedChain()

@@ -71,6 +71,9 @@ enum LeaderlessSeeds {
     /// reported.
     private static final int BATCH_SEEDS = 1000;
 
+    /// One in this number of seeds purges each key separately.
+    private static final int SEEDS_PER_RUN_WITHOUT_BATCHES = 4;
+
     private final int buildSeeds;
 
     LeaderlessSeeds(int buildSeeds) {
@@ -98,12 +101,16 @@ enum LeaderlessSeeds {
     }
 
     private List<Simulation.Result> run(long from, long end) {
-        return LongStream.range(from, end)
-                .parallel()
-                .mapToObj(seed -> this == WITH_MOVES
-                        ? Simulation.runWithMoves(seed, Safeguards.ALL)
-                        : Simulation.run(seed, Safeguards.ALL))
-                .toList();
+        return LongStream.range(from, end).parallel().mapToObj(this::run).toList();
+    }
+
+    private Simulation.Result run(long seed) {
+        if (seed % SEEDS_PER_RUN_WITHOUT_BATCHES != 0) {
+            return Simulation.runWithPurgeBatches(seed, Safeguards.ALL, this == WITH_MOVES);
+        }
+        return this == WITH_MOVES
+                ? Simulation.runWithMoves(seed, Safeguards.ALL)
+                : Simulation.run(seed, Safeguards.ALL);
     }
 
     private Map<String, Long> minimums(int seeds) {

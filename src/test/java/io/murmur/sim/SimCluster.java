@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param first the partition map with which the cluster was formed
 /// @param namespaces the namespaces with which the cluster was formed
+/// @param batchesPurges whether the nodes purge keys in batches, as they do from feature level 13 on
 /// @param epochs the stewards and the operator; null if no replica moves
 record SimCluster(
         World world,
@@ -36,13 +37,14 @@ record SimCluster(
         List<NodeId> ids,
         PartitionMap first,
         Namespaces namespaces,
+        boolean batchesPurges,
         @Nullable SimEpochs epochs) {
 
     /// The time for which a request may still run after its outcome was reported as unknown. It is the longest
     /// pause of a node plus the timeout of a client.
     private static final long LINGERING_NANOS = 3_000 * World.MILLI;
 
-    static SimCluster draw(World world, Options options, Safeguards safeguards) {
+    static SimCluster draw(World world, Options options, Safeguards safeguards, boolean batchesPurges) {
         SplittableRandom random = world.stream();
         List<NodeId> ids = new ArrayList<>();
         for (int node = 0; node < options.nodes(); node++) {
@@ -67,6 +69,7 @@ record SimCluster(
                 ids,
                 Planner.firstMap(ids, partitions, options.replicas()),
                 new Namespaces(namespace, List.of()),
+                batchesPurges,
                 null);
     }
 
@@ -83,6 +86,7 @@ record SimCluster(
                 ids,
                 stewards.latest().partitionMap(),
                 namespaces,
+                batchesPurges,
                 stewards);
     }
 

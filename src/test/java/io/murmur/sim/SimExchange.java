@@ -117,7 +117,8 @@ final class SimExchange implements Holdings {
         this.exchanges = cluster.options().exchanges();
         this.pulls = new PullMachine(self, PullSettings.of(400, settings), dialogues);
         PurgeSettings purging = new PurgeSettings(300, 16, 64, 200, 3, 2_000, 10_000, cluster.safeguards());
-        this.purges = new PurgeMachine(shell.known(), shell::namespaces, purging, dialogues.openPermanent());
+        this.purges = new PurgeMachine(
+                shell.known(), shell::namespaces, cluster::batchesPurges, purging, dialogues.openPermanent());
         this.restores = new RestoreMachine(
                 new RestoreSettings(shell::namespaces, 200, 300, 4_000, 4, 8, cluster.safeguards()),
                 dialogues.openPermanent());

@@ -176,6 +176,9 @@ final class SimLane {
                             shell.disk().damageOf(restore.key()))
                     : null;
         }
+        if (next.request() instanceof ReplicaRequest.BatchChange keys) {
+            return Loaded.ofBatch(next.from(), keys, shell::load);
+        }
         if (next.request() instanceof ReplicaRequest.VoidVote vote) {
             return shell.reads() ? new Loaded(next.from(), vote, StoredObject.ABSENT, shell.remainsOf(vote)) : null;
         }

@@ -128,6 +128,10 @@ public final class Simulation {
     private final @Nullable SimRegions regions;
 
     private Simulation(long seed, Safeguards safeguards, boolean moves, boolean hasRegions) {
+        this(seed, safeguards, moves, hasRegions, false);
+    }
+
+    private Simulation(long seed, Safeguards safeguards, boolean moves, boolean hasRegions, boolean batchesPurges) {
         this.seed = seed;
         this.world = new World(seed);
         this.random = world.stream();
@@ -136,7 +140,7 @@ public final class Simulation {
                 .filter(drawn -> !moves || drawn.allowsMoves())
                 .findFirst()
                 .orElseThrow();
-        SimCluster drawn = SimCluster.draw(world, options, safeguards);
+        SimCluster drawn = SimCluster.draw(world, options, safeguards, batchesPurges);
         this.network = new SimNetwork(
                 world,
                 options,
@@ -157,6 +161,12 @@ public final class Simulation {
     /// Runs `seed` in a cluster whose replicas move.
     public static Result runWithMoves(long seed, Safeguards safeguards) {
         return new Simulation(seed, safeguards, true, false).run();
+    }
+
+    /// Runs `seed` with nodes that purge keys in batches. In the other runs they purge each key separately, as they do
+    /// during an upgrade.
+    static Result runWithPurgeBatches(long seed, Safeguards safeguards, boolean moves) {
+        return new Simulation(seed, safeguards, moves, false, true).run();
     }
 
     /// Runs `seed` over unequal links, whose times the nodes know.

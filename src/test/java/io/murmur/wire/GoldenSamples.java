@@ -12,6 +12,7 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.message.ShardFrame;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ListedRow;
 import io.murmur.leaderless.replica.message.ListedRow.Visibility;
@@ -163,6 +164,12 @@ final class GoldenSamples {
         named.put("vouch", new ReplicaRequest.PurgeVote(ROUTING, KEY, -77));
         named.put("purge", new ReplicaRequest.Purge(ROUTING, KEY, -77));
         named.put("vouched", new ReplicaReply.PurgeVoted(CORRELATION, true, 0x1234));
+        List<DeletedKey> deleted = List.of(new DeletedKey(KEY, -77), new DeletedKey(Key.of("other"), 5));
+        named.put("purge-batch-vote", new ReplicaRequest.PurgeBatchVote(ROUTING, deleted));
+        named.put("purge-batch", new ReplicaRequest.PurgeBatch(ROUTING, deleted));
+        named.put(
+                "purge-batch-voted",
+                new ReplicaReply.PurgeBatchVoted(CORRELATION, List.of(ReplicaReply.KeyVote.values()), 0x1234));
         named.put("fill-void", new ReplicaRequest.FillVoid(ROUTING, FIRST.actor(), 8, 10_000));
         named.put("vouch-void", new ReplicaRequest.VoidVote(ROUTING, FIRST.actor(), 8, PartitionClock.LAST_COUNTER));
         named.put("read", new ReplicaRequest.Read(ROUTING, KEY, 1_024));

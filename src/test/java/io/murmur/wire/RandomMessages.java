@@ -10,6 +10,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ListedRow;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -83,6 +84,11 @@ final class RandomMessages {
                 () -> new ReplicaReply.HeldDigest(number(), new ObjectDigest(number(), number())),
                 () -> new ReplicaReply.Counted(number(), counts()),
                 () -> new ReplicaReply.PurgeVoted(number(), random.nextBoolean(), random.nextLong()),
+                () -> new ReplicaRequest.PurgeBatchVote(
+                        routing(), List.of(new DeletedKey(key(), random.nextLong()), new DeletedKey(key(), 0))),
+                () -> new ReplicaRequest.PurgeBatch(routing(), List.of(new DeletedKey(key(), random.nextLong()))),
+                () -> new ReplicaReply.PurgeBatchVoted(
+                        number(), List.of(ReplicaReply.KeyVote.values()), random.nextLong()),
                 () -> new ReplicaRequest.PurgeVote(routing(), key(), random.nextLong()),
                 this::voteVoid,
                 () -> new ReplicaRequest.Purge(routing(), key(), random.nextLong()),

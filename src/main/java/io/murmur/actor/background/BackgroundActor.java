@@ -223,6 +223,9 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         // A node that lacks data must not restore, purge or hand off keys.
         boolean mayAct = hasCompleteData.getAsBoolean();
         jobs.restoring().tick(mayAct);
+        if (inbox.takeOverflow()) {
+            jobs.purging().onNoticesLost();
+        }
         jobs.purging().tick(mayAct);
         jobs.handoffs().tick(mayAct);
         jobs.filling().tick();

@@ -39,6 +39,10 @@ public final class Purging {
         protocol.on(new PurgeInput.Missed(events));
     }
 
+    void onNoticesLost() {
+        protocol.on(new PurgeInput.NoticesLost());
+    }
+
     /// Records that this node and `peer` have just been found to hold the same data in these partitions.
     void onAgreed(NodeId peer, List<Integer> partitions) {
         protocol.on(new PurgeInput.Agreed(peer, partitions));

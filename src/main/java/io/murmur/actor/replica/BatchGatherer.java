@@ -48,6 +48,10 @@ final class BatchGatherer {
             addVote(from, vote);
             return;
         }
+        if (request instanceof ReplicaRequest.BatchChange keys) {
+            batch.add(Loaded.ofBatch(from, keys, key -> load(keys.routing().partition(), key)));
+            return;
+        }
         batchBytes += weightOf(request);
         StoredObject object = request instanceof ReplicaRequest.KeyChange keyChange
                 ? load(request.routing().partition(), keyChange.key())

@@ -42,12 +42,19 @@ public final class TableHoldings implements Holdings {
 
     @Override
     public StoredSegment segment(int partition, int segment) {
+        return segments(partition, segment, 0);
+    }
+
+    /// Reads all segments in one scan, because starting a scan costs more than the few keys of a segment.
+    @Override
+    public StoredSegment segments(int partition, int segment, int keysMin) {
         List<IndexedKey> keys = new ArrayList<>();
+        AtomicInteger lastSegment = new AtomicInteger(segment);
         AtomicInteger nextSegment = new AtomicInteger(MerkleTree.SEGMENTS);
         try {
             table.scan(partition, MerkleTree.firstHashOf(segment), (key, row) -> {
                 int keySegment = MerkleTree.segmentOf(key.hash());
-                if (keySegment != segment) {
+                if (lastSegment.getAndSet(keySegment) != keySegment && keys.size() >= keysMin) {
                     // The scan has passed the segment. Report where the next key is, so that callers can skip empty
                     // segments.
                     nextSegment.set(keySegment);

@@ -113,7 +113,7 @@ final class FetchedObjects {
             when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE -> incompletePartitions.add(partition);
             case ReplicaReply.Refused(_, Refusal reason) -> refusal = reason;
             case ReplicaReply.StaleEpoch _ -> refusal = Refusal.NOT_AN_OWNER;
-            case ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
+            case ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
         }
         return true;
     }

@@ -161,7 +161,7 @@ final class ReadMachine implements RequestMachine {
             }
             // This node or the replica is about to learn the next epoch, so retry at the next tick.
             case ReplicaReply.StaleEpoch _ -> retryNanos = now.nanos();
-            case ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ -> {}
+            case ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ -> {}
         }
     }
 

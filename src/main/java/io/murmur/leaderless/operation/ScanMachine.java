@@ -116,7 +116,7 @@ final class ScanMachine implements RequestMachine {
                     askNext(now, out);
                 }
             }
-            case ReplicaReply.PurgeVoted _, ReplicaReply.Stored _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _ -> {}
+            case ReplicaReply.OfPurge _, ReplicaReply.Stored _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _ -> {}
         }
     }
 

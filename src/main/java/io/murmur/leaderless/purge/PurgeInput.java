@@ -31,6 +31,9 @@ public sealed interface PurgeInput {
     /// This node has replied with a list of keys that have no visible value, or with its clocks.
     record Listed(SyncReply reply) implements PurgeInput {}
 
+    /// This node was overloaded, and may have dropped notices of deleted or expiring keys.
+    record NoticesLost() implements PurgeInput {}
+
     /// Time has passed.
     ///
     /// @param mayAct false while this node lacks data

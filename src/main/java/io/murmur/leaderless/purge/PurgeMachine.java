@@ -27,11 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The state machine that purges deleted keys, for the partitions in which this node is the first replica. It also
-/// has the replicas declare events void if their writer has ended and no node has them. Each key or range of events
-/// is handled by one [PurgeRound].
+/// has the replicas declare events void if their writer has ended and no node has them. Each batch of keys or range
+/// of events is handled by one [PurgeRound].
 ///
 /// The state is not persistent: after a restart, a scan of the index finds the deleted keys again. Not thread-safe.
 public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotice> {
@@ -41,7 +42,11 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// The maximum number of ranges of lost events that are voted on at once.
     private static final int LOST_RANGES_MAX = 64;
 
+    /// The number of waiting keys in all partitions up to which a busy partition may exceed its own limit.
+    private static final int SPARE_KEYS_MAX = 65_536;
+
     private final NamespaceSource namespaces;
+    private final BooleanSupplier mayBatch;
     private final PurgeSettings settings;
     private final Correlations correlations;
     private final TreeMap<Integer, Tombstones> partitions = new TreeMap<>();
@@ -50,6 +55,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private ClusterState cluster;
     private @Nullable PartitionMap lastSeenMap;
     private int nextWavePartition;
+    private boolean usesBatches;
+    private boolean hasSpareRoom = true;
     /// Requests the pages of a scan.
     private final RequestSender keyLister;
     private int scannedPartition = -1;
@@ -62,8 +69,14 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// @param cluster the cluster state at the start. Each input brings a newer state
     /// @param namespaces the namespaces. If any of them is sloppy, every node may store data for the replicas of a
     ///     partition
+    /// @param mayBatch tells whether all nodes understand the requests that purge several keys
     public PurgeMachine(
-            ClusterState cluster, NamespaceSource namespaces, PurgeSettings settings, Correlations correlations) {
+            ClusterState cluster,
+            NamespaceSource namespaces,
+            BooleanSupplier mayBatch,
+            PurgeSettings settings,
+            Correlations correlations) {
+        this.mayBatch = mayBatch;
         this.cluster = cluster;
         this.namespaces = namespaces;
         this.settings = settings;
@@ -91,9 +104,10 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 }
             }
             case PurgeInput.Agreed(var peer, var agreed) ->
-                agreed.forEach(
-                        partition -> tombstonesOf(partition).ifPresent(tombstones -> tombstones.markCaughtUp(peer)));
+                agreed.forEach(partition -> tombstonesOf(partition)
+                        .ifPresent(tombstones -> tombstones.queue().markCaughtUp(peer, now)));
             case PurgeInput.Listed(var reply) -> onKeysListed(reply, now);
+            case PurgeInput.NoticesLost() -> partitions.values().forEach(tombstones -> tombstones.scheduleScan(0, now));
             case PurgeInput.Ticked(var mayAct) -> {
                 if (mayAct) {
                     tick(now, out);
@@ -104,7 +118,9 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
 
     /// Returns the number of deleted keys that are waiting or are being purged.
     public int waiting() {
-        return partitions.values().stream().mapToInt(Tombstones::size).sum();
+        return partitions.values().stream()
+                .mapToInt(tombstones -> tombstones.queue().size())
+                .sum();
     }
 
     private Optional<Tombstones> tombstonesOf(int partition) {
@@ -120,7 +136,22 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
             first.removeIf(
                     partition -> !partitionMap.replicasOf(partition).getFirst().equals(cluster.self()));
             partitions.keySet().retainAll(first);
-            first.forEach(partition -> partitions.computeIfAbsent(partition, _ -> new Tombstones(settings, now)));
+            first.forEach(partition -> partitions.computeIfAbsent(partition, _ -> newTombstones(partition, now)));
+        }
+    }
+
+    private Tombstones newTombstones(int partition, Now now) {
+        PurgeQueue queue = usesBatches
+                ? new BatchQueue(partition, settings, () -> hasSpareRoom)
+                : new SingleKeyQueue(cluster.self(), settings);
+        return new Tombstones(settings, queue, now);
+    }
+
+    /// Changes to batches between two rounds, once all nodes support them. A scan finds the waiting keys again.
+    private void useBatchesIfPossible(Now now) {
+        if (!usesBatches && rounds.isEmpty() && mayBatch.getAsBoolean()) {
+            usesBatches = true;
+            partitions.replaceAll((partition, _) -> newTombstones(partition, now));
         }
     }
 
@@ -130,22 +161,31 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
             round.getValue().tick(now, out);
             endIfDone(round.getKey(), round.getValue(), now, out);
         }
+        useBatchesIfPossible(now);
         beginWaves(now, out);
+        hasSpareRoom = waiting() < SPARE_KEYS_MAX;
         scan(now, out);
     }
 
-    /// Starts the next *wave*, or batch of keys, of each partition. The number of rounds is limited, so the next
-    /// call continues with the partition at which this call stopped.
+    /// Starts the next *wave*, or batch of keys, of each partition. The number of keys in all rounds is limited,
+    /// so the next call continues with the partition at which this call stopped.
     private void beginWaves(Now now, Outputs<PurgeNotice> out) {
+        int freeKeys = settings.roundsMax()
+                - rounds.values().stream()
+                        .mapToInt(round -> round.subject().size())
+                        .sum();
         for (var entry : inRoundRobinOrder(nextWavePartition)) {
             Tombstones tombstones = entry.getValue();
-            int freeRounds = settings.roundsMax() - rounds.size();
-            if (freeRounds <= 0) {
+            if (freeKeys <= 0) {
                 nextWavePartition = entry.getKey();
                 return;
             }
-            if (tombstones.size() > 0 && canBePurged(entry.getKey(), tombstones, now)) {
-                tombstones.nextWave(freeRounds, now).forEach(key -> startRound(key, now, out));
+            if (tombstones.queue().size() > 0 && canBePurged(entry.getKey(), tombstones, now)) {
+                List<NodeId> replicas = cluster.replicasOf(entry.getKey()).nodes();
+                for (PurgeSubject subject : tombstones.queue().nextWave(freeKeys, now)) {
+                    startRound(subject, replicas, Safeguard.PURGE_NEEDS_ALL, now, out);
+                    freeKeys -= subject.size();
+                }
             }
         }
     }
@@ -164,16 +204,11 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         boolean isPurgeable = cluster.replicasOf(partition).move() == null;
         for (NodeId replica : cluster.replicasOf(partition).nodes()) {
             if (!cluster.isReachable(replica)) {
-                tombstones.markBehind(replica, now);
+                tombstones.queue().markBehind(replica, now);
                 isPurgeable = false;
             }
         }
         return isPurgeable;
-    }
-
-    private void startRound(ListedKey key, Now now, Outputs<PurgeNotice> out) {
-        List<NodeId> replicas = cluster.replicasOf(key.partition()).nodes();
-        startRound(new PurgeSubject.DeadKey(key), replicas, Safeguard.PURGE_NEEDS_ALL, now, out);
     }
 
     private void shown(ReplicaClock shown, Now now, Outputs<PurgeNotice> out) {
@@ -227,7 +262,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 settings.safeguards().has(unanimitySafeguard) ? voters.size() : Quorums.majorityOf(voters.size());
         var plan = new PurgeRound.Plan(subject, cluster.replicasOf(subject.partition()), voters, requiredVotes);
         long correlation = correlations.next(PurgeRound.PHASES);
-        PurgeRound round = new PurgeRound(plan, settings, correlation);
+        PurgeRound round = new PurgeRound(cluster.self(), plan, settings, correlation);
         rounds.put(correlation, round);
         round.send(now, out);
     }
@@ -248,7 +283,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
         rounds.remove(correlation);
         switch (round.subject()) {
-            case PurgeSubject.DeadKey(var key) -> onKeyRoundEnded(round, key.partition(), now, out);
+            case PurgeSubject.DeadKey _, PurgeSubject.DeadKeys _ -> onKeyRoundEnded(round, now, out);
             case PurgeSubject.LostEvents events -> {
                 lostRanges.remove(events);
                 // The range reaches the last possible counter, so the writer can never have another event.
@@ -259,12 +294,18 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
     }
 
-    private void onKeyRoundEnded(PurgeRound round, int partition, Now now, Outputs<PurgeNotice> out) {
+    private void onKeyRoundEnded(PurgeRound round, Now now, Outputs<PurgeNotice> out) {
+        int partition = round.subject().partition();
         Tombstones tombstones = partitions.get(partition);
         if (tombstones != null) {
-            NodeId dissenter = round.dissenter();
-            tombstones.recordResult(round.isPurged(), cluster.self().equals(dissenter) ? null : dissenter, now);
-            out.publish(round.isPurged() ? new PurgeNotice.Purged(partition) : new PurgeNotice.Deferred(partition));
+            tombstones.recordResult(round, now);
+            for (ReplicaReply.KeyVote result : round.results()) {
+                switch (result) {
+                    case AGREES -> out.publish(new PurgeNotice.Purged(partition));
+                    case NOT_YET -> out.publish(new PurgeNotice.Deferred(partition));
+                    case OBSOLETE -> {}
+                }
+            }
         }
     }
 
@@ -310,7 +351,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
             page.keys().forEach(key -> tombstones.add(key, now));
             tombstones.scheduleScanAtExpiry(page.nextEnd(), now);
             nextSegment = page.nextSegment();
-            if (nextSegment >= MerkleTree.SEGMENTS || tombstones.isFull()) {
+            if (nextSegment >= MerkleTree.SEGMENTS || tombstones.queue().isFull()) {
                 // The next scan continues at this segment, or at 0 if this scan has reached the end.
                 tombstones.endScan(nextSegment % MerkleTree.SEGMENTS, now);
                 nextSegment = MerkleTree.SEGMENTS;

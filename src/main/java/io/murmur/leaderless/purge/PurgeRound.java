@@ -2,7 +2,9 @@ package io.murmur.leaderless.purge;
 
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.machine.NodeId;
@@ -11,14 +13,18 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.RetryPolicy;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One attempt to purge a deleted key, or to declare a range of lost events void.
+/// One attempt to purge deleted keys, or to declare a range of lost events void.
 ///
 /// The round has two phases. First it asks all voters to vote. Once enough have voted yes, it tells all replicas to
 /// execute the purge, and succeeds when all have done so. In either phase the round fails if a node does not reply,
 /// rejects the request, or holds other data than this node.
+///
+/// The voters judge each key of a batch separately. The second phase then has only the keys for which all have voted.
 final class PurgeRound {
 
     /// The number of correlation ids that a round uses: one for each phase.
@@ -36,6 +42,11 @@ final class PurgeRound {
     private final PurgeSettings settings;
     private final long correlation;
     private final boolean checksIncarnations;
+    private final NodeId self;
+    /// The combined votes on the keys of a batch. The list ends at the first key that a voter has not examined.
+    private final List<KeyVote> votes;
+    /// The part of the subject that the replicas execute.
+    private PurgeSubject agreed;
     private Poll poll;
     private Phase phase = Phase.VOTING;
     private @Nullable NodeId dissenter;
@@ -47,8 +58,11 @@ final class PurgeRound {
     /// @param requiredVotes the number of yes votes that are required
     record Plan(PurgeSubject subject, PartitionMap.ReplicaSet replicas, List<NodeId> voters, int requiredVotes) {}
 
-    PurgeRound(Plan plan, PurgeSettings settings, long correlation) {
+    PurgeRound(NodeId self, Plan plan, PurgeSettings settings, long correlation) {
+        this.self = self;
         this.subject = plan.subject();
+        this.agreed = subject;
+        this.votes = new ArrayList<>(Collections.nCopies(subject.size(), KeyVote.AGREES));
         this.replicas = plan.replicas();
         this.settings = settings;
         this.correlation = correlation;
@@ -71,7 +85,7 @@ final class PurgeRound {
         Routing routing =
                 // Each phase has its own correlation id, so that a late vote is not taken for a confirmation.
                 new Routing(correlation + (phase == Phase.VOTING ? 0 : 1), subject.partition(), replicas.epoch());
-        return phase == Phase.VOTING ? subject.voteRequest(routing) : subject.executeRequest(routing);
+        return phase == Phase.VOTING ? subject.voteRequest(routing) : agreed.executeRequest(routing);
     }
 
     void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
@@ -79,30 +93,62 @@ final class PurgeRound {
             return;
         }
         switch (reply) {
-            case ReplicaReply.PurgeVoted voted when phase == Phase.VOTING -> voted(from, voted, now, out);
+            case ReplicaReply.PurgeVoted(_, var agrees, var incarnations)
+            when phase == Phase.VOTING -> voted(from, agrees, incarnations, now, out);
+            case ReplicaReply.PurgeBatchVoted(_, var keyVotes, var incarnations)
+            when phase == Phase.VOTING && subject instanceof PurgeSubject.DeadKeys batch -> {
+                combine(from, keyVotes);
+                agreed = agreedPartOf(batch);
+                voted(from, true, incarnations, now, out);
+            }
             case ReplicaReply.Stored _
             when phase == Phase.PURGING -> {
                 poll.agree(from);
                 phase = poll.hasQuorum() ? Phase.PURGED : phase;
             }
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> failWithDissenter(from);
-            case ReplicaReply.PurgeVoted _, ReplicaReply.Stored _ -> {}
+            case ReplicaReply.OfPurge _, ReplicaReply.Stored _ -> {}
             case ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
         }
+    }
+
+    /// Adds the votes of one replica. Only this node's own replica can make a key obsolete, because it reports the
+    /// key again when that is deleted the next time.
+    private void combine(NodeId from, List<KeyVote> keyVotes) {
+        votes.subList(Math.min(keyVotes.size(), votes.size()), votes.size()).clear();
+        for (int i = 0; i < votes.size(); i++) {
+            KeyVote vote = keyVotes.get(i);
+            if (vote == KeyVote.OBSOLETE && from.equals(self)) {
+                votes.set(i, KeyVote.OBSOLETE);
+            } else if (vote != KeyVote.AGREES && votes.get(i) == KeyVote.AGREES) {
+                votes.set(i, KeyVote.NOT_YET);
+            }
+        }
+    }
+
+    private PurgeSubject agreedPartOf(PurgeSubject.DeadKeys batch) {
+        List<DeletedKey> keys = new ArrayList<>(votes.size());
+        for (int i = 0; i < votes.size(); i++) {
+            if (votes.get(i) == KeyVote.AGREES) {
+                keys.add(batch.keys().get(i));
+            }
+        }
+        return new PurgeSubject.DeadKeys(batch.partition(), keys);
     }
 
     /// Handles a vote. All votes must report the same incarnations of the replicas, because a node may have voted
     /// and then lost its data. Any replica with which that node has compared its data since then knows its new
     /// incarnation. Any other replica still holds the delete, which the node will fetch from it.
-    private void voted(NodeId from, ReplicaReply.PurgeVoted voted, Now now, Outputs<?> out) {
+    private void voted(NodeId from, boolean agrees, long incarnations, Now now, Outputs<?> out) {
         // The first vote sets the value that all later votes must match.
-        incarnationsDigest = poll.agreed() == 0 ? voted.incarnations() : incarnationsDigest;
-        boolean incarnationsMatch =
-                incarnationsDigest == voted.incarnations() && incarnationsDigest != ClusterState.UNKNOWN;
+        incarnationsDigest = poll.agreed() == 0 ? incarnations : incarnationsDigest;
+        boolean incarnationsMatch = incarnationsDigest == incarnations && incarnationsDigest != ClusterState.UNKNOWN;
         poll.agree(from);
-        if (!voted.agrees()) {
+        if (!agrees) {
             failWithDissenter(from);
         } else if (checksIncarnations && !incarnationsMatch) {
+            phase = Phase.FAILED;
+        } else if (poll.hasQuorum() && agreed.size() == 0) {
             phase = Phase.FAILED;
         } else if (poll.hasQuorum()) {
             phase = Phase.PURGING;
@@ -140,5 +186,15 @@ final class PurgeRound {
 
     boolean isPurged() {
         return phase == Phase.PURGED;
+    }
+
+    /// Returns the result for each key of a finished round, up to the first key that a replica has not examined.
+    /// [KeyVote#AGREES] means that the key was purged.
+    List<KeyVote> results() {
+        return isPurged()
+                ? votes
+                : votes.stream()
+                        .map(vote -> vote == KeyVote.AGREES ? KeyVote.NOT_YET : vote)
+                        .toList();
     }
 }

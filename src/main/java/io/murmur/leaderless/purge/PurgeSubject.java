@@ -1,14 +1,21 @@
 package io.murmur.leaderless.purge;
 
 import io.murmur.leaderless.antientropy.message.ListedKey;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.version.ActorId;
+import java.util.List;
 
 /// The action on which a [PurgeRound] votes, and which all replicas of the partition then execute.
 sealed interface PurgeSubject {
 
     int partition();
+
+    /// Returns the number of keys, or 1 for a range of events.
+    default int size() {
+        return 1;
+    }
 
     ReplicaRequest voteRequest(Routing routing);
 
@@ -29,6 +36,24 @@ sealed interface PurgeSubject {
         @Override
         public ReplicaRequest executeRequest(Routing routing) {
             return new ReplicaRequest.Purge(routing, key.key(), key.digest());
+        }
+    }
+
+    /// Purges several deleted keys. The replicas vote on each of them.
+    record DeadKeys(int partition, List<DeletedKey> keys) implements PurgeSubject {
+        @Override
+        public int size() {
+            return keys.size();
+        }
+
+        @Override
+        public ReplicaRequest voteRequest(Routing routing) {
+            return new ReplicaRequest.PurgeBatchVote(routing, keys);
+        }
+
+        @Override
+        public ReplicaRequest executeRequest(Routing routing) {
+            return new ReplicaRequest.PurgeBatch(routing, keys);
         }
     }
 

@@ -2,9 +2,11 @@
 /// [PurgeMachine].
 ///
 /// 1. A lane reports a deleted key, or a scan of the index finds it.
-/// 2. A little later, if all replicas are reachable, the partition's first replica sends `PurgeVote` to every
-///    replica, including itself.
-/// 3. If all vote yes, it sends `Purge` to all of them. Otherwise a later scan finds the key again.
+/// 2. A little later, if all replicas are reachable, the partition's first replica sends the partition's deleted keys
+///    to every replica, including itself, as one `PurgeBatchVote`.
+/// 3. It sends the keys for which all have voted to all replicas, as one `PurgeBatch`. The other keys are tried again.
+///
+/// Until all nodes support batches, each key has its own `PurgeVote` and `Purge`.
 ///
 /// Neither votes nor decisions are stored. A replica that misses the `Purge` request keeps the key, anti-entropy
 /// copies the key back to the other replicas, and the vote is repeated. [io.murmur.leaderless.replica.PurgeRule]

@@ -81,8 +81,13 @@ final class BatchDraft {
 
     /// Returns the object of a request's key, including the changes that earlier requests of this batch have made.
     StoredObject objectOf(Key key, Loaded loaded) {
+        return objectOf(key, loaded.object());
+    }
+
+    /// Returns the object of a key that was loaded as `stored`, including the changes of this batch.
+    StoredObject objectOf(Key key, StoredObject stored) {
         StoredObject drafted = objects.get(key);
-        return drafted != null ? drafted : loaded.object();
+        return drafted != null ? drafted : stored;
     }
 
     /// Returns whether an earlier request of this batch has changed the key's row.

@@ -166,6 +166,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
                     case ReplicaRequest.Purge request ->
                         purge.purge(replica, loaded, request, handle.refusalToCreate(), now);
+                    case ReplicaRequest.PurgeBatchVote request -> purge.voteOnBatch(replica, loaded, request, now);
+                    case ReplicaRequest.PurgeBatch request ->
+                        purge.purgeBatch(replica, loaded, request, handle.refusalToCreate(), now);
                     case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
                     case ReplicaRequest.Release request -> purge.release(replica, loaded, request, now);
                 }
@@ -201,7 +204,10 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.RemovePurged _ -> true;
             case ReplicaRequest.Release _, ReplicaRequest.VoidVote _ -> !isJoining;
             case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
-            case ReplicaRequest.Restore _, ReplicaRequest.PurgeVote _, ReplicaRequest.Purge _ -> false;
+            case ReplicaRequest.Restore _,
+                    ReplicaRequest.PurgeVote _,
+                    ReplicaRequest.Purge _,
+                    ReplicaRequest.BatchChange _ -> false;
         };
     }
 
@@ -219,6 +225,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Recall _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.VoidVote _,
+                    ReplicaRequest.BatchChange _,
                     ReplicaRequest.Purge _ -> handle.hasRefusal(Refusal.BOOTSTRAPPING) ? Refusal.BOOTSTRAPPING : null;
         };
     }

@@ -1,5 +1,8 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.machine.Key;
+import java.util.function.Function;
+import java.util.ArrayList;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
@@ -13,15 +16,41 @@ import org.jspecify.annotations.Nullable;
 /// @param object the stored object of the key, or [StoredObject#ABSENT] if there is none or the request has no key
 /// @param damage describes the key's rows if they are damaged. For a [ReplicaRequest.VoidVote], it names a stored
 ///     event in the range that is to be declared void. Null if no problem is known
+/// @param objects the stored objects of a [ReplicaRequest.BatchChange]. If they are large, the list covers only its
+///     first keys
 public record Loaded(
         NodeId from,
         ReplicaRequest.Change request,
         StoredObject object,
-        @Nullable Damage damage) {
+        @Nullable Damage damage,
+        List<StoredObject> objects) {
+
+    /// The size of the objects at which the loading for one request ends. Expired keys still have their values.
+    private static final long OBJECT_BYTES_MAX = 2 << 20;
+
+    /// Creates a request with at most one key.
+    public Loaded(NodeId from, ReplicaRequest.Change request, StoredObject object, @Nullable Damage damage) {
+        this(from, request, object, damage, List.of());
+    }
 
     /// Creates a request for a key without known damage.
     public Loaded(NodeId from, ReplicaRequest.Change request, StoredObject object) {
         this(from, request, object, null);
+    }
+
+    /// Loads the objects of a request with several keys.
+    ///
+    /// @param loader returns the stored object of a key, or null if it is damaged. Such a key counts as absent, so it
+    ///     gets no vote and is not purged
+    public static Loaded ofBatch(
+            NodeId from, ReplicaRequest.BatchChange request, Function<Key, @Nullable StoredObject> loader) {
+        List<StoredObject> objects = new ArrayList<>(request.keys().size());
+        for (long bytes = 0; objects.size() < request.keys().size() && bytes < OBJECT_BYTES_MAX; ) {
+            StoredObject object = loader.apply(request.keys().get(objects.size()).key());
+            objects.add(object == null ? StoredObject.ABSENT : object);
+            bytes += objects.getLast().memoryBytes();
+        }
+        return new Loaded(from, request, StoredObject.ABSENT, null, objects);
     }
 
     /// The facts that are still known about a key whose rows are inconsistent or unreadable. This record also

@@ -1,5 +1,10 @@
 package io.murmur.leaderless.replica;
 
+import java.util.Set;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.Recorded;
@@ -56,10 +61,8 @@ final class PurgeStep {
     void vote(ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeVote request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         boolean agrees = hasDigest(current, request.digest()) && mayPurge(current, replica, now);
-        boolean needsSync = !namespaces.of(request.key()).synced() && safeguards.has(Safeguard.PURGE_VOTE_IS_SYNCED);
-        if (agrees && needsSync) {
-            // This event changes no state. It only forces the sync.
-            draft.record(new Recorded(new ReplicaEvent.Voted(request.routing().partition()), null, true));
+        if (agrees && needsSync(request.key())) {
+            forceSync(replica);
         }
         draft.replyAfterDurable(
                 loaded.from(),
@@ -70,15 +73,54 @@ final class PurgeStep {
         if (!agrees
                 && hasDigest(current, request.digest())
                 && PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
-            reportMissingEvents(replica, current);
+            reportMissingEvents(replica, PurgeRule.writersWithGaps(current, replica.state().clock()));
         }
+    }
+
+    /// Votes on each loaded key of a batch, by the same rules as [#vote].
+    void voteOnBatch(ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeBatchVote request, Now now) {
+        List<KeyVote> votes = new ArrayList<>(loaded.objects().size());
+        Set<ActorId> writersWithGaps = new LinkedHashSet<>();
+        boolean needsSync = false;
+        for (StoredObject stored : loaded.objects()) {
+            DeletedKey key = request.keys().get(votes.size());
+            StoredObject current = draft.objectOf(key.key(), stored);
+            if (!PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
+                // An object that has not expired here yet may have expired by the clock of the scan.
+                votes.add(hasDigest(current, key.digest()) ? KeyVote.NOT_YET : KeyVote.OBSOLETE);
+            } else if (!hasDigest(current, key.digest())) {
+                votes.add(KeyVote.NOT_YET);
+            } else if (mayPurge(current, replica, now)) {
+                votes.add(KeyVote.AGREES);
+                needsSync = needsSync || needsSync(key.key());
+            } else {
+                votes.add(KeyVote.NOT_YET);
+                writersWithGaps.addAll(PurgeRule.writersWithGaps(current, replica.state().clock()));
+            }
+        }
+        if (needsSync) {
+            forceSync(replica);
+        }
+        long incarnations = cluster.incarnationDigestOf(request.routing().partition());
+        draft.replyAfterDurable(
+                loaded.from(), new ReplicaReply.PurgeBatchVoted(request.routing().correlation(), votes, incarnations));
+        reportMissingEvents(replica, writersWithGaps);
+    }
+
+    private boolean needsSync(Key key) {
+        return !namespaces.of(key).synced() && safeguards.has(Safeguard.PURGE_VOTE_IS_SYNCED);
+    }
+
+    /// Records an event that changes no state, but must be synced.
+    private void forceSync(ReplicaDraft replica) {
+        draft.record(new Recorded(new ReplicaEvent.Voted(replica.state().partition()), null, true));
     }
 
     /// Reports the missing events that block the purge. If their writer no longer exists, it is possible that no node
     /// has them. The purge then waits until they are declared void.
-    private void reportMissingEvents(ReplicaDraft replica, StoredObject current) {
+    private void reportMissingEvents(ReplicaDraft replica, Collection<ActorId> writers) {
         PartitionClock clock = replica.state().clock();
-        for (ActorId actor : PurgeRule.writersWithGaps(current, clock)) {
+        for (ActorId actor : writers) {
             draft.publishAfterDurable(
                     new ReplicaNotice.EventsMissed(replica.state().partition(), actor, clock.missingOf(actor)));
         }
@@ -131,12 +173,7 @@ final class PurgeStep {
         return current.isKnown() && ObjectDigest.contentOf(current) == digest;
     }
 
-    /// Purges a key, or first deletes its expired value.
-    ///
-    /// If a value has expired because of a separate expiry event, the two must not be purged as they are. A replica
-    /// that has missed the purge could bring both back. The next event of the expiry's writer would then cover the
-    /// expiry but not the value. So the replica that starts the purge first replaces both with a delete, and the
-    /// replicas then vote on that delete.
+    /// Purges a key.
     ///
     /// @param refusalToCreate why this node may not create events at the moment, or null if it may
     void purge(
@@ -145,24 +182,62 @@ final class PurgeStep {
             ReplicaRequest.Purge request,
             @Nullable Refusal refusalToCreate,
             Now now) {
-        StoredObject current = draft.objectOf(request.key(), loaded);
-        boolean mayPurge = hasDigest(current, request.digest()) && mayPurge(current, replica, now);
-        boolean mustDeleteFirst = hasSeparateExpiry(current) && safeguards.has(Safeguard.DELETE_BEFORE_PURGE);
+        var key = new DeletedKey(request.key(), request.digest());
+        purgeAll(replica, loaded, List.of(key), List.of(loaded.object()), refusalToCreate, now);
+    }
+
+    /// Purges each loaded key of a batch, by the same rules as [#purge].
+    void purgeBatch(
+            ReplicaDraft replica,
+            Loaded loaded,
+            ReplicaRequest.PurgeBatch request,
+            @Nullable Refusal refusalToCreate,
+            Now now) {
+        purgeAll(replica, loaded, request.keys(), loaded.objects(), refusalToCreate, now);
+    }
+
+    /// Purges keys, or first deletes their expired values.
+    ///
+    /// If a value has expired because of a separate expiry event, the two must not be purged as they are. A replica
+    /// that has missed the purge could bring both back. The next event of the expiry's writer would then cover the
+    /// expiry but not the value. So the replica that starts the purge first replaces both with a delete, and the
+    /// replicas then vote on that delete.
+    ///
+    /// If this node may not create that delete, it purges the other keys and replies with a refusal. The initiator then
+    /// tries again later.
+    private void purgeAll(
+            ReplicaDraft replica,
+            Loaded loaded,
+            List<DeletedKey> keys,
+            List<StoredObject> objects,
+            @Nullable Refusal refusalToCreate,
+            Now now) {
         boolean isInitiator = loaded.from().equals(replica.self().node());
-        if (mayPurge && mustDeleteFirst && isInitiator && refusalToCreate != null) {
-            draft.refuse(loaded, refusalToCreate);
-            return;
+        Refusal refusal = null;
+        for (int i = 0; i < objects.size(); i++) {
+            DeletedKey key = keys.get(i);
+            StoredObject current = draft.objectOf(key.key(), objects.get(i));
+            if (!hasDigest(current, key.digest()) || !mayPurge(current, replica, now)) {
+                continue;
+            }
+            if (!hasSeparateExpiry(current) || !safeguards.has(Safeguard.DELETE_BEFORE_PURGE)) {
+                remove(replica, key, current, now);
+            } else if (isInitiator && refusalToCreate != null) {
+                refusal = refusalToCreate;
+                continue;
+            } else if (isInitiator) {
+                // Only the initiator creates the delete. The others keep the key until that delete reaches them.
+                replaceWithDelete(replica, key.key(), current, now);
+            }
+            if (isInitiator && current.isAlive()) {
+                draft.publishAfterDurable(new ReplicaNotice.KeyExpired(key.key()));
+            }
         }
-        if (mayPurge && !mustDeleteFirst) {
-            purge(replica, request, current, now);
-        } else if (mayPurge && isInitiator) {
-            // Only the initiator creates the delete. The other replicas keep the key until that delete reaches them.
-            replaceWithDelete(replica, request.key(), current, now);
+        if (refusal == null) {
+            draft.replyStored(loaded, StoredObject.ABSENT);
+        } else {
+            draft.refuse(loaded, refusal);
         }
-        if (mayPurge && isInitiator && current.isAlive()) {
-            draft.publishAfterDurable(new ReplicaNotice.KeyExpired(request.key()));
-        }
-        draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
     private static boolean hasSeparateExpiry(StoredObject object) {
@@ -189,23 +264,22 @@ final class PurgeStep {
                 row, draft.recordChange(row, applied, replica.hybridTime(), List.of(operation), synced));
     }
 
-    private void purge(ReplicaDraft replica, ReplicaRequest.Purge request, StoredObject current, Now now) {
-        int partition = request.routing().partition();
+    private void remove(ReplicaDraft replica, DeletedKey key, StoredObject current, Now now) {
+        int partition = replica.state().partition();
         replica.recordPurge(hybridTimeAfterPurge(current, replica, now));
-        RowChange row = new RowChange(partition, request.key(), current, StoredObject.ABSENT);
+        RowChange row = new RowChange(partition, key.key(), current, StoredObject.ABSENT);
         draft.record(new Recorded(
                 new ReplicaEvent.Purged(
-                        partition, request.key().hash(), request.digest(), replica.hybridTime(), row.count()),
+                        partition, key.key().hash(), key.digest(), replica.hybridTime(), row.count()),
                 row,
-                namespaces.of(request.key()).synced()));
+                namespaces.of(key.key()).synced()));
     }
 
     /// Drops a key that this node has handed off to the replicas, unless its object has changed in the meantime.
     void release(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Release request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
         if (hasDigest(current, request.digest())) {
-            var purge = new ReplicaRequest.Purge(request.routing(), request.key(), request.digest());
-            purge(replica, purge, current, now);
+            remove(replica, new DeletedKey(request.key(), request.digest()), current, now);
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }

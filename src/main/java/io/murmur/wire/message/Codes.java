@@ -6,6 +6,7 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.replica.message.ListedRow.Visibility;
+import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
 import io.murmur.leaderless.replica.message.ReplicaReply.Memory;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.trace.Stage;
@@ -25,6 +26,7 @@ final class Codes<E extends Enum<E>> {
     static final Codes<Failure> FAILURE = new Codes<>(Failure.values(), Codes::codeOf);
     static final Codes<StopReason> STOP_REASON = new Codes<>(StopReason.values(), Codes::codeOf);
     static final Codes<Visibility> VISIBILITY = new Codes<>(Visibility.values(), Codes::codeOf);
+    static final Codes<KeyVote> KEY_VOTE = new Codes<>(KeyVote.values(), Codes::codeOf);
 
     private final E[] constants;
     private final ToIntFunction<E> toCode;
@@ -53,6 +55,14 @@ final class Codes<E extends Enum<E>> {
             case SEEN -> 1;
             case NEVER -> 2;
             case FORGOTTEN -> 3;
+        };
+    }
+
+    private static int codeOf(KeyVote vote) {
+        return switch (vote) {
+            case AGREES -> 1;
+            case NOT_YET -> 2;
+            case OBSOLETE -> 3;
         };
     }
 

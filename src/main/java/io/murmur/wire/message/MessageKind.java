@@ -79,6 +79,24 @@ public enum MessageKind {
     VOUCHED(26, MEMBER, ReplicaReply.PurgeVoted.class, ReplyBodies::writePurgeVoted, ReplyBodies::readPurgeVoted),
     HELD_BEHIND(27, MEMBER, ReplicaReply.HeldBehind.class, ReplyBodies::writeHeldBehind, ReplyBodies::readHeldBehind),
     ROWS_LISTED(28, MEMBER, ReplicaReply.RowsListed.class, ReplyBodies::writeRowsListed, ReplyBodies::readRowsListed),
+    PURGE_BATCH_VOTE(
+            29,
+            MEMBER,
+            ReplicaRequest.PurgeBatchVote.class,
+            RequestBodies::writeBatchChange,
+            RequestBodies::readPurgeBatchVote),
+    PURGE_BATCH(
+            30,
+            MEMBER,
+            ReplicaRequest.PurgeBatch.class,
+            RequestBodies::writeBatchChange,
+            RequestBodies::readPurgeBatch),
+    PURGE_BATCH_VOTED(
+            31,
+            MEMBER,
+            ReplicaReply.PurgeBatchVoted.class,
+            ReplyBodies::writePurgeBatchVoted,
+            ReplyBodies::readPurgeBatchVoted),
 
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),

@@ -8,6 +8,8 @@ import io.murmur.leaderless.replica.message.ReplicaReply.Counted;
 import io.murmur.leaderless.replica.message.ReplicaReply.Held;
 import io.murmur.leaderless.replica.message.ReplicaReply.HeldBehind;
 import io.murmur.leaderless.replica.message.ReplicaReply.HeldDigest;
+import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
+import io.murmur.leaderless.replica.message.ReplicaReply.PurgeBatchVoted;
 import io.murmur.leaderless.replica.message.ReplicaReply.PurgeVoted;
 import io.murmur.leaderless.replica.message.ReplicaReply.Recalled;
 import io.murmur.leaderless.replica.message.ReplicaReply.Refused;
@@ -68,6 +70,22 @@ final class ReplyBodies {
 
     static PurgeVoted readPurgeVoted(BytesReader in) {
         return new PurgeVoted(in.i64(), Fields.readFlag(in), in.i64());
+    }
+
+    static void writePurgeBatchVoted(PurgeBatchVoted voted, BytesWriter out) {
+        out.i64(voted.correlation()).varint(voted.votes().size());
+        voted.votes().forEach(vote -> Codes.KEY_VOTE.write(vote, out));
+        out.i64(voted.incarnations());
+    }
+
+    static PurgeBatchVoted readPurgeBatchVoted(BytesReader in) {
+        long correlation = in.i64();
+        int count = in.count(in.remaining());
+        List<KeyVote> votes = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            votes.add(Codes.KEY_VOTE.read(in));
+        }
+        return new PurgeBatchVoted(correlation, votes, in.i64());
     }
 
     static void writeHeld(Held held, BytesWriter out) {

@@ -3,12 +3,16 @@ package io.murmur.wire.message;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.replica.message.DeletedKey;
+import io.murmur.leaderless.replica.message.ReplicaRequest.BatchChange;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Count;
 import io.murmur.leaderless.replica.message.ReplicaRequest.FillVoid;
 import io.murmur.leaderless.replica.message.ReplicaRequest.ListRows;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Merge;
 import io.murmur.leaderless.replica.message.ReplicaRequest.MergeChange;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Purge;
+import io.murmur.leaderless.replica.message.ReplicaRequest.PurgeBatch;
+import io.murmur.leaderless.replica.message.ReplicaRequest.PurgeBatchVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest.PurgeVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Read;
 import io.murmur.leaderless.replica.message.ReplicaRequest.ReadAfter;
@@ -20,6 +24,8 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Encodes the requests to leaderless replicas. Each body begins with the routing: the correlation that matches the
 /// reply to the request, the partition, and the epoch.
@@ -123,6 +129,33 @@ final class RequestBodies {
 
     static Purge readPurge(BytesReader in) {
         return new Purge(Fields.readRouting(in), Fields.readKey(in), in.i64());
+    }
+
+    static void writeBatchChange(BatchChange batch, BytesWriter out) {
+        Fields.writeRouting(batch.routing(), out);
+        out.varint(batch.keys().size());
+        for (DeletedKey key : batch.keys()) {
+            Fields.writeKey(key.key(), out);
+            out.i64(key.digest());
+        }
+    }
+
+    static PurgeBatchVote readPurgeBatchVote(BytesReader in) {
+        return new PurgeBatchVote(Fields.readRouting(in), readDeletedKeys(in));
+    }
+
+    static PurgeBatch readPurgeBatch(BytesReader in) {
+        return new PurgeBatch(Fields.readRouting(in), readDeletedKeys(in));
+    }
+
+    private static List<DeletedKey> readDeletedKeys(BytesReader in) {
+        // The remaining bytes limit the count, so that a corrupt count cannot cause a huge allocation.
+        int count = in.count(in.remaining() / Long.BYTES);
+        List<DeletedKey> keys = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            keys.add(new DeletedKey(Fields.readKey(in), in.i64()));
+        }
+        return keys;
     }
 
     static void writeRead(Read read, BytesWriter out) {

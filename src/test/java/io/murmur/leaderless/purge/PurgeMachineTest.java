@@ -68,7 +68,8 @@ class PurgeMachineTest {
                 usual.rescanDelayMillis(),
                 usual.scanIntervalMillis(),
                 safeguards);
-        return new PurgeMachine(cluster(), namespaces(false), settings, new DialogueTable(7).openPermanent());
+        return new PurgeMachine(
+                cluster(), namespaces(false), () -> false, settings, new DialogueTable(7).openPermanent());
     }
 
     private ClusterState cluster() {
@@ -454,7 +455,7 @@ class PurgeMachineTest {
     void asksFallbackNodesToo() {
         partitionMap = TestCluster.map(1, List.of(A, B, C), List.of(B, C, D));
         machine = new PurgeMachine(
-                cluster(), namespaces(true), PurgeSettings.DEFAULT, new DialogueTable(7).openPermanent());
+                cluster(), namespaces(true), () -> false, PurgeSettings.DEFAULT, new DialogueTable(7).openPermanent());
         misses(new ActorId(D, 1));
         assertEquals(8, sent(ReplicaRequest.VoidVote.class).size());
         List.of(A, B, C).forEach(this::votesForVoids);

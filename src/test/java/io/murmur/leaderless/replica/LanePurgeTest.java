@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
@@ -22,6 +24,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tests how a lane handles deleted keys: when it votes for a purge, what a purge removes, and what is refused
@@ -261,5 +264,59 @@ class LanePurgeTest {
         assertEquals(StoredObject.ABSENT, lane.row("k"));
         assertEquals(0, lane.replica().tree().root());
         assertEquals(0, lane.replica().liveKeyCounts().total());
+    }
+
+    private List<DeletedKey> batchOf(String... keys) {
+        return Stream.of(keys)
+                .map(key -> new DeletedKey(Key.of(key), digest(key)))
+                .toList();
+    }
+
+    private List<KeyVote> votesOn(List<DeletedKey> batch) {
+        var decision = lane.handle(new ReplicaRequest.PurgeBatchVote(lane.routing(), batch));
+        return assertInstanceOf(ReplicaReply.PurgeBatchVoted.class, lastReply(decision))
+                .votes();
+    }
+
+    @Test
+    void judgesEachKeyOfABatchSeparately() {
+        Stream.of("deleted", "rewritten", "deleted again").forEach(this::writeAndDelete);
+        peer.write("gap", "v", null);
+        peer.handle(peer.delete("gap", null));
+        lane.handle(lane.merge("gap", peer.row("gap"), dotOfPeer(2)));
+        List<DeletedKey> batch = batchOf("deleted", "rewritten", "deleted again", "gap");
+        lane.write("rewritten", "v", null);
+        writeAndDelete("deleted again");
+
+        assertEquals(List.of(KeyVote.AGREES, KeyVote.OBSOLETE, KeyVote.NOT_YET, KeyVote.NOT_YET), votesOn(batch));
+        lane.handle(new ReplicaRequest.PurgeBatch(lane.routing(), batch));
+        assertEquals(
+                List.of(false, true, true, true),
+                batch.stream()
+                        .map(key -> lane.row(key.key().toString()).isKnown())
+                        .toList());
+    }
+
+    @Test
+    void keepsKeyOfABatchThatIsWrittenJustBeforeThePurge() {
+        writeAndDelete("k");
+        lane.handle(lane.set("k", "again", null), new ReplicaRequest.PurgeBatch(lane.routing(), batchOf("k")));
+        assertTrue(lane.row("k").isAlive());
+    }
+
+    @Test
+    void syncsOnceForTheVotesOfABatch() {
+        Stream.of("k", "os:a", "os:b").forEach(this::writeAndDelete);
+        var decision = lane.handle(new ReplicaRequest.PurgeBatchVote(lane.routing(), batchOf("k", "os:a", "os:b")));
+        assertEquals(List.of(new ReplicaEvent.Voted(0)), TestLane.events(decision));
+        assertTrue(decision.events().getFirst().synced());
+        assertEquals(List.of(), TestLane.replies(decision.sendNow()));
+    }
+
+    @Test
+    void examinesOnlyTheFirstKeysOfABatchWithLargeObjects() {
+        writeAndDelete("k");
+        lane.write("large", "v".repeat(3 << 20), null);
+        assertEquals(1, votesOn(batchOf("large", "k")).size());
     }
 }

@@ -209,6 +209,10 @@ final class TestLane {
             Set<Refusal> closed, boolean takesRemovals, ReplicaRequest.Change... requests) {
         List<Loaded> batch = new ArrayList<>();
         for (ReplicaRequest.Change request : requests) {
+            if (request instanceof ReplicaRequest.BatchChange keys) {
+                batch.add(Loaded.ofBatch(sender, keys, key -> disk.rows().getOrDefault(key, StoredObject.ABSENT)));
+                continue;
+            }
             StoredObject object = request instanceof ReplicaRequest.KeyChange ofKey
                     ? disk.rows().getOrDefault(ofKey.key(), StoredObject.ABSENT)
                     : StoredObject.ABSENT;

@@ -5,6 +5,7 @@ import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,20 @@ public interface Holdings {
     /// Returns the keys of a segment with the digests of their objects. If part of the segment cannot be read,
     /// returns only the readable part.
     StoredSegment segment(int partition, int segment);
+
+    /// Works like [#segment], but continues with the following segments until it has at least `keysMin` keys.
+    default StoredSegment segments(int partition, int firstSegment, int keysMin) {
+        List<IndexedKey> keys = new ArrayList<>();
+        int next = firstSegment;
+        boolean isComplete = true;
+        while (isComplete && next < MerkleTree.SEGMENTS && keys.size() < keysMin) {
+            StoredSegment stored = segment(partition, next);
+            keys.addAll(stored.keys());
+            next = stored.nextSegment();
+            isComplete = stored.isComplete();
+        }
+        return new StoredSegment(keys, next, isComplete);
+    }
 
     /// Returns the digest of a key's object according to the index, or 0 if the index row is missing or unreadable.
     long digest(int partition, Key key);

@@ -155,24 +155,18 @@ public final class Responder {
     private static SyncReply listDeadKeys(SyncRequest.ListDead request, Holdings holdings) {
         List<ListedKey> dead = new ArrayList<>();
         long nextExpiryMillis = Expiry.NEVER;
-        int rows = 0;
-        int segment = request.segment();
-        while (segment < MerkleTree.SEGMENTS && rows < ROWS_MAX) {
-            Holdings.StoredSegment stored = holdings.segment(request.partition(), segment);
-            if (!stored.isComplete()) {
-                return new SyncReply.Declined(request.correlation(), Refusal.ROTTEN);
-            }
-            for (Holdings.IndexedKey key : stored.keys()) {
-                if (key.expiresAt() <= request.wallMillis()) {
-                    dead.add(new ListedKey(request.partition(), key.key(), key.digest()));
-                } else {
-                    nextExpiryMillis = Math.min(nextExpiryMillis, key.expiresAt());
-                }
-            }
-            rows += stored.keys().size();
-            segment = stored.nextSegment();
+        Holdings.StoredSegment stored = holdings.segments(request.partition(), request.segment(), ROWS_MAX);
+        if (!stored.isComplete()) {
+            return new SyncReply.Declined(request.correlation(), Refusal.ROTTEN);
         }
-        return new SyncReply.DeadListed(request.correlation(), segment, dead, nextExpiryMillis);
+        for (Holdings.IndexedKey key : stored.keys()) {
+            if (key.expiresAt() <= request.wallMillis()) {
+                dead.add(new ListedKey(request.partition(), key.key(), key.digest()));
+            } else {
+                nextExpiryMillis = Math.min(nextExpiryMillis, key.expiresAt());
+            }
+        }
+        return new SyncReply.DeadListed(request.correlation(), stored.nextSegment(), dead, nextExpiryMillis);
     }
 
     private static List<Holdings.IndexedKey> keysOf(Scope.Segment segment, Holdings holdings) {

@@ -113,7 +113,7 @@ public final class CatchUp implements WritePhase {
             }
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ when isLocal -> Progress.REFUSED;
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _, ReplicaReply.HeldDigest _ -> Progress.WAITING;
-            case ReplicaReply.Stored _, ReplicaReply.PurgeVoted _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ ->
+            case ReplicaReply.Stored _, ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ ->
                 Progress.WAITING;
         };
     }

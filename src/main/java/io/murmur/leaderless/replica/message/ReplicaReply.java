@@ -31,6 +31,9 @@ public sealed interface ReplicaReply extends Message {
     /// A reply to a request that lists or counts the keys of a partition.
     sealed interface OfScan extends ReplicaReply {}
 
+    /// A vote on purging keys, or on declaring events void.
+    sealed interface OfPurge extends ReplicaReply {}
+
     /// The replica has created the event of a write and made it durable. The coordinator may now send the object to
     /// the other replicas.
     ///
@@ -97,7 +100,27 @@ public sealed interface ReplicaReply extends Message {
     ///     void, it has none of the events
     /// @param incarnations a digest of the incarnations of all replicas, as the voter knows them. A vote from
     ///     before a data directory lost data must not be counted together with a vote from after the loss
-    record PurgeVoted(long correlation, boolean agrees, long incarnations) implements ReplicaReply {}
+    record PurgeVoted(long correlation, boolean agrees, long incarnations) implements OfPurge {}
+
+    /// A replica's votes on a [ReplicaRequest.PurgeBatchVote].
+    ///
+    /// @param votes the votes in the order of the keys. If the objects are large, only the first keys have one
+    /// @param incarnations as in [PurgeVoted]
+    record PurgeBatchVoted(long correlation, List<KeyVote> votes, long incarnations) implements OfPurge {
+        public PurgeBatchVoted {
+            votes = List.copyOf(votes);
+        }
+    }
+
+    /// A replica's vote on one key of a batch.
+    enum KeyVote {
+        /// The replica has exactly that object, synced to disk, and has applied all events before it.
+        AGREES,
+        /// The key has no visible value, but the replica holds another object or lacks events.
+        NOT_YET,
+        /// The replica has a visible value, or no object.
+        OBSOLETE
+    }
 
     /// The key's whole object, or [StoredObject#ABSENT] if the replica does not know the key.
     record Held(long correlation, StoredObject object) implements OfRead {}

@@ -27,6 +27,11 @@ public sealed interface ReplicaRequest extends Message {
         Key key();
     }
 
+    /// A [Change] of several deleted keys of one partition. The lane loads their objects before it decides the request.
+    sealed interface BatchChange extends Change {
+        List<DeletedKey> keys();
+    }
+
     /// A request that only reads.
     sealed interface Query extends ReplicaRequest {}
 
@@ -96,6 +101,20 @@ public sealed interface ReplicaRequest extends Message {
     ///
     /// @param digest the digest of the whole object
     record Purge(Routing routing, Key key, long digest) implements KeyChange {}
+
+    /// A [PurgeVote] for each of several keys. The reply is a [ReplicaReply.PurgeBatchVoted].
+    record PurgeBatchVote(Routing routing, List<DeletedKey> keys) implements BatchChange {
+        public PurgeBatchVote {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /// A [Purge] for each of several keys.
+    record PurgeBatch(Routing routing, List<DeletedKey> keys) implements BatchChange {
+        public PurgeBatch {
+            keys = List.copyOf(keys);
+        }
+    }
 
     /// Asks the replica to remove events of a key that a quorum of other replicas has seen superseded. Only the
     /// replica's own node sends this request, if the replica has lost data or holds hinted writes.

@@ -159,6 +159,8 @@ final class TranscriptText {
             case ReplicaRequest.PurgeVote vote -> "vouch for " + vote.key();
             case ReplicaRequest.VoidVote vote -> "vouch for the end of " + vote.actor();
             case ReplicaRequest.Purge purge -> "purge " + purge.key();
+            case ReplicaRequest.PurgeBatchVote vote -> "vouch for " + vote.keys();
+            case ReplicaRequest.PurgeBatch purge -> "purge " + purge.keys();
             case ReplicaRequest.Restore restore -> "restore " + restore.key() + " " + object(restore.object());
             case ReplicaRequest.Release release -> "release " + release.key();
             case ReplicaRequest.RemovePurged weed -> "weed " + weed.key() + applying(weed.dots());
@@ -185,6 +187,7 @@ final class TranscriptText {
             case ReplicaReply.Repeated repeated -> "repeated " + object(repeated.object());
             case ReplicaReply.Stored(_, var beyond) ->
                 beyond.isKnown() ? "stored, and beyond " + beyond(beyond) : "stored";
+            case ReplicaReply.PurgeBatchVoted voted -> "voted " + voted.votes();
             case ReplicaReply.PurgeVoted(_, var holds, _) -> holds ? "vouched" : "does not vouch";
             case ReplicaReply.Held(_, var object) -> "held " + object(object);
             case ReplicaReply.HeldDigest _ -> "held a digest";
