@@ -15,6 +15,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.connection.LargeArguments;
 import io.murmur.server.redis.connection.MemoryBudget;
+import io.murmur.server.redis.connection.WriteGate;
 import io.murmur.server.redis.group.CommandMeter;
 import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.pubsub.KeyEvents;
@@ -132,6 +133,7 @@ public final class RedisServer {
                 LargeArguments.forHeap(
                         Runtime.getRuntime().maxMemory(),
                         () -> settings.value().isConfigured() || cluster.acceptsLargeValues()),
+                new WriteGate(services.namespaces(), services.statistics().capacities()),
                 slowLog,
                 new CommandSampler(services.namespaces(), slowLog, System.nanoTime()),
                 new WrittenEvents(cluster.current().partitions(), services.namespaces()),

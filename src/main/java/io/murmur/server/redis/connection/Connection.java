@@ -11,6 +11,7 @@ import io.murmur.resp.Decoded;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.causal.CausalSession;
+import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ReplyMode;
@@ -46,6 +47,9 @@ final class Connection implements Subscriber.Outlet {
 
     /// The size above which a request ends a run, because requests of that size take noticeable time to decode.
     private static final int RUN_REQUEST_BYTES_MAX = 4 << 10;
+
+    /// How often waiting writes check whether eviction has caught up.
+    private static final int ROOM_POLL_MILLIS = 1;
 
     /// The life cycle of a connection. It moves through these phases in order, and may skip any of them.
     private enum Phase {
@@ -84,6 +88,9 @@ final class Connection implements Subscriber.Outlet {
     private @Nullable PendingOperation operationBeingAdmitted;
     private Phase phase = Phase.OPEN;
     private boolean clientHasClosed;
+
+    /// Whether the newest command waits in a [WriteWindow]. No further command is read until it has started.
+    private boolean isWaitingForRoom;
     /// Whether any leaderless operation was admitted. Until then `completions` and `keyOrder` are empty, and looking at
     /// them would only cost CPU cache misses.
     private boolean hasHadOperations;
@@ -227,7 +234,7 @@ final class Connection implements Subscriber.Outlet {
     }
 
     private boolean hasRequests() {
-        return (barrier == null || barrier.reply() != null) && input.hasNext(commands.isEmpty());
+        return !isWaitingForRoom && (barrier == null || barrier.reply() != null) && input.hasNext(commands.isEmpty());
     }
 
     /// Returns whether the slow log or the sampler may want the breakdown of a command with these times.
@@ -293,7 +300,12 @@ final class Connection implements Subscriber.Outlet {
         if (session.replyMode() == ReplyMode.SKIP_NEXT) {
             session.setReplyMode(ReplyMode.SKIP_THIS);
         }
-        command.run(() -> entry.handler().handle(command));
+        LimitedWrite write = dependencies.writeGate().examine(entry.facts(), request, session, registry);
+        if (write == null) {
+            command.run(() -> entry.handler().handle(command));
+        } else {
+            startWithinLimit(command, entry.handler(), write);
+        }
         if (!command.isInRun() || request.weight() > RUN_REQUEST_BYTES_MAX) {
             clock.endRun();
         }
@@ -305,6 +317,41 @@ final class Connection implements Subscriber.Outlet {
         if (command.closesConnection()) {
             phase = Phase.DRAINING;
         }
+    }
+
+    /// Starts a command that may add data under a size limit, now or when its [WriteWindow] admits it.
+    private void startWithinLimit(PendingCommand command, CommandHandler handler, LimitedWrite write) {
+        WriteWindow.Ticket ticket = write.newTicket();
+        command.holdTicket(ticket);
+        if (ticket.tryEnter()) {
+            startUnlessRefused(command, handler, write.refusal());
+            return;
+        }
+        isWaitingForRoom = true;
+        ticket.await(
+                poll -> {
+                    var _ = loop.schedule(poll, ROOM_POLL_MILLIS);
+                },
+                isAdmitted -> command.resume(() -> {
+                    isWaitingForRoom = false;
+                    if (phase != Phase.CLOSED) {
+                        command.endWait(clock.nextNanos());
+                        startUnlessRefused(
+                                command, handler, isAdmitted ? write.refusal() : LimitedWrite.WAITED_TOO_LONG);
+                    }
+                }));
+    }
+
+    private void startUnlessRefused(PendingCommand command, CommandHandler handler, Reply.@Nullable Failure refusal) {
+        Transaction transaction = session.transaction();
+        if (refusal != null && transaction == null) {
+            command.answer(refusal);
+            return;
+        } else if (refusal != null && transaction != null) {
+            // The command is `EXEC`, which must still end the transaction. It reports the error.
+            transaction.fail(refusal);
+        }
+        command.run(() -> handler.handle(command));
     }
 
     /// Returns whether a command is a `PUBLISH` that may start at once because it follows another `PUBLISH`. A

@@ -26,6 +26,7 @@ public record ConnectionDependencies(
         LookupCounter lookups,
         MemoryBudget budget,
         LargeArguments largeArguments,
+        WriteGate writeGate,
         SlowLog slowLog,
         CommandSampler sampler,
         WrittenEvents writtenEvents,

@@ -86,6 +86,7 @@ final class PendingCommand implements Call {
     private String shownName = CommandRegistry.UNKNOWN;
     private LargeArguments.@Nullable Reservation reservation;
     private @Nullable TrackedRead trackedRead;
+    private WriteWindow.@Nullable Ticket ticket;
 
     PendingCommand(Connection connection, Request request, long timeoutStartNanos, long deadlineNanos) {
         this.connection = connection;
@@ -111,6 +112,24 @@ final class PendingCommand implements Call {
     /// Holds the memory reservation for large arguments until the reply is written.
     void holdReservation(LargeArguments.@Nullable Reservation newReservation) {
         reservation = newReservation;
+    }
+
+    /// Holds a place in a [WriteWindow] until the command has its reply.
+    void holdTicket(WriteWindow.Ticket newTicket) {
+        ticket = newTicket;
+    }
+
+    private void releaseTicket() {
+        if (ticket != null) {
+            ticket.leave();
+            ticket = null;
+        }
+    }
+
+    /// Records that the command has waited from its arrival until now. That time does not count against its timeout.
+    void endWait(long nowNanos) {
+        recordLatency(arrivedNanos, nowNanos, List.of());
+        deadlineNanos += nowNanos - arrivedNanos;
     }
 
     void setTrackedRead(@Nullable TrackedRead read) {
@@ -174,6 +193,7 @@ final class PendingCommand implements Call {
     /// Releases the command's resources after the client has disconnected. The memory reservation is held for one
     /// more command timeout, because the command may still be in flight.
     void releaseReservationLater() {
+        releaseTicket();
         releaseUserUsage();
         if (reservation != null) {
             connection.runAfterTimeout(reservation::release);
@@ -228,6 +248,7 @@ final class PendingCommand implements Call {
             throw new IllegalStateException("the command " + request.text(0) + " was answered twice");
         }
         reply = newReply;
+        releaseTicket();
         // The reply takes the place of the outcomes that are already counted, so only its excess is added.
         connection.adjustHeldBytes(this, Math.max(0, Replies.estimateBytes(newReply) - heldBytes));
         recordStatistics(newReply);

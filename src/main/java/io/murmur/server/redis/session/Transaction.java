@@ -184,7 +184,8 @@ public final class Transaction {
         fail(failure);
     }
 
-    private void fail(Reply.Failure failure) {
+    /// Makes `EXEC` reject the transaction because of this error.
+    public void fail(Reply.Failure failure) {
         firstError = firstError == null ? failure : firstError;
         // `EXEC` will fail, so the stored commands are not needed.
         commands.clear();
