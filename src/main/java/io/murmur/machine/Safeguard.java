@@ -505,6 +505,14 @@ public enum Safeguard {
     /// A run of reads is dissolved before a later command of its connection is sent. Protects: the order of a
     /// connection.
     READ_RUN_PRECEDES_LATER,
+    /// A Raft leader does not evict a key that an uncommitted entry changes. Protects: only the examined version is
+    /// evicted.
+    EVICT_NEWEST_ROW_ONLY,
+    /// A Raft leader does not evict a key that a transaction has locked. Protects: atomic transactions.
+    EVICTION_SPARES_TRANSACTIONS,
+    /// A Raft leader counts the databases that the stored sizes name, even if its epoch has no limit for them.
+    /// Protects: exact sizes.
+    COUNT_STORED_DATABASES,
     /// A write does not overtake the waiting local reads of its connection. Protects: the order of a connection.
     WRITE_FOLLOWS_LOCAL_READS,
     /// After a request whose log index is not known, a session's next read goes to the leader. Protects: sessions.

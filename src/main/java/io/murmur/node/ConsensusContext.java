@@ -186,6 +186,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public int partition() {
+                return plan.get().homeOf(group);
+            }
+
+            @Override
             public boolean hasSizeLimits() {
                 return features.has(Feature.SIZE_LIMITS);
             }

@@ -1,5 +1,6 @@
 package io.murmur.consensus.group;
 
+import io.murmur.capacity.Usage;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.leader.GroupSettings;
@@ -19,6 +20,7 @@ import io.murmur.consensus.group.patch.PatchReader;
 import io.murmur.consensus.group.patch.WrongBase;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
+import io.murmur.consensus.group.size.SizeReports;
 import io.murmur.consensus.group.snapshot.SnapshotReceiver;
 import io.murmur.consensus.group.state.Change;
 import io.murmur.consensus.group.state.Checkpoint;
@@ -75,6 +77,7 @@ public final class GroupReplica {
     private final RandomGenerator random;
     private final LocalReplica local;
     private final PatchReader patches;
+    private final SizeReports sizes;
     /// The replies of executed writes, as of the last applied entry. They are replicated so that a retry gets the
     /// same reply.
     private ResultMemory results;
@@ -121,6 +124,7 @@ public final class GroupReplica {
         this.results = state.results().copy();
         this.local = new LocalReplica(raft, engine, rows, state.pageTerm(), settings, random);
         this.patches = new PatchReader(raft, rows, state.pageTerm(), settings.environment(), settings.safeguards());
+        this.sizes = new SizeReports(rows, settings.environment());
         if (state.hasWrongRows()) {
             raft.markRowsWrong();
         }
@@ -147,12 +151,16 @@ public final class GroupReplica {
 
     /// Returns this replica's progress and condition, for comparing it with other replicas.
     public GroupMessage.ReplicaStatus status() {
-        boolean isComplete = raft.isMember() && !raft.needsSnapshot() && !hasSnapshot() && !raft.hasWrongRows();
         return new GroupMessage.ReplicaStatus(
                 appliedIndex,
-                isComplete ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING,
+                isComplete() ? GroupMessage.Condition.WHOLE : GroupMessage.Condition.FETCHING,
                 // A leader counts only when it is ready, which means that it has committed an entry of its own term.
                 raft.isLeader() && !raft.isReady() ? null : raft.leader());
+    }
+
+    /// Returns whether this replica has all rows of its group.
+    private boolean isComplete() {
+        return raft.isMember() && !raft.needsSnapshot() && !hasSnapshot() && !raft.hasWrongRows();
     }
 
     /// Returns the last term in which this replica has lost a patch, see [PatchReader#lossTerm].
@@ -242,7 +250,10 @@ public final class GroupReplica {
     }
 
     public boolean needsTicks(GroupStep step) {
-        return raft.needsTicks(step) || raft.needsSnapshot() || (leaderTerm != null && leaderTerm.needsTicks());
+        return raft.needsTicks(step)
+                || raft.needsSnapshot()
+                || (leaderTerm != null && leaderTerm.needsTicks())
+                || hasToEvict();
     }
 
     /// Handles Raft's timeouts, and requests the next page if this replica needs a snapshot.
@@ -330,6 +341,7 @@ public final class GroupReplica {
         SnapshotReceiver receiver = snapshot;
         if (receiver != null && raft.needsSnapshot() && receiver.term == raft.term()) {
             if (receiver.apply(page, step)) {
+                sizes.withdraw();
                 local.onSnapshotPage(patches.onSnapshotPage(page.end()));
             }
             GroupMessage.SnapshotEnd end = receiver.end();
@@ -439,13 +451,13 @@ public final class GroupReplica {
         hasWantedLeader = false;
     }
 
-    /// Makes sure that the group gets a leader if it has expired keys or orphaned locks.
+    /// Makes sure that the group gets a leader if it has expired keys or orphaned locks, or work for a size limit.
     private void expireAsFollower(long nowMillis, int stepRows, GroupStep step) {
         long lagMillis = followsReachableLeader(step) ? FOLLOWER_LAG_MILLIS : 0;
         // A long step delays acknowledgements, and one expiry time per row is enough to keep up.
         int examinedMax = Math.max(stepRows, EXAMINED_PER_ROW * Math.min(stepRows, GroupStep.STEP_ROWS_MAX));
         List<Key> expired = rows.expiredBy(nowMillis - lagMillis, 1, examinedMax);
-        boolean wantsLeader = !expired.isEmpty() || hasOrphanedLocks(step);
+        boolean wantsLeader = !expired.isEmpty() || hasOrphanedLocks(step) || (isComplete() && sizes.needsLeader());
         if (wantsLeader) {
             if (hasWantedLeader && raft.leader() == null) {
                 // This replica may lack entries and be unable to win, while the others see no need for a leader.
@@ -469,6 +481,41 @@ public final class GroupReplica {
                 && !raft.isLeader()
                 && settings.environment().mayShareTransactions()
                 && LockTable.hasOpenTransaction(rows);
+    }
+
+    public SizeReports sizes() {
+        return sizes;
+    }
+
+    /// Reports this replica's sizes to its node, or withdraws them if it lacks rows. See [SizeReports#report].
+    public void reportSizes(@Nullable Map<Integer, Usage> estimates) {
+        if (isComplete()) {
+            sizes.report(estimates);
+        } else {
+            sizes.withdraw();
+        }
+    }
+
+    /// Returns whether [#keepLimits] can do anything now.
+    public boolean hasWorkForLimits(GroupStep step) {
+        return leaderTerm != null && leaderTerm.hasWorkForLimits(step);
+    }
+
+    /// Runs one step of counting or evicting keys, if this replica is the leader and a step is due.
+    public void keepLimits(GroupStep step) {
+        if (leaderTerm != null && leaderTerm.hasWorkForLimits(step)) {
+            leaderTerm.keepLimits(step);
+            advance(step);
+        }
+    }
+
+    /// Returns the bit mask of the databases in which this leader should evict, but has no key that may be evicted.
+    public int exhaustedDatabases() {
+        return leaderTerm == null ? 0 : sizes.evictingDatabases() & leaderTerm.exhaustedDatabases();
+    }
+
+    private boolean hasToEvict() {
+        return leaderTerm != null && (sizes.evictingDatabases() & ~leaderTerm.exhaustedDatabases()) != 0;
     }
 
     /// Ends the open batch: appends its changes to the log as one entry, and sends the entry to the followers.
@@ -545,12 +592,13 @@ public final class GroupReplica {
             }
             local.onRowChanged(key, item, index);
             if (leaderTerm != null) {
-                leaderTerm.noteCommitted(key, index);
+                leaderTerm.noteCommitted(key, item, index);
             }
             if (invalidates) {
                 settings.environment().onKeyChanged(key, writers.getOrDefault(key, 0L));
             }
         });
+        sizes.onApplied(change.items(), isComplete());
         change.results().forEach(result -> results.add(result, index));
         updateWallMillis(change.timeAfter(wallMillis));
         appliedIndex = index;

@@ -139,6 +139,11 @@ public interface CommandEnvironment {
         return false;
     }
 
+    /// Returns the number under which this partition reports its size. For a group, that is its home partition.
+    default int partition() {
+        return 0;
+    }
+
     /// Returns the limits and sizes of this partition's namespace.
     default NamespaceCapacity capacity() {
         return NamespaceCapacity.UNLIMITED;

@@ -21,6 +21,7 @@ public final class HiddenKeys {
     private static final int FOREIGN = STORED_REPLIES + 6;
     private static final int LAST_OPERATIONS = STORED_REPLIES + 9;
     private static final int REGISTERS = STORED_REPLIES + 10;
+    private static final int GROUP_SIZES = STORED_REPLIES + 11;
 
     /// The bit mask of the databases that contain the rows of [#transaction] and [#refusedTransactions].
     public static final int TRANSACTION_DATABASES = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
@@ -38,6 +39,9 @@ public final class HiddenKeys {
 
     /// The Paxos register for commands without a key. It stores the scripts of `SCRIPT LOAD`.
     public static final Key KEYLESS = Key.inDatabase(REGISTERS, new byte[0]);
+
+    /// The row that stores the sizes of a Raft group's limited databases. It exists only while there are any.
+    public static final Key SIZES = numberedKey(GROUP_SIZES, 0);
 
     private HiddenKeys() {}
 

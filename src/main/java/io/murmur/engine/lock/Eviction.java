@@ -32,7 +32,12 @@ public record Eviction(Safeguards safeguards) {
     /// @return false if the key does not exist, has expired, or is a lock
     public boolean evict(Workspace workspace, Key key) {
         Item item = workspace.find(key);
-        if (item == null || !allows(key, item, Evictable.ALL) || isLockInChunks(workspace, key, item)) {
+        return item != null && evict(workspace, key, item);
+    }
+
+    /// Like [#evict(Workspace, Key)], for a key that exists and whose current item is known.
+    public boolean evict(Workspace workspace, Key key, Item item) {
+        if (!allows(key, item, Evictable.ALL) || isLockInChunks(workspace, key, item)) {
             return false;
         }
         workspace.discard(key, item);

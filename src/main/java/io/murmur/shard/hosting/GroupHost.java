@@ -258,6 +258,10 @@ public final class GroupHost {
         return group;
     }
 
+    GroupProtocol protocol() {
+        return protocol;
+    }
+
     RecentRows recentRows() {
         return rows;
     }

@@ -7,6 +7,8 @@ import io.murmur.consensus.group.caller.GroupCaller;
 import io.murmur.consensus.group.caller.Requester;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.state.Caller;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.shard.context.ShardSettings;
@@ -66,4 +68,10 @@ public interface GroupProtocol {
 
     /// Logs the remaining events when the shard closes.
     void close();
+
+    /// Returns the size of a client's key given its row, or a negative number if the row stands for no key. May be
+    /// called from any thread.
+    default long sizeOf(Key key, Item row) {
+        return row.size(key);
+    }
 }

@@ -10,6 +10,7 @@ import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import io.murmur.storage.rows.StoredRows;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +36,9 @@ public final class GroupTable {
     /// The number of shard ticks per tick of the replicas. Replicas tick less often, because their timeouts are
     /// long and there may be many of them.
     private static final int REPLICA_TICKS = 4;
+
+    /// The shortest time between two wake-ups of the idle replicas for eviction.
+    private static final int WAKE_MILLIS = 100;
 
     public final Audits audits;
     public final HostedCoordinator transactions;
@@ -65,6 +69,7 @@ public final class GroupTable {
 
     private boolean isTickDue;
     private long ticks;
+    private long nextWakeNanos;
 
     /// Creates the table, with a caller for every group. [#startStoredReplicas] starts the replicas.
     ///
@@ -94,6 +99,7 @@ public final class GroupTable {
         this.transactions = new HostedCoordinator(dependencies, shared, this, caller, counts);
         this.replies = new ReplyRouter(localReads, transactions);
         this.expirySteps = new ExpirySteps(shared.thread(), this::expire);
+        this.nextWakeNanos = shared.thread().now().nanos();
         ticking.add(transactions);
         peers.replicas().forEach(this::updateCaller);
     }
@@ -126,6 +132,7 @@ public final class GroupTable {
 
     /// Drops all replicas from memory. For the other nodes, the effect is the same as if this process had exited.
     public void stopReplicas() {
+        hosted.values().forEach(host -> host.group().withdrawSizes());
         hosted.clear();
         active.drain();
         ticking.clear();
@@ -208,6 +215,7 @@ public final class GroupTable {
         shared.files().hosting().drop(group, host != null);
         if (host != null) {
             host.group().leave();
+            host.group().withdrawSizes();
             host.recentRows().drop();
         }
     }
@@ -290,6 +298,12 @@ public final class GroupTable {
         active.add(host);
         if (host.group().continuesExpiry() && shared.files().mayWrite()) {
             expirySteps.add(host);
+        }
+        Now now = shared.thread().now();
+        if (now.hasReached(nextWakeNanos) && host.group().isEvicting()) {
+            // Groups that get no writes must evict their share too.
+            nextWakeNanos = now.nanosAfterMillis(WAKE_MILLIS);
+            hosted.values().forEach(active::add);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.shard.hosting;
 
+import io.murmur.capacity.Usage;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.local.LocalReplica;
@@ -12,6 +13,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.rows.StoredRows;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +48,28 @@ public interface HostedGroup {
 
     void tick();
 
-    /// Deletes some of the keys that have expired.
+    /// Runs one short step of background work: deletes some of the keys that have expired, or evicts some.
     void expire();
 
-    /// Returns whether the replica is in a mass expiry, and is ready for the next call of [#expire].
+    /// Returns whether the replica is in a mass expiry or has to evict, and is ready for the next call of [#expire].
     default boolean continuesExpiry() {
+        return false;
+    }
+
+    // Size limits.
+
+    /// Reports the replica's sizes to its node, or withdraws them if it lacks rows. The shard calls it about once a
+    /// second.
+    ///
+    /// @param estimates the estimated sizes of the databases that have keys, or null if they are not known yet
+    default void reportSizes(@Nullable Map<Integer, Usage> estimates) {}
+
+    /// Withdraws the reported sizes, because the replica has stopped following its group.
+    default void withdrawSizes() {}
+
+    /// Returns whether the replica's namespace is above a limit that evicts. The shard then asks even the idle replicas
+    /// whether they need ticks.
+    default boolean isEvicting() {
         return false;
     }
 

@@ -3,9 +3,11 @@ package io.murmur.shard.hosting;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage.Condition;
 import io.murmur.machine.NodeId;
+import io.murmur.shard.context.ShardView;
 import io.murmur.storage.rows.StoredRows;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -18,7 +20,8 @@ import java.util.function.LongSupplier;
 ///
 /// The number of keys is not updated with each write. A `SET` does not know whether it replaces a key, and looking
 /// the key up would cost several times as much as writing it. Instead, a background task counts the rows
-/// periodically. It counts all rows if there are few, and otherwise counts a sample and estimates the total.
+/// periodically. It counts all rows if there are few, and otherwise counts a sample and estimates the total. The
+/// replicas report these estimates as the sizes of the databases that have no limit.
 public final class ShardStatistics {
 
     /// The maximum number of rows that are counted for each database, in all groups together. With a sample of this
@@ -38,6 +41,7 @@ public final class ShardStatistics {
     private final Executor readers;
     private final LongSupplier nanoClock;
     private volatile SortedMap<GroupId, Long> keys = Collections.emptySortedMap();
+    private volatile Map<GroupHost, StoredRows.Estimate> estimates = Map.of();
     private volatile int fetching;
     private volatile List<GroupId> groupsLedHere = List.of();
     private volatile Map<GroupId, NodeId> leaders = Map.of();
@@ -94,6 +98,7 @@ public final class ShardStatistics {
             HostedGroup replica = host.group();
             fetchingCount += replica.status().condition() == Condition.FETCHING ? 1 : 0;
             newest = Math.max(newest, replica.newestMillis());
+            reportSizes(host);
             NodeId leader = replica.status().leader();
             if (leader != null) {
                 knownLeaders.put(host.id(), leader);
@@ -109,22 +114,39 @@ public final class ShardStatistics {
         // Count again only if rows have been written since the last count, and the pause after it has ended.
         if (!isCounting && stored.writes() != countedWrites && nanoClock.getAsLong() - nextCountNanos >= 0) {
             isCounting = true;
-            List<GroupId> ids = groups.stream().map(GroupHost::id).toList();
-            readers.execute(() -> count(ids));
+            List<GroupHost> hosts = List.copyOf(groups);
+            readers.execute(() -> count(hosts));
         }
     }
 
-    private void count(List<GroupId> ids) {
+    private void reportSizes(GroupHost host) {
+        ShardView view = host.view();
+        if (!view.takesPart(view.self()) && view.reachesMajority(host.id())) {
+            // The other replicas continue without this one, whose size would mislead them.
+            host.group().withdrawSizes();
+        } else {
+            StoredRows.Estimate estimate = estimates.get(host);
+            host.group().reportSizes(estimate == null ? null : estimate.databases());
+        }
+    }
+
+    private void count(List<GroupHost> hosts) {
         long startNanos = nanoClock.getAsLong();
         try {
             countedWrites = stored.writes();
             TreeMap<GroupId, Long> counts = new TreeMap<>();
-            for (GroupId id : ids) {
-                Long count = stored.whileOpen(
-                        () -> stored.count(id, Math.max(ROWS_MIN, ROWS_MAX / ids.size()), BYTES_MAX / ids.size()));
-                counts.put(id, count == null ? 0 : count);
+            Map<GroupHost, StoredRows.Estimate> found = new HashMap<>();
+            for (GroupHost host : hosts) {
+                int limit = Math.max(ROWS_MIN, ROWS_MAX / hosts.size());
+                StoredRows.Estimate estimate = stored.whileOpen(
+                        () -> stored.estimate(host.id(), limit, BYTES_MAX / hosts.size(), host.protocol()::sizeOf));
+                counts.put(host.id(), estimate == null ? 0 : estimate.keys());
+                if (estimate != null) {
+                    found.put(host, estimate);
+                }
             }
             keys = counts;
+            estimates = found;
         } finally {
             long endNanos = nanoClock.getAsLong();
             nextCountNanos = endNanos + Math.min(PAUSE_FACTOR * (endNanos - startNanos), PAUSE_NANOS_MAX);

@@ -1,5 +1,7 @@
 package io.murmur.shard.raft;
 
+import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.Usage;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.GroupReplica;
 import io.murmur.consensus.group.caller.ReadRun;
@@ -28,6 +30,7 @@ import io.murmur.shard.hosting.HostedGroup;
 import io.murmur.storage.rows.StoredRows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -282,12 +285,39 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             replica.expire(this);
             isExpiryStuck = lastIndex == replica.log().lastIndex() && position.equals(host.expiryPosition());
         }
+        replica.keepLimits(this);
     }
 
     /// A leader continues as soon as its previous deletions are committed.
     @Override
     public boolean continuesExpiry() {
-        return !isRemoved && !isExpiryStuck && host.hasManyExpired() && replica.mayExpire(this);
+        return !isRemoved
+                && ((!isExpiryStuck && host.hasManyExpired() && replica.mayExpire(this))
+                        || replica.hasWorkForLimits(this));
+    }
+
+    @Override
+    public void reportSizes(@Nullable Map<Integer, Usage> estimates) {
+        replica.reportSizes(estimates);
+    }
+
+    @Override
+    public void withdrawSizes() {
+        replica.sizes().withdraw();
+    }
+
+    @Override
+    public boolean isEvicting() {
+        return replica.sizes().evictingDatabases() != 0;
+    }
+
+    NamespaceCapacity capacity() {
+        return replica.sizes().capacity();
+    }
+
+    /// See [GroupReplica#exhaustedDatabases].
+    int exhaustedDatabases() {
+        return replica.exhaustedDatabases();
     }
 
     @Override

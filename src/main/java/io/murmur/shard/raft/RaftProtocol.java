@@ -2,6 +2,7 @@ package io.murmur.shard.raft;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.state.Checkpoint;
 import io.murmur.consensus.raft.RaftFormat;
@@ -14,6 +15,7 @@ import io.murmur.shard.hosting.GroupProtocol;
 import io.murmur.shard.hosting.HostedGroup;
 import io.murmur.shard.hosting.StoredGroup;
 import io.murmur.storage.rows.StoredRows;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,12 +79,22 @@ public final class RaftProtocol implements GroupProtocol {
     @Override
     public void report(List<HostedGroup> hosted) {
         Map<GroupId, ReplicaObserver> replicas = new TreeMap<>();
+        // For each namespace, the databases in which none of the groups that this node leads can evict.
+        Map<NamespaceCapacity, Integer> exhausted = new LinkedHashMap<>();
         for (HostedGroup replica : hosted) {
             if (replica instanceof HostedRaftGroup raft) {
                 replicas.put(raft.id(), raft.observer());
+                if (raft.isLeader()) {
+                    exhausted.merge(raft.capacity(), raft.exhaustedDatabases(), (one, other) -> one & other);
+                }
             }
         }
         observer.refresh(replicas);
+        exhausted.forEach((capacity, databases) -> {
+            for (int rest = databases; rest != 0; rest &= rest - 1) {
+                capacity.recordNothingToEvict(Integer.numberOfTrailingZeros(rest));
+            }
+        });
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.murmur.storage.rocks.Compactions;
 import io.murmur.storage.rocks.NativeLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +36,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractImmutableNativeReference;
@@ -347,27 +347,13 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
-    public long count(GroupId group, int limit, long bytesMax) {
-        return databasesIn(Key.ALL_DATABASES)
-                .mapToLong(database -> count(prefix(group, RowKeys.kindOf(database)), limit, bytesMax))
-                .sum();
-    }
-
-    private long count(byte[] prefix, int limit, long bytesMax) {
-        ByteBuffer emptyBuffer = ByteBuffer.allocateDirect(0);
-        long keys = 0;
-        long bytes = 0;
-        try (RowCursor rows = new RowCursor(rocks, prefix)) {
-            for (; rows.hasEntry(); rows.next()) {
-                bytes += rows.valueLength(emptyBuffer);
-                if (keys + 1 == limit || (keys > 0 && bytes > bytesMax)) {
-                    // Hashes are uniform, so divide the count by the fraction of the hash range that was covered.
-                    return Math.round(keys / ((RowKeys.orderIn(rows.storageKey()) >>> 1) * 0x1p-63));
-                }
-                keys++;
-            }
-        }
-        return keys;
+    public Estimate estimate(GroupId group, int limit, long bytesMax, ToLongBiFunction<Key, Item> sizeOf) {
+        RowSampler sampler = new RowSampler(rocks, group.number(), limit, bytesMax, sizeOf);
+        databasesIn(Key.ALL_DATABASES).forEach(sampler::addDatabase);
+        return sampler.finish(key -> {
+            byte[] bytes = get(RowKeys.row(group.number(), key));
+            return bytes == null ? null : decodeRow(bytes).item();
+        });
     }
 
     /// Returns the databases in the bit set `databases` that may have rows.

@@ -2,7 +2,6 @@ package io.murmur.storage.rows;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -59,13 +58,6 @@ final class RowCursor implements AutoCloseable {
 
     byte[] value() {
         return iterator.value();
-    }
-
-    /// Returns the length of the value without copying it.
-    ///
-    /// @param empty a direct buffer with a capacity of 0
-    int valueLength(ByteBuffer empty) {
-        return iterator.value(empty);
     }
 
     void next() {

@@ -1,6 +1,7 @@
 package io.murmur.storage.rows;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.capacity.Usage;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The checkpointed rows of all Raft and Paxos groups of a shard. [RocksRows] is the real implementation, and the
@@ -67,6 +69,13 @@ public interface StoredRows extends AutoCloseable {
     /// @param hasMore whether the search found enough past expiry times that more are likely
     record ExpiredKeys(List<Key> keys, ExpiryMark next, boolean hasMore) {}
 
+    /// The sizes of the databases of a group that have keys.
+    record Estimate(Map<Integer, Usage> databases) {
+        public long keys() {
+            return databases.values().stream().mapToLong(Usage::keys).sum();
+        }
+    }
+
     /// The result of comparing an expiry entry with the row of its key.
     enum ExpiryStatus {
         /// The key expires at the time of the entry.
@@ -104,11 +113,12 @@ public interface StoredRows extends AutoCloseable {
     /// Returns the number of writes since startup.
     long writes();
 
-    /// Returns the number of keys of a group. The result is an estimate if a database has more than `limit` rows.
+    /// Returns the keys and bytes of a group. The result is an estimate if a database has more than `limit` rows.
     /// Rows are sorted by hash, so the total is extrapolated from the hash range that the first rows cover.
     ///
     /// @param bytesMax the maximum number of bytes to read, because values may be large
-    long count(GroupId group, int limit, long bytesMax);
+    /// @param sizeOf returns the size of a key given its row, or a negative number if the row stands for no key
+    Estimate estimate(GroupId group, int limit, long bytesMax, ToLongBiFunction<Key, Item> sizeOf);
 
     /// Returns whether enough rows were written or deleted that a flush is due, or whether one would cost little.
     boolean isFlushDue();

@@ -1,5 +1,6 @@
 package io.murmur.consensus.group;
 
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.ReadRun;
 import io.murmur.consensus.group.leader.GroupSettings;
@@ -14,6 +15,7 @@ import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupMessage.Watched;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.message.GroupStep;
+import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.state.Checkpoint;
@@ -25,6 +27,7 @@ import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -34,6 +37,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -60,6 +64,9 @@ public final class TestGroup implements GroupStep {
     private final List<Key> loading = new ArrayList<>();
     private final List<Answered> answers = new ArrayList<>();
     final List<GroupMessage.Announced> announced = new ArrayList<>();
+    final TestCapacity capacity = new TestCapacity();
+    /// The keys that caches were told to drop, each with the `NOLOOP` connection that is not told, or 0.
+    final Map<Key, Long> invalidated = new TreeMap<>();
     long roomBytes = Long.MAX_VALUE;
     public int stepRows = STEP_ROWS_MAX;
     boolean hasManyExpired;
@@ -83,6 +90,26 @@ public final class TestGroup implements GroupStep {
         @Override
         public boolean isReserved(Key key) {
             return key.equals(Key.of("reserved"));
+        }
+
+        @Override
+        public boolean hasSizeLimits() {
+            return true;
+        }
+
+        @Override
+        public NamespaceCapacity capacity() {
+            return capacity;
+        }
+
+        @Override
+        public boolean wantsEvents(char eventClass) {
+            return eventClass == Notice.EVICTED;
+        }
+
+        @Override
+        public void onKeyChanged(Key key, long writerId) {
+            invalidated.put(key, writerId);
         }
 
         @Override
@@ -416,6 +443,19 @@ public final class TestGroup implements GroupStep {
 
     public void expire() {
         replica.expire(this);
+    }
+
+    void keepLimits() {
+        replica.keepLimits(this);
+    }
+
+    int exhaustedDatabases() {
+        return replica.exhaustedDatabases();
+    }
+
+    /// Returns the committed rows, without a copy.
+    Map<Key, Row> allRows() {
+        return rows.rows();
     }
 
     public boolean has(String key) {

@@ -287,11 +287,23 @@ final class RecentRowsTest {
     void countsRows() throws IOException {
         IntStream.range(0, 20_000).forEach(i -> rows.put(Key.of("key" + i), ending(Item.NEVER, 1)));
         settle();
-        assertEquals(20_001, stored.count(GROUP, 30_000, Long.MAX_VALUE));
-        assertEquals(20_001.0, (double) stored.count(GROUP, 5_000, Long.MAX_VALUE), 1_000);
-        assertEquals(0, stored.count(new GroupId(GROUP.number() + 1), 5_000, Long.MAX_VALUE));
+        assertEquals(
+                20_001,
+                stored.estimate(GROUP, 30_000, Long.MAX_VALUE, (_, _) -> 1).keys());
+        assertEquals(
+                20_001.0,
+                (double) stored.estimate(GROUP, 5_000, Long.MAX_VALUE, (_, _) -> 1)
+                        .keys(),
+                1_000);
+        assertEquals(
+                0,
+                stored.estimate(new GroupId(GROUP.number() + 1), 5_000, Long.MAX_VALUE, (_, _) -> 1)
+                        .keys());
         // A row has more than one byte, so this reads about 1,000.
-        assertEquals(20_001.0, (double) stored.count(GROUP, 30_000, 12_000), 4_000);
+        assertEquals(
+                20_001.0,
+                (double) stored.estimate(GROUP, 30_000, 12_000, (_, _) -> 1).keys(),
+                4_000);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesReader;
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.Moves;
@@ -121,6 +122,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             steward.start();
         }
         starts++;
+        if (simulation.cache != null) {
+            simulation.cache.onStart(place);
+        }
         hasRareCheckpoints = simulation.hasPatches() && place % 3 == 1 && !simulation.isQuiet();
         simulation.verdicts.add(PatchWorkload.INTERRUPTED, hasStoredPartOfSnapshot() ? 1 : 0);
         disk.rows().onPageRead(() -> simulation.interruptTransfer(this));
@@ -331,8 +335,10 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
     @Override
     public Engine.Extension extension() {
-        // Tokens are made independent of the time, so that they expose every bug in the counter.
-        LockCommands locks = new LockCommands(COMMANDS, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME));
+        // Tokens are made independent of the time, so that they expose every bug in the counter. Eviction
+        // recognizes a lock by the length of a real token.
+        LockCommands locks = new LockCommands(
+                COMMANDS, simulation.cache != null ? Safeguards.ALL : Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME));
         return (commands, engine) -> {
             locks.addTo(commands, engine);
             if (simulation.hasTransactions()) {
@@ -358,6 +364,23 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             @Override
             public boolean mayCorrectCounts() {
                 return true;
+            }
+
+            @Override
+            public boolean hasSizeLimits() {
+                return simulation.cache != null;
+            }
+
+            @Override
+            public int partition() {
+                return group.number();
+            }
+
+            @Override
+            public NamespaceCapacity capacity() {
+                return simulation.cache == null
+                        ? NamespaceCapacity.UNLIMITED
+                        : simulation.cache.capacityOf(place, group);
             }
 
             @Override

@@ -98,6 +98,10 @@ final class ShardSimulation {
     /// The number of commands that the engines of all nodes have begun.
     long executedCommands;
 
+    /// The clients and the limits of a run with eviction, or null.
+    @Nullable
+    EvictionWorkload cache;
+
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
@@ -210,6 +214,14 @@ final class ShardSimulation {
         return simulation.run("ReadRunSimulationTest");
     }
 
+    /// Adds an [EvictionWorkload]. Every fourth seed has patches in the log, and restarts during snapshot transfers.
+    static RaftResult runWithEviction(long seed, Safeguards safeguards) {
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
+        simulation.cache = new EvictionWorkload(simulation);
+        simulation.hasPatches = seed % 4 == 3;
+        return simulation.run("EvictionSimulationTest");
+    }
+
     /// Runs `seed` with patches in the log, and with restarts during snapshot transfers.
     static RaftResult runWithPatches(long seed, Safeguards safeguards) {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
@@ -231,7 +243,7 @@ final class ShardSimulation {
     }
 
     boolean hasTransactions() {
-        return transactions != null;
+        return transactions != null || cache != null;
     }
 
     /// Returns the replicas of each group.
@@ -295,6 +307,10 @@ final class ShardSimulation {
                 world.runUntil(world.nanos() + QUIET_NANOS);
                 retries.judge();
             }
+            if (cache != null) {
+                // Leaders end the open transactions, and then evict their keys.
+                world.runUntil(world.nanos() + 2 * QUIET_NANOS);
+            }
             awaitPurges();
             judge();
         } catch (InvariantViolation failed) {
@@ -337,6 +353,9 @@ final class ShardSimulation {
         }
         if (readRuns != null) {
             readRuns.begin();
+        }
+        if (cache != null) {
+            cache.begin();
         }
         for (int i = 0; i < options.cuts(); i++) {
             duringFaults(_ -> network.partitionRandomly());
@@ -504,9 +523,16 @@ final class ShardSimulation {
 
     /// Returns the rows of each voter of a group.
     private List<NavigableMap<Key, Row>> copiesOf(GroupId group) {
+        return placesOf(group).stream()
+                .map(place -> nodes.get(place).rowsOf(group))
+                .toList();
+    }
+
+    /// Returns the places in [#nodes] of a group's voters.
+    List<Integer> placesOf(GroupId group) {
         Replicas replicas = groupsOf(epochs == null ? null : epochs.latest()).get(group);
         return Objects.requireNonNull(replicas).voters().stream()
-                .map(node -> nodes.get(members.indexOf(node)).rowsOf(group))
+                .map(members::indexOf)
                 .toList();
     }
 
@@ -532,6 +558,9 @@ final class ShardSimulation {
         }
         if (readRuns != null) {
             readRuns.judge();
+        }
+        if (cache != null) {
+            cache.judge(rows);
         }
     }
 

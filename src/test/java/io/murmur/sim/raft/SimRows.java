@@ -1,6 +1,7 @@
 package io.murmur.sim.raft;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.capacity.Usage;
 import io.murmur.consensus.group.MemoryRows;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.FrozenRows;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the rows of a shard in memory, with the durability of RocksDB. A crash may lose a checkpoint that has not
@@ -245,8 +247,15 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public long count(GroupId group, int limit, long bytesMax) {
-        return table.of(group).size();
+    public Estimate estimate(GroupId group, int limit, long bytesMax, ToLongBiFunction<Key, Item> sizeOf) {
+        Map<Integer, Usage> databases = new TreeMap<>();
+        table.of(group).forEach((key, row) -> {
+            long size = key.isInAnyOf(Key.ALL_DATABASES) ? sizeOf.applyAsLong(key, row.item()) : -1;
+            if (size >= 0) {
+                databases.merge(key.database(), new Usage(1, size), Usage::plus);
+            }
+        });
+        return new Estimate(databases);
     }
 
     @Override

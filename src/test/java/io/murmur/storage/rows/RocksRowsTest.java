@@ -103,7 +103,9 @@ final class RocksRowsTest {
             write(rows, GROUP, mixedRows());
             write(rows, new GroupId(4), Map.of(Key.of("elsewhere"), TEXT));
             assertHolds(mixedRows(), rows);
-            assertEquals(150, rows.count(GROUP, 1_000, Long.MAX_VALUE));
+            assertEquals(
+                    150,
+                    rows.estimate(GROUP, 1_000, Long.MAX_VALUE, (_, _) -> 1).keys());
             rows.flush();
         }
         try (RocksRows rows = open()) {
@@ -181,7 +183,9 @@ final class RocksRowsTest {
             assertHolds(expected, rows);
             assertEquals(expiring, dueKeys(rows, GROUP));
             assertEquals(TEXT, rows.find(new GroupId(500), deleted));
-            assertEquals(500, rows.count(other, 1_000, Long.MAX_VALUE));
+            assertEquals(
+                    500,
+                    rows.estimate(other, 1_000, Long.MAX_VALUE, (_, _) -> 1).keys());
             assertArrayEquals(new byte[] {7}, rows.state(GROUP));
             assertArrayEquals(new byte[] {8}, rows.state(other));
             assertEquals(42, rows.lastSyncedRecord());
@@ -219,7 +223,9 @@ final class RocksRowsTest {
             write(rows, GROUP, numbered(0, 15_000, null));
             assertTrue(rows.hasManyDeletions());
             assertTrue(rows.reclaim(_ -> true));
-            assertEquals(1_000, rows.count(GROUP, 9_000, Long.MAX_VALUE));
+            assertEquals(
+                    1_000,
+                    rows.estimate(GROUP, 9_000, Long.MAX_VALUE, (_, _) -> 1).keys());
         }
     }
 
@@ -372,7 +378,9 @@ final class RocksRowsTest {
         }
         try (RocksRows rows = open()) {
             keys.forEach(key -> assertEquals(large, rows.find(GROUP, key)));
-            assertEquals(keys.size(), rows.count(GROUP, 1_000, Long.MAX_VALUE));
+            assertEquals(
+                    keys.size(),
+                    rows.estimate(GROUP, 1_000, Long.MAX_VALUE, (_, _) -> 1).keys());
         }
     }
 

@@ -27,6 +27,8 @@ import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.consensus.group.size.Evictions;
+import io.murmur.consensus.group.size.SizeCounter;
 import io.murmur.consensus.group.snapshot.Cuts;
 import io.murmur.consensus.group.snapshot.KeyPages;
 import io.murmur.consensus.group.snapshot.SnapshotSender;
@@ -43,6 +45,7 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
@@ -96,6 +99,7 @@ import org.jspecify.annotations.Nullable;
 /// | clients of blocking commands such as `BLPOP` | [WaitQueues] |
 /// | `WATCH` and transactions across groups | [KeyVersions], [LockTable], [Participant] |
 /// | running flushes, backups and snapshot transfers | [Flushes], [Cuts], [SnapshotSender] |
+/// | the sizes of limited databases, and eviction | [SizeCounter], [Evictions] |
 ///
 /// Commands run on the *newest state*: the committed rows, overlaid with the uncommitted changes ([NewestKeys]). A
 /// command thus sees the writes before it without waiting for their commit. A new leader overlays the entries that it
@@ -220,6 +224,9 @@ public final class LeaderTerm {
     /// The most entries of one round of expiry, each of about [#BATCH_BYTES]. They all go into one record of the log.
     private static final int EXPIRY_ENTRIES_MAX = 4;
 
+    /// The rows that a step of counting reads for each row of [GroupStep#stepRows]. It changes none of them.
+    private static final int COUNTED_ROWS_PER_STEP_ROW = 4;
+
     /// The age from which the notices of an inherited entry are dropped. After a restart, a leader commits entries
     /// again that were announced long ago.
     private static final long NOTICE_AGE_MILLIS_MAX = 10_000;
@@ -262,6 +269,8 @@ public final class LeaderTerm {
     private final SnapshotSender snapshots;
     private final PatchReader patchReader;
     private final PatchWriter patchWriter;
+    private final SizeCounter sizes;
+    private final Evictions evictions;
     private final NoLoopWriters writers = new NoLoopWriters();
 
     /// The overlay on the committed rows: the keys that uncommitted entries or the open batch change.
@@ -291,6 +300,9 @@ public final class LeaderTerm {
 
     /// The last index of the log after the latest round of expiry.
     private long expiryIndex;
+
+    /// The last index of the log after the latest step of counting or eviction.
+    private long limitsIndex;
 
     /// The highest index for whose commit a command has been held.
     private long lastAwaitedIndex;
@@ -341,6 +353,11 @@ public final class LeaderTerm {
         }
         overlayInheritedEntries(state.index());
         locks.beginTerm();
+        CommandEnvironment environment = settings.environment();
+        this.sizes = new SizeCounter(
+                readNewestItem(HiddenKeys.SIZES), raft.isLossAccepted(), locks, environment, safeguards);
+        this.evictions = new Evictions(
+                rows, sizes, locks, uncommittedItems::containsKey, environment.capacity(), safeguards, random);
     }
 
     /// Adds the entries after `applied` to the newest state. A leader never removes entries from its own log, so it
@@ -367,6 +384,12 @@ public final class LeaderTerm {
             return rows.find(key);
         }
         return latest.item() == null ? null : new Row(latest.item(), latest.index());
+    }
+
+    /// Returns the newest item of a key. May wait for the disk.
+    private @Nullable Item readNewestItem(Key key) {
+        Row row = newestRowOf(key);
+        return row == null ? null : row.item();
     }
 
     public long term() {
@@ -555,6 +578,9 @@ public final class LeaderTerm {
             reply = earlierReply == null ? dispatch(command, state, workspace) : earlierReply;
             checkLocks(command, state, workspace);
             workspace.checkChangeLimit(Replies.estimateBytes(reply));
+            // A step of a flush would restart for every key of its page.
+            sizes.measure(
+                    workspace, submit.operation() instanceof FlushStep ? this::readNewestItem : state::replacedItemOf);
         } catch (KeyLocked locked) {
             if (mayWaitForLock(submit.attemptId().caller(), lockDeadlineOf(command), step)) {
                 throw locked;
@@ -727,23 +753,26 @@ public final class LeaderTerm {
         if (isBatchEmpty()) {
             batchIndex = index;
         }
-        workspace.changes().forEach((key, item) -> {
-            int sizeBefore = batchChanges.size();
-            batchChanges.put(key, item);
-            // The map has grown only if this is the batch's first change of the key.
-            writers.recordWrite(key, writer, batchChanges.size() > sizeBefore);
-            UncommittedItem previous = uncommittedItems.put(key, new UncommittedItem(item, index));
-            if (previous != null && previous.index() < index) {
-                patchWriter.setUncommittedBase(key, previous.item(), previous.index());
-            }
-            waitQueues.onKeyChanged(key);
-            locks.onRowChanged(key, item, index);
-            if (item == null && !HiddenKeys.isHidden(key)) {
-                versions.recordDeletion(key, index);
-            }
-        });
+        sizes.add(workspace, this::readNewestItem);
+        workspace.changes().forEach((key, item) -> addChange(key, item, index, writer));
         batchNotices.addAll(workspace.notices());
         workspace.lookups().report();
+    }
+
+    private void addChange(Key key, @Nullable Item item, long index, long writer) {
+        int sizeBefore = batchChanges.size();
+        batchChanges.put(key, item);
+        // The map has grown only if this is the batch's first change of the key.
+        writers.recordWrite(key, writer, batchChanges.size() > sizeBefore);
+        UncommittedItem previous = uncommittedItems.put(key, new UncommittedItem(item, index));
+        if (previous != null && previous.index() < index) {
+            patchWriter.setUncommittedBase(key, previous.item(), previous.index());
+        }
+        waitQueues.onKeyChanged(key);
+        locks.onRowChanged(key, item, index);
+        if (item == null && !HiddenKeys.isHidden(key)) {
+            versions.recordDeletion(key, index);
+        }
     }
 
     /// Adds the reply of a command to the open batch, together with the unlogged replies of its predecessors.
@@ -770,6 +799,9 @@ public final class LeaderTerm {
     /// Ends the open batch. Appends its changes to the log, starts the confirmation of its reads, and wakes the blocked
     /// clients that can now be served. Then sends the new entry and the confirmation round to the followers.
     public void endBatch(GroupStep step) {
+        if (sizes.hasChanged()) {
+            addChange(HiddenKeys.SIZES, sizes.takeRow(), batchIndex, 0);
+        }
         if (!isBatchEmpty()) {
             appendBatch(step);
         }
@@ -821,12 +853,13 @@ public final class LeaderTerm {
 
     /// Records that the committed rows now include the change of a key by the entry at `index`. The key leaves the
     /// overlay, unless a later entry changes it again.
-    public void noteCommitted(Key key, long index) {
+    public void noteCommitted(Key key, @Nullable Item item, long index) {
         UncommittedItem latest = uncommittedItems.get(key);
         if (latest != null && latest.index() == index) {
             uncommittedItems.remove(key);
         }
         snapshots.onKeyChanged(key);
+        evictions.onCommitted(key, item);
     }
 
     // Step 7: reply.
@@ -977,6 +1010,34 @@ public final class LeaderTerm {
         expiryIndex = raft.lastIndex();
     }
 
+    /// Returns whether a step of counting or eviction is due. The previous step must be committed first, because the
+    /// excess over a limit follows the committed sizes.
+    public boolean hasWorkForLimits(GroupStep step) {
+        return (evictions.isDue(step.now().nanos()) || sizes.needsScan())
+                && raft.commitIndex() >= limitsIndex
+                && raft.isReady()
+                && !raft.isHandingOver(step);
+    }
+
+    /// Runs the step that [#hasWorkForLimits] has found due, and ends the batch.
+    public void keepLimits(GroupStep step) {
+        NewestKeys state = new NewestKeys(true, step);
+        Workspace workspace = openWorkspace(state, groupTime(step), Long.MAX_VALUE);
+        if (evictions.isDue(step.now().nanos()) && (!sizes.needsScan() || random.nextBoolean())) {
+            evictions.evict(workspace, step);
+        } else if (sizes.needsScan()) {
+            sizes.scan(state, workspace, COUNTED_ROWS_PER_STEP_ROW * step.stepRows());
+        }
+        addChanges(workspace, raft.lastIndex() + 1, 0);
+        endBatch(step);
+        limitsIndex = raft.lastIndex();
+    }
+
+    /// See [Evictions#exhaustedDatabases].
+    public int exhaustedDatabases() {
+        return evictions.exhaustedDatabases();
+    }
+
     /// Handles another replica's request for a snapshot page.
     public void handleSnapshotRequest(NodeId from, AskRows request, GroupStep step) {
         // The sender may append an entry, but the open batch has reserved the next log index.
@@ -1101,6 +1162,10 @@ public final class LeaderTerm {
         private boolean isAcrossGroups;
         private boolean hasListedKeys;
 
+        // The first key that the command has found, and its item. For most commands, only this key has a size.
+        private @Nullable Key firstKey;
+        private @Nullable Item firstItem;
+
         private NewestKeys(boolean readsDisk, GroupStep step) {
             this.readsDisk = readsDisk;
             this.step = step;
@@ -1113,7 +1178,16 @@ public final class LeaderTerm {
             if (readKeys != null) {
                 readKeys.put(key, item != null);
             }
+            if (firstKey == null) {
+                firstKey = key;
+                firstItem = item;
+            }
             return item;
+        }
+
+        /// Returns the item that a change of the command replaces. Unlike [#find], this does not count as a read.
+        private @Nullable Item replacedItemOf(Key key) {
+            return firstKey != null && firstKey.equals(key) ? firstItem : newestItemOf(key);
         }
 
         private @Nullable Item newestItemOf(Key key) {

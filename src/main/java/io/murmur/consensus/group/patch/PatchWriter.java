@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// either logged whole in that run, or was among the leader's changed rows when the run began.
 ///
 /// The rows of transactions are never patched. A `LockTable` must see their changes in the order of the log, and a
-/// [PatchReader] may skip a patch.
+/// [PatchReader] may skip a patch. The same holds for the row of the sizes, which each replica reports as it changes.
 public final class PatchWriter {
 
     /// Patching a shorter row costs more than it saves.
@@ -77,7 +77,9 @@ public final class PatchWriter {
     }
 
     private boolean mustStayWhole(Key key) {
-        return key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES) && safeguards.has(Safeguard.LOG_TRANSACTION_ROWS_WHOLE);
+        return key.equals(HiddenKeys.SIZES)
+                || (key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES)
+                        && safeguards.has(Safeguard.LOG_TRANSACTION_ROWS_WHOLE));
     }
 
     private @Nullable RowPatch patchFor(Key key, Item item) {
