@@ -15,6 +15,7 @@
 /// | `report` | runs many load tests and writes an HTML page |
 /// | `kill`, `fault`, `raft` | inject faults and check the guarantees for clients |
 /// | `upgrade`, `moves`, `operator` | check the guarantees during upgrades, membership changes and mistakes |
+/// | `cache` | measures caches with a size limit, and overflows one beside a job queue |
 /// | `absence` | measures how a node catches up on many missed writes |
 /// | `clients`, `programs`, `javaclient` | run Redis libraries, programs for Redis, and Murmur's Java client |
 /// | `drill`, `scene`, `history`, `sides` | provide the options, faults and checkers that the drills share |

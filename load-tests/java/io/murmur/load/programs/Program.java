@@ -3,7 +3,7 @@ package io.murmur.load.programs;
 import java.util.Locale;
 
 /// The programs under test, each with the delivery guarantee of its library.
-enum Program {
+public enum Program {
     SIDEKIQ(Delivery.POPPED),
     BULLMQ(Delivery.RESERVED),
     CELERY(Delivery.POPPED),

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The processes of one program, with its load balancer and its notes. After the program's first failure, the drill
 /// stops waiting for it.
-final class RunningProgram implements AutoCloseable {
+public final class RunningProgram implements AutoCloseable {
     private static final String COLUMNS = "%-17s %-8s %6s %7s %8s %4s %6s  %s";
-    static final String HEAD =
+    public static final String HEAD =
             COLUMNS.formatted("program", "result", "done", "missing", "repeated", "cut", "errors", "library");
 
     /// The exit code of the start script if a prerequisite is missing.
@@ -43,7 +43,7 @@ final class RunningProgram implements AutoCloseable {
     private final List<String> failures = new ArrayList<>();
     private boolean isInstalled = true;
 
-    RunningProgram(Program program, List<InetSocketAddress> nodes, Path folder) throws IOException {
+    public RunningProgram(Program program, List<InetSocketAddress> nodes, Path folder) throws IOException {
         this.program = program;
         notes = Files.createFile(folder.resolve(program + ".notes").toAbsolutePath());
         log = folder.resolve(program + ".log");
@@ -63,7 +63,7 @@ final class RunningProgram implements AutoCloseable {
 
     /// Records that a node was killed. Without a balancer, the drill cannot see connections, and assumes that each
     /// worker has lost one.
-    void noteKill() {
+    public void noteKill() {
         if (balancer == null) {
             boolean pops = program.delivery() == Program.Delivery.POPPED;
             (pops ? Collections.nCopies(WORKERS, "cut pop") : List.of("cut")).forEach(this::note);
@@ -89,7 +89,7 @@ final class RunningProgram implements AutoCloseable {
 
     /// Waits until the program has written the note `word` `times` times since the last kill. Records a failure
     /// otherwise.
-    void await(String word, int times, int seconds) throws IOException {
+    public void await(String word, int times, int seconds) throws IOException {
         if (!failures.isEmpty()
                 || holdsWithin(seconds, evidence -> evidence.sinceLastKill().count(word) >= times)) {
             return;
@@ -100,12 +100,12 @@ final class RunningProgram implements AutoCloseable {
     }
 
     /// Tells the program to stop its loop. Its workers keep running.
-    void stopTurns() throws IOException {
+    public void stopTurns() throws IOException {
         Files.createFile(Path.of(notes + ".stop"));
     }
 
     /// Waits for the workers to finish the accepted work.
-    void awaitWork(int seconds) {
+    public void awaitWork(int seconds) {
         holdsWithin(seconds, evidence -> !evidence.lacksWork(program.delivery()));
     }
 
@@ -123,7 +123,7 @@ final class RunningProgram implements AutoCloseable {
     /// Prints the program's row of the table, followed by its failures and the error replies that it got.
     ///
     /// @return whether the program passed
-    boolean report(Consumer<String> out) {
+    public boolean report(Consumer<String> out) {
         Evidence evidence = evidence();
         List<String> wrong = failures.isEmpty() ? evidence.violations(program.delivery()) : failures;
         String result = wrong.isEmpty() ? "passed" : "FAILED";

@@ -10,4 +10,9 @@ public record SizeLimit(long bytesMax, WhenFull whenFull) {
     public boolean isSet() {
         return bytesMax > 0;
     }
+
+    /// Returns which keys of a namespace this limit may evict. This is the limit of that namespace or of a database.
+    public Evictable evictableIn(SizeLimit ofNamespace) {
+        return Policy.evictableBy(this, ofNamespace);
+    }
 }

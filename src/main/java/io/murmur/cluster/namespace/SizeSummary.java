@@ -53,7 +53,7 @@ public record SizeSummary(List<Total> namespaces, List<Total> databases) {
             Sum sum = new Sum(capacities);
             for (SizeFigures part : figures) {
                 if (part.namespace().equals(namespace.name())) {
-                    sum.add(part, evictableBy(namespace.limit(), namespace));
+                    sum.add(part, namespace.limit().evictableIn(namespace.limit()));
                 }
             }
             namespaces.add(sum.total(namespace.name(), namespace.limit()));
@@ -65,7 +65,7 @@ public record SizeSummary(List<Total> namespaces, List<Total> databases) {
             for (Namespace namespace : settings.all()) {
                 for (SizeFigures part : figures) {
                     if (part.database() == database && part.namespace().equals(namespace.name())) {
-                        sum.add(part, evictableBy(limit, namespace));
+                        sum.add(part, limit.evictableIn(namespace.limit()));
                     }
                 }
             }
@@ -74,22 +74,6 @@ public record SizeSummary(List<Total> namespaces, List<Total> databases) {
             }
         }
         return new SizeSummary(namespaces, databases);
-    }
-
-    /// Returns which keys of a namespace a limit may evict. The limit is that of the namespace or of a database.
-    public static Evictable evictableBy(SizeLimit limit, Namespace namespace) {
-        Evictable byLimit = limit.isSet() ? evictableOf(limit) : Evictable.NONE;
-        Evictable byNamespace =
-                namespace.limit().equals(SizeLimit.NONE) ? Evictable.ALL : evictableOf(namespace.limit());
-        return byLimit.compareTo(byNamespace) <= 0 ? byLimit : byNamespace;
-    }
-
-    private static Evictable evictableOf(SizeLimit limit) {
-        return switch (limit.whenFull()) {
-            case AUTO, REFUSE -> Evictable.NONE;
-            case EVICT_EXPIRING -> Evictable.EXPIRING;
-            case EVICT -> Evictable.ALL;
-        };
     }
 
     private static final class Sum {

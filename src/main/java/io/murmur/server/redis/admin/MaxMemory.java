@@ -27,7 +27,7 @@ record MaxMemory(long bytesMax, long usedBytes, String policy) {
         for (Total total : totals) {
             if (total.limit().isSet()) {
                 fullest = fullest == null || usedShare(total) > usedShare(fullest) ? total : fullest;
-                Evictable byLimit = SizeSummary.evictableBy(total.limit(), namespace);
+                Evictable byLimit = total.limit().evictableIn(namespace.limit());
                 evictable = byLimit.compareTo(evictable) > 0 ? byLimit : evictable;
             }
         }
