@@ -49,6 +49,7 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     }
 
     private static List<String> toRow(Manifest backup) {
+        List<String> skipped = backup.state().skippedNamespaces();
         return List.of(
                 backup.name(),
                 backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS).toString(),
@@ -57,8 +58,10 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
                 formatSize(backup.bytes()),
                 formatSize(backup.uploadedBytes()),
                 backup.state().namespaces().stream()
-                        .map(ClusterState.Namespace::name)
-                        .collect(Collectors.joining(",")));
+                                .filter(namespace -> !namespace.isSkipped())
+                                .map(ClusterState.Namespace::name)
+                                .collect(Collectors.joining(","))
+                        + (skipped.isEmpty() ? "" : " (without " + String.join(",", skipped) + ")"));
     }
 
     /// Reads backups back, newest first, and prints whether each is intact.

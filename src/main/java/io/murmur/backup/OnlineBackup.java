@@ -46,8 +46,10 @@ public final class OnlineBackup implements KeySink {
                             namespace.setting("protocol"),
                             // The arguments with which a restore can create the namespace: its name, then its
                             // settings.
-                            Stream.concat(Stream.of(namespace.name()), namespace.settings().stream())
-                                    .toList()))
+                            Stream.of(List.of(namespace.name()), namespace.settings(), namespace.limit())
+                                    .flatMap(List::stream)
+                                    .toList(),
+                            cluster.isSkipped(namespace)))
                     .toList();
             Manifest backup =
                     writer.commit(new ClusterState(startedAt, namespaces, users, scripts, cluster.fencingTokens()));

@@ -15,6 +15,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.gossip.DatedReport;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterState;
@@ -71,6 +72,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -282,6 +284,16 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         actors.schedulePeriodically(SizeWatch.INTERVAL, () -> watch.check(sizes(), System.nanoTime()));
     }
 
+    /// Returns the free space that a member has last reported, less the reserve. All members are assumed to have the
+    /// reserve of this node.
+    private OptionalLong spareDiskBytesOf(NodeId node) {
+        DatedReport known = gossip.reportOf(node);
+        return known == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(known.report().condition().freeDiskBytes()
+                        - settings.storage().reserveBytes());
+    }
+
     private SizeSummary sizeSummary() {
         return SizeSummary.of(cluster.current(), capacities);
     }
@@ -460,7 +472,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 epochs::heartbeatAttachment);
         epochs.start(actors.guardian(), actors.self(), promise);
         listeningSinceNanos = System.nanoTime();
-        plans = new Plans(epochs, prefixSearch, settings.exchange().bytesPerSecond());
+        plans = new Plans(
+                epochs, prefixSearch, settings.exchange().bytesPerSecond(), capacities, this::spareDiskBytesOf);
         watchClocks();
         watchSizes();
         actors.schedulePeriodically(Duration.ofSeconds(1), () -> metrics.setLinkTimes(tracker.roundTripSeconds()));

@@ -146,7 +146,7 @@ final class DevIT {
 
     /// Runs the commands that `dev` suggests, one for each namespace.
     private void assertExamplesWork(Path cli) throws Exception {
-        for (String namespace : List.of("raft", "active")) {
+        for (String namespace : List.of("raft", "active", "cache")) {
             Matcher example =
                     Pattern.compile(namespace + " +redis-cli (.*?) +#").matcher(text("dev"));
             assertTrue(example.find(), () -> text("dev"));

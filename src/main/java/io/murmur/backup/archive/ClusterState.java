@@ -22,7 +22,12 @@ public record ClusterState(
     /// A namespace of the cluster that was backed up.
     ///
     /// @param planArguments the arguments of `bin/murmur plan namespace` that create the namespace
-    public record Namespace(String name, String protocol, List<String> planArguments) {
+    /// @param isSkipped whether the user has left the keys and fences of the namespace out of the backup
+    public record Namespace(String name, String protocol, List<String> planArguments, boolean isSkipped) {
+
+        public Namespace(String name, String protocol, List<String> planArguments) {
+            this(name, protocol, planArguments, false);
+        }
 
         public Namespace {
             planArguments = List.copyOf(planArguments);
@@ -34,5 +39,13 @@ public record ClusterState(
         users = List.copyOf(users);
         scripts = List.copyOf(scripts);
         fencingTokens = Collections.unmodifiableMap(new TreeMap<>(fencingTokens));
+    }
+
+    /// Returns the names of the namespaces that were left out of the backup.
+    public List<String> skippedNamespaces() {
+        return namespaces.stream()
+                .filter(Namespace::isSkipped)
+                .map(Namespace::name)
+                .toList();
     }
 }

@@ -23,6 +23,10 @@ final class ManifestFormat {
 
     private static final int HASH_BYTES = 32;
 
+    /// The last of the plan arguments of a namespace that was left out. Earlier releases ignore it, because it is not
+    /// a setting. It cannot be the name, which has no colon.
+    private static final String SKIPPED = ":skipped";
+
     private ManifestFormat() {}
 
     static byte[] encode(Manifest manifest) {
@@ -57,7 +61,11 @@ final class ManifestFormat {
         list(out, state.namespaces(), namespace -> {
             text(out, namespace.name());
             text(out, namespace.protocol());
-            list(out, namespace.planArguments(), argument -> text(out, argument));
+            List<String> arguments = new ArrayList<>(namespace.planArguments());
+            if (namespace.isSkipped()) {
+                arguments.add(SKIPPED);
+            }
+            list(out, arguments, argument -> text(out, argument));
         });
         list(out, state.users(), user -> text(out, user));
         list(out, state.scripts(), script -> text(out, script));
@@ -69,13 +77,20 @@ final class ManifestFormat {
 
     private static ClusterState state(BytesReader in) {
         Instant startedAt = Instant.ofEpochMilli(in.i64());
-        List<ClusterState.Namespace> namespaces =
-                list(in, _ -> new ClusterState.Namespace(text(in), text(in), list(in, ManifestFormat::text)));
+        List<ClusterState.Namespace> namespaces = list(in, ManifestFormat::namespace);
         List<String> users = list(in, ManifestFormat::text);
         List<String> scripts = list(in, ManifestFormat::text);
         Map<String, Long> tokens = list(in, _ -> Map.entry(text(in), in.varint())).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
         return new ClusterState(startedAt, namespaces, users, scripts, tokens);
+    }
+
+    private static ClusterState.Namespace namespace(BytesReader in) {
+        String name = text(in);
+        String protocol = text(in);
+        List<String> arguments = list(in, ManifestFormat::text);
+        boolean isSkipped = arguments.remove(SKIPPED);
+        return new ClusterState.Namespace(name, protocol, arguments, isSkipped);
     }
 
     private static void part(BytesWriter out, Manifest.Part part) {

@@ -33,6 +33,7 @@ public final class ClusterReader implements AutoCloseable {
     private final BackupCalls calls;
     private final ReadThrottle throttle;
     private final Layout layout;
+    private final Set<String> skippedNames = new LinkedHashSet<>();
     private final Map<String, Long> lastTokens = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
@@ -51,8 +52,33 @@ public final class ClusterReader implements AutoCloseable {
         return layout;
     }
 
-    /// Returns the highest fencing token of each namespace that was read. If fences were not read, only `raft`
-    /// namespaces have an entry.
+    /// Makes [#read] leave out the keys and fences of namespaces.
+    ///
+    /// @throws CommandFailed if the cluster lacks one of them, or if no namespace remains
+    public void skip(List<String> names) throws CommandFailed {
+        List<String> allNames =
+                layout.namespaces().stream().map(Layout.Namespace::name).toList();
+        for (String name : names) {
+            if (!allNames.contains(name)) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "the cluster has no namespace " + name + ", only " + String.join(", ", allNames));
+            }
+            if (skippedNames.add(name)) {
+                warnings.add("The namespace " + name + " was left out.");
+            }
+        }
+        if (skippedNames.containsAll(allNames)) {
+            throw new CommandFailed(ExitCode.USAGE, "--skip-namespace leaves out all namespaces of the cluster");
+        }
+    }
+
+    public boolean isSkipped(Layout.Namespace namespace) {
+        return skippedNames.contains(namespace.name());
+    }
+
+    /// Returns the highest fencing token of each namespace. If fences were not read, only the `raft` namespaces that
+    /// were read have an entry.
     public Map<String, Long> fencingTokens() {
         return Map.copyOf(lastTokens);
     }
@@ -80,13 +106,15 @@ public final class ClusterReader implements AutoCloseable {
         // happened later, the wait would include transactions that started during the backup, and a failed
         // coordinator could block it.
         for (Layout.Namespace namespace : layout.namespaces()) {
-            if (namespace.isRaft()) {
+            if (namespace.isRaft() && !isSkipped(namespace)) {
                 new CutReader(calls, namespace, namespace.groups(), throttle).drain();
             }
         }
         IncompleteKeyDetector detector = new IncompleteKeyDetector(sink);
         for (Layout.Namespace namespace : layout.namespaces()) {
-            if (namespace.isRaft()) {
+            if (isSkipped(namespace)) {
+                readTokenCounter(namespace);
+            } else if (namespace.isRaft()) {
                 readRaft(namespace, detector);
             } else {
                 readPaged(namespace, detector);
@@ -97,9 +125,17 @@ public final class ClusterReader implements AutoCloseable {
             refreshTokenCounters(fenceReader);
         }
         // If a plan has changed the namespaces during the read, keys may have been missed.
-        if (!Layout.parse(calls.send("LAYOUT")).namespaces().equals(layout.namespaces())) {
+        if (!Layout.parse(calls.send("LAYOUT")).hasSameNamespaces(layout)) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
+        }
+    }
+
+    /// Reads the token counter of a namespace that is left out. Its locks may have protected data outside the cluster,
+    /// so a restored cluster must issue higher tokens.
+    private void readTokenCounter(Layout.Namespace namespace) throws IOException, CommandFailed, InterruptedException {
+        if (fenceReader != null && !namespace.groups().isEmpty()) {
+            lastTokens.put(namespace.name(), fenceReader.lastToken(namespace));
         }
     }
 

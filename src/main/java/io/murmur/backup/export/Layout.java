@@ -16,7 +16,24 @@ public record Layout(
     ///
     /// @param settings the settings as `key=value` words, in the form that `murmur plan namespace` accepts
     /// @param groups the numbers of the namespace's Raft or Paxos groups; empty for a leaderless namespace
-    public record Namespace(String name, List<String> settings, List<Long> groups) {
+    /// @param limit the settings of the size limit, in the same form
+    public record Namespace(String name, List<String> settings, List<Long> groups, List<String> limit) {
+
+        private static Namespace parse(Reply reply) {
+            List<Reply> fields = Resp.elements(reply);
+            return new Namespace(
+                    Resp.text(fields.get(0)),
+                    texts(fields.get(1)),
+                    Resp.elements(fields.get(2)).stream()
+                            .map(group -> Resp.number(group, 0))
+                            .toList(),
+                    // Nodes of earlier releases do not send the fourth field.
+                    fields.size() > 3 ? texts(fields.get(3)) : List.of());
+        }
+
+        private static List<String> texts(Reply array) {
+            return Resp.elements(array).stream().map(Resp::text).toList();
+        }
 
         /// Returns the value of a setting, or an empty string if the namespace has no such setting.
         public String setting(String key) {
@@ -40,18 +57,19 @@ public record Layout(
                 Resp.text(fields.get(0)),
                 (int) Resp.number(fields.get(1), 0),
                 (int) Resp.number(fields.get(2), 0),
-                Resp.elements(fields.get(3)).stream()
-                        .map(Resp::elements)
-                        .map(namespaceFields -> new Namespace(
-                                Resp.text(namespaceFields.get(0)),
-                                Resp.elements(namespaceFields.get(1)).stream()
-                                        .map(Resp::text)
-                                        .toList(),
-                                Resp.elements(namespaceFields.get(2)).stream()
-                                        .map(group -> Resp.number(group, 0))
-                                        .toList()))
-                        .toList(),
+                Resp.elements(fields.get(3)).stream().map(Namespace::parse).toList(),
                 // Nodes of earlier releases do not send the fifth field.
                 fields.size() > 4 && Resp.number(fields.get(4), 0) == 1);
+    }
+
+    /// Returns whether `other` has the same namespaces, apart from their size limits.
+    boolean hasSameNamespaces(Layout other) {
+        return withoutLimits().equals(other.withoutLimits());
+    }
+
+    private List<Namespace> withoutLimits() {
+        return namespaces.stream()
+                .map(namespace -> new Namespace(namespace.name(), namespace.settings(), namespace.groups(), List.of()))
+                .toList();
     }
 }

@@ -298,7 +298,25 @@ final class BatchLoad {
                 return reply;
             }
         }
-        return setExpiry(key);
+        return wasEvictedWhileLoading(key) ? discardEvicted(key) : setExpiry(key);
+    }
+
+    /// Returns whether a key was evicted between two of its pieces. The later pieces have then created it again, but
+    /// without the [LoadingMark].
+    private boolean wasEvictedWhileLoading(DumpedKey key) throws CommandFailed, InterruptedException {
+        return cluster.mayEvictWithExpiry(key.key())
+                && new ExistingKeys(cluster, session)
+                        .withLoadingMark(List.of(key))
+                        .isEmpty();
+    }
+
+    /// Deletes the rest of an evicted key, so that clients do not mistake it for the complete value. Returns an error
+    /// if only the [LoadingMark] has made the key evictable.
+    private Reply discardEvicted(DumpedKey key) throws CommandFailed, InterruptedException {
+        session.sendOrThrow(key.key().database(), "DEL", key.key().name());
+        return cluster.mayEvict(key)
+                ? Replies.OK
+                : new Reply.Failure("OOM", "the key was evicted while it was loaded in pieces; raise size-max");
     }
 
     /// Sends the commands of one piece in order. The commands for leaderless types are idempotent, so they can

@@ -6,6 +6,7 @@ import io.murmur.machine.Key;
 import io.murmur.tool.CommandFailed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -79,6 +80,7 @@ public final class KeyLoader implements AutoCloseable {
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
     private int sessionCount;
+    private long evictableCount;
 
     /// The index of the node that accepted the newest session. The next session starts there, so that it does not
     /// wait for a dead node again. The value is -1 once no node has accepted a new session.
@@ -117,6 +119,7 @@ public final class KeyLoader implements AutoCloseable {
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
         if (key.key().database() < cluster.databases()) {
             Batch batch = cluster.namespaceOf(key.key()).isRaft() ? raftBatch : nonRaftBatch;
+            evictableCount += cluster.mayEvict(key) && !Payloads.hasExpired(key) ? 1 : 0;
             if (batch.add(key)) {
                 dispatch(batch);
             }
@@ -179,6 +182,14 @@ public final class KeyLoader implements AutoCloseable {
     /// Returns the counts so far.
     public LoadResult progress() {
         return counter.result();
+    }
+
+    /// Returns a message for the user if a size limit may evict some of the added keys.
+    public Optional<String> evictionNotice() {
+        return evictableCount == 0
+                ? Optional.empty()
+                : Optional.of("A size limit may evict " + KeyNames.count(evictableCount)
+                        + " of this run, or has already done so. bin/murmur status shows the evictions.");
     }
 
     /// Waits until all added keys are loaded. More keys can be added afterwards.

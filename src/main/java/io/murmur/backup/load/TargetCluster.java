@@ -1,5 +1,7 @@
 package io.murmur.backup.load;
 
+import io.murmur.capacity.Evictable;
+import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.server.http.status.NodeStatus;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /// Describes the cluster that a restore, import, backup or export works with: its addresses, namespaces and limits.
@@ -118,7 +121,10 @@ public final class TargetCluster {
         return new TargetNamespace(
                 Resp.text(Resp.field(fields, "name")),
                 Resp.text(Resp.field(fields, "protocol")),
-                Resp.number(Resp.field(fields, "together"), 0) == 1);
+                Resp.number(Resp.field(fields, "together"), 0) == 1,
+                Resp.elements(Resp.field(fields, "evictable")).stream()
+                        .map(keys -> Evictable.valueOf(Resp.text(keys).toUpperCase(Locale.ROOT)))
+                        .toList());
     }
 
     /// Returns a new session, which connects on first use.
@@ -180,6 +186,21 @@ public final class TargetCluster {
             }
         }
         return namespaces.getFirst();
+    }
+
+    /// Returns whether a size limit may evict a key, depending on its expiry time.
+    public boolean mayEvict(DumpedKey key) {
+        return evictableFor(key.key()).includes(key.expiresAt() != DumpedKey.NEVER);
+    }
+
+    /// Returns whether a size limit may evict a key, at least while it has an expiry time.
+    public boolean mayEvictWithExpiry(Key key) {
+        return evictableFor(key).includes(true);
+    }
+
+    private Evictable evictableFor(Key key) {
+        // An RDB file can have more databases than a cluster.
+        return key.database() < databases ? namespaceOf(key).evictableIn(key.database()) : Evictable.NONE;
     }
 
     /// Returns the number of databases that clients can select: 1 or 16.

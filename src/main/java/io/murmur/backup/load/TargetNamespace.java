@@ -1,10 +1,18 @@
 package io.murmur.backup.load;
 
+import io.murmur.capacity.Evictable;
+import java.util.List;
+
 /// A namespace of the cluster that keys are loaded into.
 ///
 /// @param protocol the replication protocol: `active`, `passive`, `raft` or `paxos`
 /// @param together whether a single Raft group holds all keys of the namespace
-public record TargetNamespace(String name, String protocol, boolean together) {
+/// @param evictableByDatabase which keys a size limit may evict in each database; empty if none
+public record TargetNamespace(String name, String protocol, boolean together, List<Evictable> evictableByDatabase) {
+
+    public Evictable evictableIn(int database) {
+        return evictableByDatabase.isEmpty() ? Evictable.NONE : evictableByDatabase.get(database);
+    }
 
     public boolean isRaft() {
         return protocol.equals("raft");

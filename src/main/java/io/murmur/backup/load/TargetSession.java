@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// A connection to the cluster that retries commands after temporary errors, and fails over to another node when its
 /// node fails. Not thread-safe.
 ///
-/// The methods that send commands throw [CommandFailed] if the disk is full, if the user lacks a permission, or if no
-/// command has succeeded within the timeout. They return all other errors as replies.
+/// The methods that send commands throw [CommandFailed] if the disk is full, if a size limit refuses, if the user lacks
+/// a permission, or if no command has succeeded within the timeout. They return all other errors as replies.
 public final class TargetSession implements AutoCloseable {
 
     private static final String UNKNOWN = "UNKNOWN";
@@ -298,6 +298,11 @@ public final class TargetSession implements AutoCloseable {
     private static Reply throwIfFatal(Reply reply) throws CommandFailed {
         if (reply instanceof Reply.Failure failure && failure.code().equals("DISKFULL")) {
             throw new CommandFailed(ExitCode.FAILURE, "the cluster has no disk space for more keys: " + failure.text());
+        } else if (reply instanceof Reply.Failure failure && failure.code().equals("OOM")) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "a size limit has no room for more keys; raise size-max with murmur plan, and run the command"
+                            + " again. The cluster has replied: " + failure.text());
         } else if (reply instanceof Reply.Failure failure && PERMISSION_ERRORS.contains(failure.code())) {
             throw permissionError(failure.text());
         }

@@ -106,6 +106,7 @@ public final class ImportOutput {
         printLine("Compared with Redis: " + formatKeyCount(result.equal()) + " with equal values and expiry times.");
         printIfAny(result.equalInLength(), "too large to compare, with equal lengths and expiry times");
         printIfAny(result.changedSince(), "expired, or written in the cluster since the import");
+        printIfAny(result.evicted(), "missing in the cluster, where a size limit may evict them");
         printIfAny(result.onlyInCluster(), "only in the cluster, which was not empty before the import");
         printFindings("These keys differ:", result.differences());
         if (!result.isCertain() && !result.differences().isEmpty()) {

@@ -101,6 +101,7 @@ final class KeyImport {
             try {
                 source.forEach(entry -> loadEntry(entry, loader, surveyReport, observer));
                 result = loader.finish();
+                loader.evictionNotice().ifPresent(output::printLine);
             } catch (CommandFailed failed) {
                 // Show how far the load got before the error is reported.
                 output.printLoadResult(loader.progress(), startNanos);

@@ -43,6 +43,7 @@ public record Restore(
     public void run(boolean isSameCluster) throws IOException, CommandFailed, InterruptedException {
         Selection selection = selectedKeys.selection();
         ClusterState state = selectedKeys.backup().state();
+        reportSkippedNamespaces();
         try (TargetSession session = cluster.session()) {
             if (selection.isFull()) {
                 // The manifest shows which namespaces have data, so this check can fail before any key is read.
@@ -74,6 +75,23 @@ public record Restore(
                 write(session, scripts, survey, userRestore);
             }
         }
+    }
+
+    /// Prints the selected namespaces that were left out of the backup.
+    ///
+    /// @throws CommandFailed if no other namespace is selected
+    private void reportSkippedNamespaces() throws CommandFailed {
+        List<String> selected = selectedKeys.selection().namespaces();
+        List<String> skipped = selectedKeys.backup().state().skippedNamespaces().stream()
+                .filter(selected::contains)
+                .toList();
+        if (!skipped.isEmpty() && skipped.containsAll(selected)) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "this backup was made without the namespace " + String.join(", ", skipped)
+                            + ". Another backup may have it (--backup)");
+        }
+        skipped.forEach(name -> out.println("This backup was made without the namespace " + name + "."));
     }
 
     /// Prints what will happen to the users, and returns the step that restores them. Returns null if users are not
@@ -232,6 +250,7 @@ public record Restore(
                     progress.printLine(KeyNames.count(expired) + " expired since the check.");
                 }
                 skipped.print();
+                loader.evictionNotice().ifPresent(progress::printLine);
             }
         }
     }

@@ -8,6 +8,8 @@ import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeClient;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,6 +22,12 @@ public final class ReadOptions {
             paramLabel = "MIB",
             description = "Read at most MIB mebibytes per second; 0 for no limit. Default: 20.")
     private double maxMebibytesPerSecond = 20;
+
+    @Option(
+            names = "--skip-namespace",
+            paramLabel = "NAME",
+            description = "Leave out the keys of a namespace, such as a cache. May be repeated.")
+    private List<String> skippedNamespaces = new ArrayList<>();
 
     @Mixin
     private final NodeAddressOptions nodeOptions;
@@ -36,9 +44,16 @@ public final class ReadOptions {
         }
         // The HTTP client is needed only to discover the cluster. The reader has its own connections.
         try (NodeClient node = nodeOptions.connect()) {
-            return new ClusterReader(
+            ClusterReader reader = new ClusterReader(
                     TargetCluster.discover(node, progress::printLine),
                     new ReadThrottle(maxMebibytesPerSecond, progress));
+            try {
+                reader.skip(skippedNamespaces);
+            } catch (CommandFailed invalid) {
+                reader.close();
+                throw invalid;
+            }
+            return reader;
         }
     }
 }

@@ -67,6 +67,7 @@ public final class ConfigCommand implements Callable<Integer> {
         List<String> warnings = new ArrayList<>(settings.warnings());
         warnings.addAll(CertificateWatch.validate(settings));
         warnings.addAll(OpenNodeCheck.check(settings, Network.SYSTEM));
+        warnings.addAll(LimitWarnings.of(settings));
         List<EffectiveValue> values = EffectiveValue.loadAll(file, environment);
         NodeFiles files = NodeFiles.collect(
                 file.toAbsolutePath().normalize(), values, settings.tls().files());

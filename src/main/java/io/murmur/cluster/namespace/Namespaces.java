@@ -1,5 +1,6 @@
 package io.murmur.cluster.namespace;
 
+import io.murmur.capacity.Evictable;
 import io.murmur.capacity.SizeLimit;
 import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,13 @@ public final class Namespaces implements NamespaceSource {
     public Namespaces withDatabaseLimits(List<SizeLimit> limits) {
         return new Namespaces(
                 defaultNamespace, named, groupRanges, isChanging, hasReserved() ? reserved : null, limits);
+    }
+
+    /// Returns which keys of a namespace in a database may be evicted, by either of their limits.
+    public Evictable evictable(Namespace namespace, int database) {
+        Evictable byNamespace = namespace.limit().evictableIn(namespace.limit());
+        Evictable byDatabase = limitOfDatabase(database).evictableIn(namespace.limit());
+        return byNamespace.compareTo(byDatabase) >= 0 ? byNamespace : byDatabase;
     }
 
     /// Returns the size limits of the numbered databases, in the order of their numbers.

@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// The namespaces that `murmur dev` configures for a cluster. They form the first lines of each node's configuration.
 /// A cluster keeps the namespaces that it was formed with, so later starts write the same lines.
 public enum DevNamespaces {
-    /// Used for a new cluster. The default namespace uses `raft`, so programs written for Redis work unchanged.
+    /// Used for a new cluster. The default namespace uses `raft`, so programs written for Redis work unchanged. So does
+    /// the cache, because such programs may already have keys that begin with `cache:`.
+    RAFT_WITH_CACHE("""
+        murmur.namespaces { default.protocol = raft, active.protocol = active }
+        murmur.namespaces.cache { protocol = raft, size-max = 64 MiB, when-full = evict }
+        """),
+    /// Used for a cluster that was formed by a version without size limits.
     RAFT_BY_DEFAULT("murmur.namespaces { default.protocol = raft, active.protocol = active }\n"),
     /// Used for a new cluster if the user configures namespaces. Those inherit from the default namespace, which
     /// must therefore be the same as on a production node.
@@ -36,7 +42,7 @@ public enum DevNamespaces {
                 || (sharedConfig != null
                         && setsNamespaces(ConfigurationFile.parse(sharedConfig, environment)
                                 .config()));
-        return isConfigured ? RAFT_BY_PREFIX : RAFT_BY_DEFAULT;
+        return isConfigured ? RAFT_BY_PREFIX : RAFT_WITH_CACHE;
     }
 
     /// Returns whether the user's configuration sets any namespace. Compares the origin of the settings and not
@@ -50,7 +56,7 @@ public enum DevNamespaces {
 
     /// Recognises the namespaces in a configuration that an earlier start has written.
     static DevNamespaces detect(String configuration) {
-        return Stream.of(RAFT_BY_DEFAULT, RAFT_BY_PREFIX)
+        return Stream.of(RAFT_WITH_CACHE, RAFT_BY_DEFAULT, RAFT_BY_PREFIX)
                 .filter(candidate -> configuration.startsWith(candidate.settings))
                 .findFirst()
                 .orElse(NONE);
@@ -63,6 +69,9 @@ public enum DevNamespaces {
     /// Returns example commands that the user can try on the given plain port.
     public String examples(int port) {
         return switch (this) {
+            case RAFT_WITH_CACHE -> RAFT_BY_DEFAULT.examples(port) + """
+                  cache     redis-cli -p %d incr cache:visits      # keys cache:*: 64 MiB, then old keys are evicted
+                """.formatted(port);
             case RAFT_BY_DEFAULT -> """
                   raft      redis-cli -p %d lpush jobs first       # any key: a leader decides, as in one Redis
                   active    redis-cli -p %d sadd active:cart tea   # keys active:*: no leader, writes are merged

@@ -308,12 +308,17 @@ public final class EpochHost implements EpochActor.Host {
         return measuredBytes;
     }
 
+    /// Returns the approximate number of bytes that a member stores, or 0 if it has not reported them.
+    long storedBytesOf(NodeId node) {
+        return node.equals(data.identity().node()) ? cachedStoredBytes() : messenger.storedBytes(node);
+    }
+
     /// Returns the approximate size of one replica of a partition, based on the sizes that the members report.
     long replicaBytes() {
         long bytes = 0;
         long replicas = 0;
         for (NodeId node : formed.nodes()) {
-            long stored = node.equals(data.identity().node()) ? cachedStoredBytes() : messenger.storedBytes(node);
+            long stored = storedBytesOf(node);
             // A node that has not reported its size is left out of the average.
             int replicaCount =
                     stored == 0 ? 0 : formed.partitionMap().partitionsOf(node).size();

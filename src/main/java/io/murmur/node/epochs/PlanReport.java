@@ -1,7 +1,9 @@
 package io.murmur.node.epochs;
 
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.PreferredLeaders;
@@ -10,14 +12,18 @@ import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
+import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.ClusterRules;
+import io.murmur.node.settings.DiskDemand;
 import io.murmur.server.http.status.PlanDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,8 +39,16 @@ final class PlanReport {
     private final Viewpoint viewpoint;
     private final long replicaBytes;
     private final long bytesPerSecondMax;
+    private final Capacities capacities;
+    private final Function<NodeId, OptionalLong> spareDiskBytes;
 
-    PlanReport(EpochHost host, long bytesPerSecondMax) {
+    PlanReport(
+            EpochHost host,
+            long bytesPerSecondMax,
+            Capacities capacities,
+            Function<NodeId, OptionalLong> spareDiskBytes) {
+        this.capacities = capacities;
+        this.spareDiskBytes = spareDiskBytes;
         this.host = host;
         this.formed = host.formed();
         this.viewpoint = host.viewpoint();
@@ -67,8 +81,41 @@ final class PlanReport {
                 runningPlan == null ? null : progressOf(runningPlan),
                 formed.planning().outcome(),
                 formed.planning().outcome().startsWith(Steps.DONE),
-                Stream.concat(host.warnings().stream(), PreferredLeaders.warningsOf(preview).stream())
+                Stream.of(host.warnings(), PreferredLeaders.warningsOf(preview), diskWarningsOf(preview))
+                        .flatMap(List::stream)
                         .toList());
+    }
+
+    /// Returns a warning for the first node whose disk is too small for the size limits at the end of the plan.
+    private List<String> diskWarningsOf(FormedCluster preview) {
+        Planning.Plan plan = preview.planning().plan();
+        PartitionMap target = plan == null ? preview.partitionMap() : plan.target();
+        Namespaces namespaces = namespacesOf(plan == null ? preview.rules() : plan.rules());
+        for (FormedCluster.Member member : preview.members()) {
+            OptionalLong spareBytes = spareDiskBytes.apply(member.node());
+            double share = (double) target.partitionsOf(member.node()).size()
+                    / target.partitions().count();
+            String warning = spareBytes.isEmpty()
+                    ? null
+                    : DiskDemand.warningFor(
+                            namespaces,
+                            member.name(),
+                            share,
+                            spareBytes.getAsLong() + host.storedBytesOf(member.node()));
+            if (warning != null) {
+                return List.of(warning);
+            }
+        }
+        return List.of();
+    }
+
+    private static Namespaces namespacesOf(FormedCluster.Rules rules) {
+        try {
+            return ClusterRules.read(rules);
+        } catch (BadSettings unreadable) {
+            // A change is drafted only if all members can read its rules.
+            throw new IllegalStateException(unreadable);
+        }
     }
 
     private static List<String> descriptionsOf(List<Planning.Change> changes) {
@@ -144,6 +191,9 @@ final class PlanReport {
         formed.planning().draft().stream()
                 .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
                 .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
+        if (formed.planning().draft().stream().anyMatch(change -> change.rules() != null)) {
+            notes.addAll(LimitNotes.of(namespacesOf(formed.rules()), namespacesOf(plan.rules()), capacities));
+        }
         if (!plan.rules().equals(preview.rules())) {
             String reservedNamespace = preview.reservedNamespace();
             if (reservedNamespace == null) {

@@ -1,5 +1,6 @@
 package io.murmur.node.epochs;
 
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.features.Feature;
@@ -7,16 +8,19 @@ import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.machine.NodeId;
 import io.murmur.node.settings.ClusterRules;
 import io.murmur.node.settings.NodeAddress;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.status.PlanDocument;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Executes the actions that operators request with `murmur plan`. It turns each action into a proposal for the next
@@ -30,9 +34,19 @@ public final class Plans implements PlanService {
     private final EpochHost host;
     private final PrefixSearch search;
     private final long bytesPerSecondMax;
+    private final Capacities capacities;
+    private final Function<NodeId, OptionalLong> spareDiskBytes;
 
     /// @param bytesPerSecondMax the maximum rate at which a node may fetch data
-    public Plans(EpochHost host, PrefixSearch search, long bytesPerSecondMax) {
+    /// @param spareDiskBytes returns the free space of a node's disk above the reserve, if it is known
+    public Plans(
+            EpochHost host,
+            PrefixSearch search,
+            long bytesPerSecondMax,
+            Capacities capacities,
+            Function<NodeId, OptionalLong> spareDiskBytes) {
+        this.capacities = capacities;
+        this.spareDiskBytes = spareDiskBytes;
         this.host = host;
         this.search = search;
         this.bytesPerSecondMax = bytesPerSecondMax;
@@ -45,7 +59,7 @@ public final class Plans implements PlanService {
 
     @Override
     public PlanDocument currentPlan() {
-        return new PlanReport(host, bytesPerSecondMax).build();
+        return new PlanReport(host, bytesPerSecondMax, capacities, spareDiskBytes).build();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /// A proxy that forwards connections to a local port. It can close a connection instead of delivering replies.
 public final class CuttingRelay implements AutoCloseable {
@@ -14,6 +15,7 @@ public final class CuttingRelay implements AutoCloseable {
     private final AtomicInteger cuts = new AtomicInteger();
     private final AtomicInteger readsLeft = new AtomicInteger();
     private volatile int every;
+    private volatile Consumer<String> requestListener = _ -> {};
 
     public CuttingRelay(int port) throws IOException {
         Thread.startVirtualThread(() -> accept(port));
@@ -28,6 +30,11 @@ public final class CuttingRelay implements AutoCloseable {
     public void cutEvery(int count) {
         every = count;
         readsLeft.set(1);
+    }
+
+    /// Passes the bytes of requests to `listener` before they are forwarded, with one character for each byte.
+    void beforeRequests(Consumer<String> listener) {
+        requestListener = listener;
     }
 
     public int cuts() {
@@ -54,8 +61,12 @@ public final class CuttingRelay implements AutoCloseable {
             for (int count = from.getInputStream().read(buffer);
                     count > 0;
                     count = from.getInputStream().read(buffer)) {
+                String text = new String(buffer, 0, count, StandardCharsets.ISO_8859_1);
+                if (!mayCut) {
+                    requestListener.accept(text);
+                }
                 // A session begins with PING, and losing its reply would test nothing.
-                boolean isPong = new String(buffer, 0, count, StandardCharsets.ISO_8859_1).equals("+PONG\r\n");
+                boolean isPong = text.equals("+PONG\r\n");
                 if (mayCut && !isPong && readsLeft.decrementAndGet() == 0) {
                     readsLeft.set(every + cuts.getAndIncrement());
                     return;

@@ -1,5 +1,6 @@
 package io.murmur.backup.load;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +56,10 @@ final class KeyLoaderTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        node = new TargetNode(folder);
+        node = new TargetNode(folder, """
+            murmur.databases.14 { size-max = 1 GiB, when-full = evict }
+            murmur.databases.15 { size-max = 1 GiB, when-full = evict-expiring }
+            """);
         cluster = node.cluster(node.plainPort());
         session = cluster.session();
     }
@@ -370,5 +375,35 @@ final class KeyLoaderTest {
                         Duration.ofSeconds(60),
                         1));
         assertTrue(String.valueOf(failed.getMessage()).contains("WRONGPASS"), failed.getMessage());
+    }
+
+    @Test
+    void leavesNoPartOfAKeyThatIsEvictedBetweenItsPieces() throws Exception {
+        assertEquals(1, loadWithEviction(14).loaded());
+        // This database must not evict the key, which has no expiry time.
+        assertEquals(1, loadWithEviction(15).refused());
+    }
+
+    /// Loads a large list, and deletes it after its first piece, as an eviction would.
+    private LoadResult loadWithEviction(int database) throws Exception {
+        AtomicBoolean isEvicted = new AtomicBoolean();
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
+            relay.beforeRequests(request -> {
+                if (request.contains("RPUSH") && !isEvicted.getAndSet(true)) {
+                    assertEquals(Reply.number(1), assertDoesNotThrow(() -> session.send(database, "DEL", "evicted")));
+                }
+            });
+            DumpedKey list = key(database, "evicted", DumpedKey.NEVER, longList());
+            LoadResult result = load(node.cluster(relay.port()), false, List.of(list));
+            assertEquals(Reply.number(0), session.send(database, "EXISTS", "evicted"));
+            return result;
+        }
+    }
+
+    @Test
+    void keepsAKeyInPiecesThatIsNotEvicted() throws Exception {
+        DumpedKey list = key(14, "complete", DumpedKey.NEVER, longList());
+        assertEquals(1, load(cluster, false, List.of(list)).loaded());
+        assertEquals(Reply.number(MANY), session.send(14, "LLEN", "complete"));
     }
 }

@@ -24,23 +24,30 @@ public final class TargetNode implements AutoCloseable {
     private final MurmurNode node;
 
     public TargetNode(Path folder) throws Exception {
+        this(folder, "");
+    }
+
+    /// @param settings more settings, in HOCON
+    public TargetNode(Path folder, String settings) throws Exception {
         int port = Ports.free(1).getFirst();
         node = MurmurNode.start(
-                NodeSettings.read(ConfigFactory.parseString("""
-                    murmur {
-                      node { name = n1, host = "127.0.0.1", data = "%s" }
-                      ports { redis = 0, single = 0, http = 0, internal = %d }
-                      cluster { nodes = ["n1=127.0.0.1:%d"], replicas = 1, partitions = 4 }
-                      redis.value-bytes-max = 1 MiB
-                      access.users.limited { password = secret, rules = "+@all allkeys", connections-max = 3 }
-                      namespaces {
-                        default.protocol = raft
-                        spread { protocol = raft, together = off }
-                        paxos.protocol = paxos
-                        active.protocol = active
-                      }
-                    }
-                    """.formatted(folder.resolve("data"), port, port))), false);
+                NodeSettings.read(
+                        ConfigFactory.parseString("""
+                            murmur {
+                              node { name = n1, host = "127.0.0.1", data = "%s" }
+                              ports { redis = 0, single = 0, http = 0, internal = %d }
+                              cluster { nodes = ["n1=127.0.0.1:%d"], replicas = 1, partitions = 4 }
+                              redis.value-bytes-max = 1 MiB
+                              access.users.limited { password = secret, rules = "+@all allkeys", connections-max = 3 }
+                              namespaces {
+                                default.protocol = raft
+                                spread { protocol = raft, together = off }
+                                paxos.protocol = paxos
+                                active.protocol = active
+                              }
+                            }
+                            """.formatted(folder.resolve("data"), port, port) + settings)),
+                false);
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (!node.view().readiness().isReady()) {
             assertTrue(System.nanoTime() - until < 0, "the node is not ready");

@@ -85,6 +85,13 @@ class ConfigCommandTest {
     }
 
     @Test
+    void warnsIfLimitsExceedTheDisk() throws Exception {
+        assertSays("warning: the size limits add up to", "murmur.databases.1.size-max = 1 PiB");
+        assertSays("is a valid configuration", "murmur.databases.1.size-max = 1 MiB");
+        assertFalse(out.toString().contains("size limits"), out::toString);
+    }
+
+    @Test
     void reportsAllErrorsAtOnce() throws Exception {
         assertEquals(ExitCode.USAGE, run(Map.of(), "check", write("murmur { ports.redis = x, storage.cache = 1 }")));
         assertTrue(err.toString().contains("2 problems"), err::toString);

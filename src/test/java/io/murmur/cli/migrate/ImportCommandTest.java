@@ -99,7 +99,7 @@ final class ImportCommandTest {
 
     @BeforeAll
     void start(@TempDir Path data) throws Exception {
-        node = new TargetNode(data);
+        node = new TargetNode(data, "murmur.databases.14 { size-max = 1 GiB, when-full = evict }");
         murmur = connect(node.plainPort());
         // A session retries until all groups have leaders.
         try (TargetSession session = node.cluster(node.plainPort()).session()) {
@@ -264,6 +264,22 @@ final class ImportCommandTest {
         murmurImport().run(folder.resolve("none")).assertEnds(2, "does not exist");
         murmurImport().run(file, "--stop-writes").assertEnds(2, "need a redis:// URL");
         assertNothingWasWritten();
+    }
+
+    @Test
+    void copiesAnEvictedKeyInsteadOfReplayingOnItAndCountsMissingOnes() throws IOException {
+        Path signal = folder.resolve("now");
+        send(redis, "SELECT 14\nRPUSH changed a b\nSET idle 1");
+        murmurImport()
+                .at("has caught up", () -> {
+                    // The import cannot tell this from an eviction.
+                    send(murmur, "SELECT 14\nDEL changed idle\nSELECT 0");
+                    send(redis, "RPUSH changed c");
+                    Files.createFile(signal);
+                })
+                .run(url, "--stop-writes", "--cut-over-file", signal)
+                .assertEnds(0, "10 keys with equal values", "1 key missing in the cluster, where a size limit may");
+        assertSameReplies("SELECT 14\nLRANGE changed 0 -1\nSELECT 0");
     }
 
     @Test

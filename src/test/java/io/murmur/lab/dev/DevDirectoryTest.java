@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.capacity.SizeLimit;
+import io.murmur.capacity.WhenFull;
 import io.murmur.lab.Network;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
@@ -101,6 +103,24 @@ final class DevDirectoryTest {
         assertEquals(
                 "[ACTIVE, RAFT, ACTIVE]",
                 protocols("murmur.storage.lanes = 1", Map.of("MURMUR_NAMESPACES_DEFAULT_READ_QUORUM", "1")));
+    }
+
+    @Test
+    void givesOnlyANewClusterACache() throws Exception {
+        for (int start = 0; start < 2; start++) {
+            assertEquals(new SizeLimit(64 << 20, WhenFull.EVICT), limitOfCache());
+        }
+        Files.writeString(nodes(1).getFirst().config(), DevNamespaces.RAFT_BY_DEFAULT.settings());
+        assertEquals(SizeLimit.NONE, limitOfCache());
+        assertEquals("[RAFT, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 1", Map.of()));
+    }
+
+    private SizeLimit limitOfCache() throws Exception {
+        folder.writeConfigs(nodes(3), null, Map.of(), false);
+        return NodeSettings.load(nodes(1).getFirst().config(), Map.of())
+                .namespaces()
+                .of(Key.of("cache:1"))
+                .limit();
     }
 
     @Test

@@ -144,6 +144,7 @@ final class Modules {
         module(
                 "backup",
                 "tool",
+                "capacity",
                 "bytes",
                 "machine",
                 "machine.dialogue",

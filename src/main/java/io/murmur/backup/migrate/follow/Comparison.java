@@ -49,6 +49,7 @@ public final class Comparison {
     ///     time
     /// @param changedSince the number of keys that differ because they have expired, or because clients have
     ///     written them in the cluster
+    /// @param evicted the number of keys that are missing in the cluster, and that a size limit may evict
     /// @param onlyInCluster the number of keys that Redis lacks, if the cluster had keys before the import. If the
     ///     cluster was empty, such keys count as differences.
     /// @param isCertain false if some of the differences may also be writes of clients
@@ -56,6 +57,7 @@ public final class Comparison {
             long equal,
             long equalInLength,
             long changedSince,
+            long evicted,
             long onlyInCluster,
             List<Findings.Finding> differences,
             boolean isCertain) {}
@@ -72,6 +74,7 @@ public final class Comparison {
     private long equal;
     private long equalInLength;
     private long changedSince;
+    private long evicted;
     private long onlyInCluster;
 
     public Comparison(Destination destination, ClientWrites clientWrites, ProgressLine progress) {
@@ -90,7 +93,13 @@ public final class Comparison {
         destination.scan(this::checkExtraKeys);
         resolveSuspects();
         return new Result(
-                equal, equalInLength, changedSince, onlyInCluster, differences.all(), clientWrites.isComplete());
+                equal,
+                equalInLength,
+                changedSince,
+                evicted,
+                onlyInCluster,
+                differences.all(),
+                clientWrites.isComplete());
     }
 
     private void add(RdbEntry entry) throws CommandFailed, InterruptedException {
@@ -124,7 +133,7 @@ public final class Comparison {
         }
         batch.clear();
         batchBytes = 0;
-        progress.show(() -> String.format(Locale.ROOT, "Comparing: %,d keys", equal + changedSince));
+        progress.show(() -> String.format(Locale.ROOT, "Comparing: %,d keys", equal + changedSince + evicted));
     }
 
     private void compare(DumpedKey key, Reply dump, long storedExpiry) throws CommandFailed, InterruptedException {
@@ -141,7 +150,11 @@ public final class Comparison {
         } else if (isExpiring(key)) {
             changedSince++;
         } else if (!destination.skipsUnfit() || destination.fit().misfitReason(key, Fit.SOURCE_REDIS) == null) {
-            addSuspect(key.key(), difference);
+            if (storedExpiry < -1 && destination.cluster().mayEvict(key)) {
+                evicted++;
+            } else {
+                addSuspect(key.key(), difference);
+            }
         }
     }
 

@@ -29,8 +29,8 @@ import java.util.SequencedSet;
 ///   later changes. If Redis changed the key while it was being read, the key becomes stale again.
 ///
 /// The follower copies the keys if the command cannot be replayed, fails, or uses a stale key. It also copies them if
-/// a key is missing that may have expired in the cluster before the command arrived. Keys can therefore keep their
-/// real expiry times, and no key is lost because its renewal arrives late.
+/// a key is missing that the cluster may have expired or evicted before the command arrived. Keys can therefore keep
+/// their real expiry times, and no key is lost because its renewal arrives late.
 public final class Follower {
 
     private static final int BATCH_CHANGES = 1_000;
@@ -111,7 +111,10 @@ public final class Follower {
         KeyFilter possiblyMissingKeys = destination.possiblyMissingKeys();
         List<Key> requiredKeys = change.overwritesKeys()
                 ? List.of()
-                : change.keys().stream().filter(possiblyMissingKeys::mayContain).toList();
+                : change.keys().stream()
+                        .filter(key -> possiblyMissingKeys.mayContain(key)
+                                || destination.cluster().mayEvictWithExpiry(key))
+                        .toList();
         // Track all keys of the command, because RENAME transfers an expiry time to another key.
         if (change.maySetExpiry() || !requiredKeys.isEmpty()) {
             change.keys().forEach(possiblyMissingKeys::add);

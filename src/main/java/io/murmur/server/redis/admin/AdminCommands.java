@@ -63,7 +63,8 @@ public final class AdminCommands {
     private void topology(Call call) {
         // A client that knows the topology can move to another node by itself.
         call.session().markUsedForDiscovery();
-        call.answer(TopologyCommand.buildReply(server.topology().topology()));
+        call.answer(TopologyCommand.buildReply(
+                server.topology().topology(), server.namespaces().current()));
     }
 
     private void registerConnectionCommands(CommandRegistry registry) {

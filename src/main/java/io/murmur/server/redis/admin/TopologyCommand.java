@@ -1,11 +1,15 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.capacity.Evictable;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.Topology;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,17 +25,20 @@ final class TopologyCommand {
     private static final long UNKNOWN_TIME = -1;
 
     private final Topology topology;
+    private final Namespaces settings;
     /// The index of each member in the list `nodes` of the reply. The rest of the reply refers to nodes by this
     /// index.
     private final Map<NodeId, Integer> indexesById = new TreeMap<>();
 
-    private TopologyCommand(Topology topology) {
+    private TopologyCommand(Topology topology, Namespaces settings) {
+        this.settings = settings;
         this.topology = topology;
         topology.members().forEach(member -> indexesById.put(member.node().id(), indexesById.size()));
     }
 
-    static Reply buildReply(Topology topology) {
-        return new TopologyCommand(topology).reply();
+    /// @param settings has the size limits of the databases
+    static Reply buildReply(Topology topology, Namespaces settings) {
+        return new TopologyCommand(topology, settings).reply();
     }
 
     private Reply reply() {
@@ -84,7 +91,7 @@ final class TopologyCommand {
         List<NodeId> voters = namespace.together()
                 ? groups.candidates().stream().flatMap(List::stream).distinct().toList()
                 : List.of();
-        return Reply.map(
+        List<Reply> fields = new ArrayList<>(List.of(
                 Reply.bulk("name"), Reply.bulk(namespace.name()),
                 Reply.bulk("protocol"), Reply.bulk(namespace.protocol().settingName()),
                 Reply.bulk("together"), flag(namespace.together()),
@@ -92,7 +99,14 @@ final class TopologyCommand {
                 Reply.bulk("conflict"), enumName(namespace.conflict()),
                 Reply.bulk("leaders"), listOf(groups.candidates(), this::leaderIndex),
                 Reply.bulk("voters"), replicas(voters),
-                Reply.bulk("stale-reads"), flag(namespace.readsStale()));
+                Reply.bulk("stale-reads"), flag(namespace.readsStale())));
+        List<Evictable> evictable = IntStream.range(0, Key.DATABASES)
+                .mapToObj(database -> settings.evictable(namespace, database))
+                .toList();
+        if (evictable.stream().anyMatch(keys -> keys != Evictable.NONE)) {
+            fields.addAll(List.of(Reply.bulk("evictable"), listOf(evictable, TopologyCommand::enumName)));
+        }
+        return new Reply.Map(fields);
     }
 
     /// Returns the index of the first usable candidate, or [#NO_NODE] if there is none.

@@ -1,6 +1,8 @@
 package io.murmur.server.redis.backup;
 
 import io.murmur.access.rules.User;
+import io.murmur.capacity.SizeLimit;
+import io.murmur.capacity.WhenFull;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
 import io.murmur.consensus.group.message.CutStep;
@@ -87,7 +89,7 @@ public final class BackupCommands {
     /// 1. the id of the cluster,
     /// 2. the number of partitions,
     /// 3. the number of replicas per partition,
-    /// 4. the name, settings and groups of each namespace, and
+    /// 4. the name, settings, groups and size limit of each namespace, and
     /// 5. the number 1 if all members support `FENCES`, `TOKEN` and `RAISE`, or else 0.
     private void layout(Call call) {
         Topology topology = server.topology().topology();
@@ -102,7 +104,8 @@ public final class BackupCommands {
                                 Reply.texts(settingsOf(namespace)),
                                 new Reply.Array(groupsOf(namespace).stream()
                                         .map(group -> Reply.number(group.number()))
-                                        .toList())))
+                                        .toList()),
+                                Reply.texts(limitSettingsOf(namespace.limit()))))
                         .toList()),
                 Reply.number(server.cluster().hasFenceBackups() ? 1 : 0)));
     }
@@ -116,6 +119,17 @@ public final class BackupCommands {
         }
         if (namespace.maxStalenessMillis() > 0) {
             settings.add("max-staleness=" + namespace.maxStalenessMillis() + "ms");
+        }
+        return settings;
+    }
+
+    private static List<String> limitSettingsOf(SizeLimit limit) {
+        List<String> settings = new ArrayList<>();
+        if (limit.isSet()) {
+            settings.add("size-max=" + limit.bytesMax());
+        }
+        if (limit.whenFull() != WhenFull.AUTO) {
+            settings.add("when-full=" + limit.whenFull().settingName());
         }
         return settings;
     }

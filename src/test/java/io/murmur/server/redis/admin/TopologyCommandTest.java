@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.NodeId;
@@ -45,7 +46,9 @@ final class TopologyCommandTest {
                         new Topology.Groups(Namespace.raft("jobs", 2, true), List.of(List.of(C, B, C, A)))),
                 LinkTimes.builder().put(B, C, 11_000).put(A, C, 49_000).build());
 
-        byte[] encoded = ReplyEncoder.encode(TopologyCommand.buildReply(topology), RespVersion.RESP3);
+        byte[] encoded = ReplyEncoder.encode(
+                TopologyCommand.buildReply(topology, new Namespaces(TestNamespace.active("default", 2, 2), List.of())),
+                RespVersion.RESP3);
 
         assertEquals(
                 """
