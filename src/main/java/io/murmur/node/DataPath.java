@@ -186,6 +186,7 @@ final class DataPath {
                     wasCleanShutdown,
                     hasLostData,
                     actorSettings.snapshotEvery(),
+                    namespaces,
                     _ -> onLaneReady());
             NodeGuardian.start(
                     guardian, LaneActor.create(replicas, laneSettings, lanes.get(lane)), "lane-" + lane, Props.empty());

@@ -101,6 +101,10 @@ record MessageDispatcher(
                 broker.publishKeyEvent('x', "expired", key);
                 yield true;
             }
+            case ReplicaNotice.KeyEvicted(var key) -> {
+                broker.publishKeyEvent('e', "evicted", key);
+                yield true;
+            }
             case ReplicaNotice notice -> background.offer(new BackgroundActor.Command.NoticeReceived(notice));
             default -> throw new IllegalArgumentException("there is no handler for " + message.getClass());
         };

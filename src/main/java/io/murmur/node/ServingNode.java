@@ -279,7 +279,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     }
 
     private void watchSizes() {
-        metrics.bindSizes(this::sizeSummary, () -> 0);
+        metrics.bindSizes(this::sizeSummary, replicas::tombstones);
         SizeWatch watch = new SizeWatch(settings.place().name(), text -> LOG.warn("Check the sizes: {}", text));
         actors.schedulePeriodically(SizeWatch.INTERVAL, () -> watch.check(sizes(), System.nanoTime()));
     }
@@ -299,7 +299,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     }
 
     private Sizes sizes() {
-        return Sizes.of(sizeSummary(), 0);
+        return Sizes.of(sizeSummary(), replicas.tombstones());
     }
 
     /// Returns whether this node has waited long enough for other members to contact it. The backup of a single node
@@ -365,6 +365,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 settings.replica(),
                 gate,
                 replicas,
+                capacities,
                 row -> {
                     outages.onRowStored(row);
                     LeaderlessChanges.onRowStored(row, tracking);

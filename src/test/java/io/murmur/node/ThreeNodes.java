@@ -25,6 +25,7 @@ import io.murmur.actor.transport.FrameActor;
 import io.murmur.actor.transport.FrameIntake;
 import io.murmur.actor.transport.MembershipMessages;
 import io.murmur.actor.transport.TransferActor;
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.CommonFeatures;
@@ -304,6 +305,7 @@ final class ThreeNodes {
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> !full.contains(self), () -> true, () -> false),
                 statistics,
+                Capacities.UNLIMITED,
                 _ -> {},
                 NodeClock.SYSTEM,
                 ways,

@@ -1,7 +1,11 @@
 package io.murmur.sim;
 
+import io.murmur.capacity.Evictable;
+import io.murmur.capacity.Usage;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.IntervalSet;
@@ -138,4 +142,36 @@ public sealed interface Fact {
     /// A replica's own counters that it knows to be applied or void at the end of the run, and the last counter
     /// that it assigned.
     record OwnCounters(ActorId self, int partition, IntervalSet known, long last) implements Fact {}
+
+    /// A lane has decided to evict a key.
+    ///
+    /// @param allowed the keys that may be evicted in the key's namespace
+    /// @param examinedDigest the digest of the object when the key was chosen
+    /// @param object the object that the delete supersedes
+    /// @param mayCreateEvents whether the node's condition allowed it to create events
+    record Evicted(
+            Key key,
+            Evictable allowed,
+            long examinedDigest,
+            StoredObject object,
+            Sibling delete,
+            boolean mayCreateEvents)
+            implements Fact {}
+
+    /// The size of a node's copy of a partition at the end of the run.
+    ///
+    /// @param reported null if the node has no report
+    /// @param recounted null if the copy is not a complete replica
+    record Size(
+            NodeId node,
+            String namespace,
+            int partition,
+            @Nullable Usage reported,
+            @Nullable Usage recounted) implements Fact {}
+
+    /// A node's count of tombstones at the end of the run, and the number of its rows that are tombstones.
+    record Tombstones(NodeId node, long counted, long rows) implements Fact {}
+
+    /// The size of the evicting namespace at the end of the run, and its limit.
+    record Total(long bytes, long bytesMax) implements Fact {}
 }

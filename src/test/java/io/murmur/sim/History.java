@@ -442,7 +442,7 @@ public final class History {
                     .forEach(sibling -> noteOwnDelete(row, sibling));
         }
 
-        /// Returns whether a node deleted an expired value on its own, without a client request.
+        /// Returns whether a node deleted an expired value or evicted a key, without a client request.
         private static boolean isOwnDelete(Sibling sibling) {
             return sibling.isDelete()
                     && sibling.operation().origin() == sibling.dot().actor().incarnation();
@@ -451,7 +451,9 @@ public final class History {
         private void noteOwnDelete(RowChange row, Sibling delete) {
             history.created(new Creating(
                     delete.dot(), row.key(), delete.operation(), row.after(), Attempt.FIRST, world.nanos()));
-            history.purged(new Purge(row.key(), row.before(), world.nanos()));
+            if (!SimEviction.isEviction(delete)) {
+                history.purged(new Purge(row.key(), row.before(), world.nanos()));
+            }
         }
     }
 }

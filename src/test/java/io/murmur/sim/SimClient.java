@@ -66,7 +66,7 @@ final class SimClient {
     void deleteAll() {
         left = 0;
         for (int number = 0; number < cluster.options().keys(); number++) {
-            Key key = Key.of("key" + number);
+            Key key = cluster.key(number);
             OperationId id = new OperationId(
                     origin, OperationId.firstSequenceAt(cluster.world().wallMillis()) | ++sequence);
             var operation = new History.Operation(
@@ -84,7 +84,7 @@ final class SimClient {
             listOrCount();
             return;
         }
-        Key key = Key.of("key" + random.nextInt(cluster.options().keys()));
+        Key key = cluster.key(random.nextInt(cluster.options().keys()));
         int kind = random.nextInt(100);
         if (kind < 35) {
             if (cluster.options().sessions() && random.nextBoolean()) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param namespaces the namespaces with which the cluster was formed
 /// @param batchesPurges whether the nodes purge keys in batches, as they do from feature level 13 on
 /// @param epochs the stewards and the operator; null if no replica moves
+/// @param limit the size limit; null if no key is evicted
 record SimCluster(
         World world,
         Options options,
@@ -38,7 +39,8 @@ record SimCluster(
         PartitionMap first,
         Namespaces namespaces,
         boolean batchesPurges,
-        @Nullable SimEpochs epochs) {
+        @Nullable SimEpochs epochs,
+        @Nullable SimLimit limit) {
 
     /// The time for which a request may still run after its outcome was reported as unknown. It is the longest
     /// pause of a node plus the timeout of a client.
@@ -70,6 +72,7 @@ record SimCluster(
                 Planner.firstMap(ids, partitions, options.replicas()),
                 new Namespaces(namespace, List.of()),
                 batchesPurges,
+                null,
                 null);
     }
 
@@ -87,7 +90,30 @@ record SimCluster(
                 stewards.latest().partitionMap(),
                 namespaces,
                 batchesPurges,
-                stewards);
+                stewards,
+                limit);
+    }
+
+    /// Returns the same cluster with a size limit, and with a second namespace that has none.
+    SimCluster evicting() {
+        Namespaces both = new Namespaces(namespaces.defaultNamespace(), List.of(copyOf(SimLimit.KEPT, 0)));
+        return new SimCluster(
+                world,
+                options,
+                safeguards,
+                history,
+                conditions,
+                ids,
+                first,
+                both,
+                batchesPurges,
+                epochs,
+                new SimLimit(world, options));
+    }
+
+    /// Returns the key with this number. In a run with a size limit, every third key is in the namespace without one.
+    Key key(int number) {
+        return Key.of((limit != null && number % 3 == 2 ? SimLimit.KEPT + ":key" : "key") + number);
     }
 
     /// Returns the latest partition map that any node has learned.
@@ -99,19 +125,26 @@ record SimCluster(
     Namespaces namespacesIn(FormedCluster formed) {
         FormedCluster.Rules next = formed.nextRules();
         int more = Math.max(formed.rules().replicas(), next == null ? 0 : next.replicas()) - options.replicas();
-        Namespace old = namespaces.defaultNamespace();
         var grown = new Namespaces(
-                new Namespace(
-                        old.name(),
-                        old.writeQuorum() + more,
-                        old.readQuorum(),
-                        old.conflict(),
-                        old.synced(),
-                        old.protocol(),
-                        old.repair(),
-                        old.sloppy()),
-                List.of());
+                copyOf(namespaces.defaultNamespace().name(), more),
+                namespaces.named().stream()
+                        .map(named -> copyOf(named.name(), more))
+                        .toList());
         return next == null ? grown : grown.whileChanging(null);
+    }
+
+    /// Returns a namespace with the settings of the default namespace, and a write quorum that is larger by `more`.
+    private Namespace copyOf(String name, int more) {
+        Namespace old = namespaces.defaultNamespace();
+        return new Namespace(
+                name,
+                old.writeQuorum() + more,
+                old.readQuorum(),
+                old.conflict(),
+                old.synced(),
+                old.protocol(),
+                old.repair(),
+                old.sloppy());
     }
 
     /// Records that client requests have ended. If no replica reported the outcome, a paused replica may still

@@ -166,7 +166,7 @@ final class SimExchange implements Holdings {
             case ReplicaNotice.KeyDeleted died -> purge(new PurgeInput.Died(died));
             case ReplicaNotice.KeyWillExpire ends -> purge(new PurgeInput.Ends(ends));
             case ReplicaNotice.EventsMissed missed -> purge(new PurgeInput.Missed(missed));
-            case ReplicaNotice.KeyExpired _ -> {}
+            case ReplicaNotice.KeyExpired _, ReplicaNotice.KeyEvicted _ -> {}
             case ReplicaNotice.Unpushed(var partitions) -> pull(new PullInput.Written(partitions));
             case ReplicaNotice.RowDamaged(var partition, var key) -> restore(new RestoreInput.Damaged(partition, key));
             case ReplicaNotice.VoidFound _,

@@ -22,6 +22,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Output;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -78,6 +79,7 @@ final class SimLane {
     /// The dots of each partition that were durably applied without a gap.
     private final TreeMap<Integer, VersionVector> applied = new TreeMap<>();
     private boolean persisting;
+    private @Nullable SimEviction eviction;
 
     SimLane(int number, LaneDecider decider, LaneState state, Shell shell) {
         this.number = number;
@@ -146,8 +148,22 @@ final class SimLane {
         pump();
     }
 
-    private void pump() {
+    /// Makes the lane count and evict its keys.
+    void evictWith(SimEviction newEviction) {
+        eviction = newEviction;
+    }
+
+    long tombstones() {
+        return Objects.requireNonNull(eviction).tombstones();
+    }
+
+    /// Starts the next batch, unless one is in flight or there is nothing to do.
+    void pump() {
         waiting.removeIf(next -> next.deadline().hasPassed(shell.now()));
+        if (!persisting && eviction != null) {
+            eviction.beforeBatch(waiting.size())
+                    .forEach(evict -> waiting.add(new Waiting(state.self().node(), evict, Deadline.NEVER)));
+        }
         if (persisting || waiting.isEmpty()) {
             return;
         }
@@ -201,6 +217,9 @@ final class SimLane {
             decider.evolve(state, recorded);
         }
         persisting = true;
+        if (eviction != null) {
+            eviction.onDecided(decision.events());
+        }
         // A crash may keep durable data but lose the message about it, so the disk reports to the history.
         Runnable onDisk = () -> {
             decision.afterDurable().forEach(shell::note);
@@ -208,6 +227,9 @@ final class SimLane {
         };
         shell.persist(number, decision.events(), onDisk, () -> {
             persisting = false;
+            if (eviction != null) {
+                eviction.onStored(decision.events());
+            }
             showApplied();
             answerSurveys();
             decision.afterDurable().forEach(shell::run);

@@ -1,5 +1,6 @@
 package io.murmur.sim;
 
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
@@ -148,6 +149,12 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         SimExchange started = exchange;
         if (started != null) {
             every(SimExchange.TICK_MILLIS, started::tick);
+        }
+        SimLimit limit = cluster.limit();
+        if (limit != null) {
+            Capacities capacities = limit.capacitiesOf(self.node());
+            lanes.forEach(lane -> lane.evictWith(new SimEviction(cluster, this, lane.state(), capacities)));
+            every(SimEviction.TICK_MILLIS, () -> List.copyOf(lanes).forEach(SimLane::pump));
         }
         every(HEARTBEAT_MILLIS, this::sendHeartbeats);
         sendHeartbeats();
@@ -457,6 +464,10 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         alive = false;
         cluster.conditions().away(index, true, cluster.world().nanos());
         lanes.clear();
+        SimLimit limit = cluster.limit();
+        if (limit != null) {
+            limit.forget(self.node());
+        }
         cluster.ended(clients.size(), new Outcome.Failed(Failure.UNKNOWN));
         clients.clear();
         others.begin();

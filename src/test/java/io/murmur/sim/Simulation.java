@@ -30,6 +30,8 @@ import io.murmur.sim.check.ReadsNeverGoBack;
 import io.murmur.sim.check.RefusedMeansNotExecuted;
 import io.murmur.sim.check.SessionsAreMonotonic;
 import io.murmur.sim.check.SupersededStaysSuperseded;
+import io.murmur.sim.check.eviction.EvictionsAreExact;
+import io.murmur.sim.check.eviction.SizesFitRows;
 import io.murmur.sim.check.listing.CountsAreExact;
 import io.murmur.sim.check.listing.PagesAreInOrder;
 import io.murmur.sim.check.listing.PagesShowWhatReadsWould;
@@ -89,7 +91,9 @@ public final class Simulation {
         }
 
         private String testName() {
-            if (options.contains(ACROSS_REGIONS)) {
+            if (options.contains(EVICTING)) {
+                return "LeaderlessEvictionSimulationTest";
+            } else if (options.contains(ACROSS_REGIONS)) {
                 return "RegionsSimulationTest";
             }
             return options.contains(MOVING) ? "MovesSimulationTest" : "ActiveReplicationSimulationTest";
@@ -101,6 +105,9 @@ public final class Simulation {
     private static final long HIDING_NANOS = 700 * World.MILLI;
     private static final String MOVING = ", with moves";
     private static final String ACROSS_REGIONS = ", across regions";
+    private static final String EVICTING = ", with eviction";
+    /// One in this many runs with eviction also moves replicas.
+    private static final int SEEDS_PER_MOVING_EVICTION = 8;
     /// One in this many runs across regions also moves replicas.
     private static final int SEEDS_PER_MOVING_RUN = 10;
     private static final int BELIEFS_PER_NODE = 3;
@@ -128,19 +135,28 @@ public final class Simulation {
     private final @Nullable SimRegions regions;
 
     private Simulation(long seed, Safeguards safeguards, boolean moves, boolean hasRegions) {
-        this(seed, safeguards, moves, hasRegions, false);
+        this(seed, safeguards, moves, hasRegions, false, false);
     }
 
-    private Simulation(long seed, Safeguards safeguards, boolean moves, boolean hasRegions, boolean batchesPurges) {
+    private Simulation(
+            long seed,
+            Safeguards safeguards,
+            boolean moves,
+            boolean hasRegions,
+            boolean batchesPurges,
+            boolean evicts) {
         this.seed = seed;
         this.world = new World(seed);
         this.random = world.stream();
         SplittableRandom draws = world.stream();
         this.options = Stream.generate(() -> Options.draw(draws))
                 .filter(drawn -> !moves || drawn.allowsMoves())
+                // Only anti-entropy delivers an eviction whose message was lost.
+                .filter(drawn -> !evicts || drawn.exchanges())
                 .findFirst()
                 .orElseThrow();
-        SimCluster drawn = SimCluster.draw(world, options, safeguards, batchesPurges);
+        SimCluster unlimited = SimCluster.draw(world, options, safeguards, batchesPurges);
+        SimCluster drawn = evicts ? unlimited.evicting() : unlimited;
         this.network = new SimNetwork(
                 world,
                 options,
@@ -166,7 +182,12 @@ public final class Simulation {
     /// Runs `seed` with nodes that purge keys in batches. In the other runs they purge each key separately, as they do
     /// during an upgrade.
     static Result runWithPurgeBatches(long seed, Safeguards safeguards, boolean moves) {
-        return new Simulation(seed, safeguards, moves, false, true).run();
+        return new Simulation(seed, safeguards, moves, false, true, false).run();
+    }
+
+    /// Runs `seed` with a size limit that evicts keys.
+    static Result runWithEviction(long seed, Safeguards safeguards) {
+        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_EVICTION == 0, false, true, true).run();
     }
 
     /// Runs `seed` over unequal links, whose times the nodes know.
@@ -217,7 +238,10 @@ public final class Simulation {
                 .count();
         return new Result(
                 seed,
-                options + (epochs == null ? "" : MOVING) + (regions == null ? "" : ACROSS_REGIONS),
+                options
+                        + (epochs == null ? "" : MOVING)
+                        + (regions == null ? "" : ACROSS_REGIONS)
+                        + (cluster.limit() == null ? "" : EVICTING),
                 world.traceHash(),
                 world.resultHash(),
                 world.steps(),
@@ -278,7 +302,7 @@ public final class Simulation {
     private void scheduleCorruption() {
         SimNode victim = nodes.get(random.nextInt(nodes.size()));
         for (int i = 0; i < options.corruptRows(); i++) {
-            Key key = Key.of("key" + random.nextInt(options.keys()));
+            Key key = cluster.key(random.nextInt(options.keys()));
             world.after(delayWithinFaults(), () -> victim.corruptRow(key));
         }
     }
@@ -371,7 +395,7 @@ public final class Simulation {
             }
             if (!node.hasLostData()) {
                 for (int number = 0; number < options.keys(); number++) {
-                    noteHeld(node, Key.of("key" + number));
+                    noteHeld(node, cluster.key(number));
                 }
                 node.lanes().forEach(lane -> lane.state().replicas().forEach(replica -> noteApplied(node, replica)));
             }
@@ -409,7 +433,7 @@ public final class Simulation {
         }
         TreeMap<Key, VersionVector> contexts = new TreeMap<>();
         for (int number = 0; number < options.keys(); number++) {
-            Key key = Key.of("key" + number);
+            Key key = cluster.key(number);
             if (node.partitionOf(key) == replica.partition()) {
                 VersionVector purged = cluster.history().purgedBefore(key, world.nanos());
                 contexts.put(
@@ -491,7 +515,7 @@ public final class Simulation {
     /// Reads every key at all replicas that may serve requests.
     private void readEverything() {
         for (int number = 0; number < options.keys(); number++) {
-            Key key = Key.of("key" + number);
+            Key key = cluster.key(number);
             List<NodeId> replicas = replicasThatCount(key);
             if (replicas.isEmpty()) {
                 cluster.history().violate("no replica of " + key + " is whole after the heal");
@@ -559,6 +583,10 @@ public final class Simulation {
             epochs.lostNanos().forEach((node, nanos) -> history.note(new Fact.DeclaredLost(node, nanos)));
         }
         noteDisks();
+        SimLimit limit = cluster.limit();
+        if (limit != null) {
+            new SizeProbe(cluster, limit, nodes).run();
+        }
         scans.forEach(SimScan::judge);
         checkers().forEach(checker -> checker.check(history));
     }
@@ -583,6 +611,13 @@ public final class Simulation {
                 checkers.add(new DeletesAreForgotten());
             }
         }
+        if (cluster.limit() != null) {
+            boolean keepsAllEvents = !cluster.history().hasLostUnsyncedWrites()
+                    && !options.losesDataDirectory()
+                    && options.corruptRows() == 0
+                    && cluster.history().all(Fact.DeclaredLost.class).isEmpty();
+            checkers.addAll(List.of(new EvictionsAreExact(options.conflict(), keepsAllEvents), new SizesFitRows()));
+        }
         if (options.lastWriterWins()) {
             checkers.add(new LastWriterIsShown());
         }
@@ -604,7 +639,11 @@ public final class Simulation {
         if (options.sloppy()) {
             return checkers;
         }
-        checkers.add(new RepliesMatchSerialOrder(options.passive() ? Conditions.SETTLE_NANOS : 0));
+        // The checkers of the data types explain every removal by a client's operation.
+        boolean onlyClientsRemove = cluster.limit() == null;
+        if (onlyClientsRemove) {
+            checkers.add(new RepliesMatchSerialOrder(options.passive() ? Conditions.SETTLE_NANOS : 0));
+        }
         checkers.add(new OperationsTakeEffectOnce());
         if (options.readsMeetWrites()) {
             checkers.add(new PagesShowWhatReadsWould());
@@ -615,8 +654,10 @@ public final class Simulation {
             checkers.add(new SessionsAreMonotonic());
         }
         if (!options.passive()) {
+            checkers.add(new PlainWritesSupersede());
+        }
+        if (!options.passive() && onlyClientsRemove) {
             checkers.addAll(List.of(
-                    new PlainWritesSupersede(),
                     new IncrementsAddUp(),
                     new ElementsMatchWrites(!options.clocksWrong()),
                     new AdditionsAreCounted(options.conflict(), !options.clocksWrong())));
@@ -636,7 +677,7 @@ public final class Simulation {
                     .forEach(key -> world.result(node.disk().object(key).encoded()));
         }
         for (int number = 0; number < options.keys(); number++) {
-            Key key = Key.of("key" + number);
+            Key key = cluster.key(number);
             for (NodeId replica : replicasThatCount(key)) {
                 byte[] row = nodes.get(cluster.indexOf(replica)).disk().row(key);
                 cluster.history().note(new Fact.Row(replica, key, row == null ? null : ByteBuffer.wrap(row)));

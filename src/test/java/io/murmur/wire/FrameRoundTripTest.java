@@ -111,6 +111,7 @@ class FrameRoundTripTest {
                 ReplicaRequest.RemovePurged.class,
                 ReplicaRequest.Restore.class,
                 ReplicaRequest.Release.class,
+                ReplicaRequest.Evict.class,
                 ReplicaRequest.Joined.class,
                 SyncRequest.ListDead.class,
                 SyncReply.DeadListed.class));

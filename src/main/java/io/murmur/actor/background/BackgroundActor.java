@@ -210,6 +210,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case ReplicaNotice.EventsLost lost -> jobs.restoring().onEventsLost(lost);
             case ReplicaNotice.VoidFound _,
                     ReplicaNotice.KeyExpired _,
+                    ReplicaNotice.KeyEvicted _,
                     ReplicaNotice.RolledBack _,
                     ReplicaNotice.ManySiblings _ -> {}
         }

@@ -1,6 +1,7 @@
 package io.murmur.actor.replica;
 
 import io.murmur.actor.Inbox;
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
 import io.murmur.leaderless.replica.LaneCommand;
@@ -23,6 +24,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
@@ -47,6 +49,9 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 /// If the disk is too full for a batch, no part of the batch is written and no reply is sent. The lane then restarts
 /// from its journal.
 ///
+/// Between two batches the lane counts its keys and chooses keys to evict ([LaneCapacity]). A timer wakes it for this
+/// work while it has no requests.
+///
 /// The actor's state is a [LaneState]. It does not contain the objects. They are read from the table, which may block
 /// the thread.
 public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, LaneBatch, LaneState> {
@@ -56,6 +61,10 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// Maximum time to load objects for a batch. Lanes share threads, and a slow disk would otherwise delay
     /// them all.
     private static final long GATHERING_MILLIS_MAX = 20;
+    /// The time between two ticks while the lane counts or is near a size limit, and at other times.
+    private static final Duration TICK = Duration.ofMillis(20);
+
+    private static final Duration QUIET_TICK = Duration.ofSeconds(1);
 
     public sealed interface Command {
         /// A change request from a node, which may be this node.
@@ -87,6 +96,11 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
 
     private record JournalReplayed() implements InternalCommand {}
 
+    private record TickDue() implements InternalCommand {}
+
+    /// Waits in the inbox to make the lane start another batch.
+    private record WorkLeft() implements InternalCommand {}
+
     private sealed interface InternalCommand extends Command {}
 
     /// The identity and start conditions of a lane.
@@ -102,6 +116,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             boolean wasShutDownCleanly,
             boolean hasLostData,
             int snapshotEvery,
+            NamespaceSource namespaces,
             Consumer<Integer> ready) {
 
         public Lane {
@@ -116,21 +131,28 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private final BatchGatherer gatherer;
     private final LaneOutputs outputs;
     private final LaneTables tables;
+    private final LaneCapacity capacity;
+    private final TimerScheduler<Command> timers;
     private final List<ReplicaEvent.TreeCorrected> corrections = new ArrayList<>();
     /// The operations that coordinators have looked up. It covers the whole process, so it survives a lane restart.
     private final OperationWindow lookedUpOperations;
 
     private boolean isStarted;
+    private boolean ticksSlowly;
 
     public static Behavior<Command> create(ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
-        return Behaviors.setup(context -> {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new LaneActor(context, dependencies, lane, inbox);
-        });
+            return new LaneActor(context, timers, dependencies, lane, inbox);
+        }));
     }
 
     private LaneActor(
-            ActorContext<Command> context, ReplicaDependencies dependencies, Lane lane, Inbox<Command> inbox) {
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            ReplicaDependencies dependencies,
+            Lane lane,
+            Inbox<Command> inbox) {
         super(
                 PersistenceId.ofUniqueId(dependencies.self().node() + "-lane-" + lane.number()),
                 // Restart after a failed write, with a delay that grows from 200 ms to 5 s and varies by up to 10%.
@@ -140,7 +162,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         this.lane = lane;
         this.inbox = inbox;
         this.lookedUpOperations = new OperationWindow(dependencies.limits().windowSize());
-        this.outputs = new LaneOutputs(dependencies);
+        this.timers = timers;
+        this.capacity = new LaneCapacity(dependencies, lane);
+        this.outputs = new LaneOutputs(dependencies, capacity::onEvicted);
         this.tables = new LaneTables(dependencies);
         this.gatherer = new BatchGatherer(
                 new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish),
@@ -157,15 +181,41 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         return (state, command) -> switch (command) {
             // These commands arrive through the inbox only. Sent directly, they could be handled before the
             // lane has started.
-            case Command.Change _, Command.Survey _, Command.CorrectTree _ ->
+            case Command.Change _, Command.Survey _, Command.CorrectTree _, WorkLeft _ ->
                 Effect().unhandled();
             case Command.Drain _ ->
                 isStarted ? processNextBatch(state) : Effect().none();
             case JournalReplayed _ -> start(state);
+            case TickDue _ -> {
+                tick();
+                yield Effect().none();
+            }
         };
     }
 
+    private void tick() {
+        ticksSlowly = !capacity.isBusy(dependencies.clock().now());
+        timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
+        // A full inbox wakes the lane anyway.
+        boolean _ = inbox.offer(new WorkLeft());
+    }
+
+    /// Ends a batch. The lane is woken again if it has requests or work of its own.
+    private void release() {
+        Now now = dependencies.clock().now();
+        if (capacity.hasMoreWork(now)) {
+            boolean _ = inbox.offer(new WorkLeft());
+        }
+        if (ticksSlowly && capacity.isBusy(now)) {
+            ticksSlowly = false;
+            timers.startSingleTimer(new TickDue(), TICK);
+        }
+        inbox.release();
+    }
+
     private Effect<LaneBatch, LaneState> processNextBatch(LaneState state) {
+        // This comes first, so that its time counts as queueing time of the requests.
+        List<ReplicaRequest.Evict> evictions = capacity.beforeBatch(inbox.size());
         Now startTime = dependencies.clock().now();
         outputs.beginBatch(startTime.nanos());
         long deadlineNanos = startTime.nanosAfterMillis(GATHERING_MILLIS_MAX);
@@ -175,6 +225,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             gather(command, state, now);
             return !now.hasReached(deadlineNanos) && !gatherer.isFull();
         });
+        // Evictions are decided last, so that a write in the same batch saves its key.
+        evictions.forEach(eviction -> gatherer.add(dependencies.self().node(), eviction));
         return decide(state);
     }
 
@@ -200,6 +252,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private Effect<LaneBatch, LaneState> start(LaneState state) {
         isStarted = true;
         tables.buildMissingTrees(state);
+        capacity.restart();
+        tick();
         ClusterState cluster = dependencies.cluster().get();
         var decision = dependencies
                 .decider()
@@ -223,7 +277,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         List<Loaded> batch = gatherer.takeBatch();
         if (batch.isEmpty() && corrections.isEmpty()) {
             outputs.flush();
-            inbox.release();
+            release();
             return Effect().none();
         }
         dependencies.statistics().recordBatch(batch.size());
@@ -244,18 +298,19 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         if (decision.events().isEmpty()) {
             return Effect().none().thenRun(_ -> finish(decision));
         }
-        LaneBatch batch = new LaneBatch(decision.events());
+        LaneBatch batch = new LaneBatch(decision.events(), capacity.storesValueBytes());
         long handedOverNanos = dependencies.clock().nanos();
         return Effect().persist(batch).thenRun((LaneState state) -> {
             outputs.waitedForDisk(batch.writeBeganNanos() - handedOverNanos);
             outputs.onBatchDurable(batch, state);
+            capacity.onBatchDurable(batch);
             finish(decision);
         });
     }
 
     private void finish(Decision<Recorded, ReplicaReply> decision) {
         outputs.runAndFlush(decision.afterDurable());
-        inbox.release();
+        release();
     }
 
     @Override

@@ -17,13 +17,16 @@ public final class LaneBatch implements StorableEvent {
     public static final int TAG = 1;
 
     private final List<Recorded> recorded;
+    private final boolean storesValueBytes;
     private volatile long writeBeganNanos;
 
     /// Creates a batch.
     ///
     /// @param recorded the changes in the order in which they were decided. They have no table rows if they were
     ///     read from the journal
-    public LaneBatch(List<Recorded> recorded) {
+    /// @param storesValueBytes whether the data directory's level allows index rows with the size of their values
+    public LaneBatch(List<Recorded> recorded, boolean storesValueBytes) {
+        this.storesValueBytes = storesValueBytes;
         this.recorded = List.copyOf(recorded);
     }
 
@@ -45,7 +48,7 @@ public final class LaneBatch implements StorableEvent {
     ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a lane batch
     public static LaneBatch decode(byte[] record) {
-        return new LaneBatch(JournalRecord.decode(record));
+        return new LaneBatch(JournalRecord.decode(record), false);
     }
 
     @Override
@@ -68,15 +71,14 @@ public final class LaneBatch implements StorableEvent {
         }
     }
 
-    private static void writeRow(RowChange change, RowWriter rows) {
+    private void writeRow(RowChange change, RowWriter rows) {
         int partition = change.partition();
         // An object that is not known is absent, so its rows are deleted.
         if (change.after().isKnown()) {
-            rows.putObject(
-                    partition,
-                    change.key(),
-                    change.after().encoded(),
-                    IndexRow.of(change.after(), change.provenance()).encode());
+            IndexRow index = storesValueBytes
+                    ? IndexRow.measured(change.after(), change.provenance())
+                    : IndexRow.of(change.after(), change.provenance());
+            rows.putObject(partition, change.key(), change.after().encoded(), index.encode());
         } else {
             rows.deleteObject(partition, change.key());
         }

@@ -9,6 +9,7 @@ import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Output;
@@ -19,6 +20,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     private static final int WARNED_KEYS_MAX = 1_000;
 
     private final ReplicaDependencies dependencies;
+    private final Consumer<Key> onEvicted;
     /// For each key, its number of siblings at the last warning, divided by ten.
     private final Map<String, Integer> warnedAtTens = new HashMap<>();
     private final Outbox outbox;
@@ -40,7 +43,9 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     /// The partitions that the current batch has changed. Used only by [#publishApplied].
     private final BitSet changedPartitions = new BitSet();
 
-    LaneOutputs(ReplicaDependencies dependencies) {
+    /// @param onEvicted called with each key that the lane has evicted
+    LaneOutputs(ReplicaDependencies dependencies, Consumer<Key> onEvicted) {
+        this.onEvicted = onEvicted;
         this.dependencies = dependencies;
         this.outbox = dependencies.newOutbox();
     }
@@ -192,6 +197,10 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                     ReplicaNotice.EventsMissed _,
                     ReplicaNotice.RowDamaged _,
                     ReplicaNotice.Unpushed _ -> outbox.send(self, notice);
+            case ReplicaNotice.KeyEvicted(var key) -> {
+                onEvicted.accept(key);
+                outbox.send(self, notice);
+            }
             case ReplicaNotice.RolledBack(var partition, var seen) ->
                 dependencies
                         .stops()

@@ -2,6 +2,7 @@ package io.murmur.actor.replica;
 
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.LaneDecider;
 import io.murmur.leaderless.replica.ReplicaLimits;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 ///
 /// @param cluster returns the current state of the cluster
 /// @param gate decides which requests the replicas may serve at the moment
+/// @param capacities receives the sizes of the replicas, and says when keys must be evicted
 /// @param stored called on a lane's thread for each durable change of a row; must neither block nor throw
 /// @param stops the callbacks that stop the node immediately
 public record ReplicaDependencies(
@@ -26,6 +28,7 @@ public record ReplicaDependencies(
         ReplicaLimits limits,
         ReplicaGate gate,
         ReplicaStatistics statistics,
+        Capacities capacities,
         Consumer<RowChange> stored,
         NodeClock clock,
         Outbox.Routes routes,

@@ -64,6 +64,13 @@ public final class ReplicaGate {
         return !hasDiskSpace.getAsBoolean() && hasReserve.getAsBoolean();
     }
 
+    /// Returns whether replicas may create deletes.
+    boolean mayDelete() {
+        return mayServe.getAsBoolean()
+                && !isClockSkewed.getAsBoolean()
+                && (hasDiskSpace.getAsBoolean() || hasReserve.getAsBoolean());
+    }
+
     private static void addIf(boolean condition, Refusal reason, Set<Refusal> reasons) {
         if (condition) {
             reasons.add(reason);

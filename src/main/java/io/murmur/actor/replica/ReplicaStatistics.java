@@ -2,6 +2,8 @@ package io.murmur.actor.replica;
 
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.version.VersionVector;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -11,6 +13,7 @@ public final class ReplicaStatistics {
 
     private final AtomicReferenceArray<KeyCounts> livingKeys;
     private final AtomicReferenceArray<VersionVector> applied;
+    private final Map<Integer, Long> tombstonesByLane = new ConcurrentHashMap<>();
     private final AtomicLong newest = new AtomicLong();
     private final LongAdder batches = new LongAdder();
     private final LongAdder changes = new LongAdder();
@@ -26,6 +29,16 @@ public final class ReplicaStatistics {
 
     void livingKeys(int partition, KeyCounts keys) {
         livingKeys.set(partition, keys);
+    }
+
+    void tombstones(int lane, long count) {
+        tombstonesByLane.put(lane, count);
+    }
+
+    /// Returns the number of deleted keys that this node stores until they are purged. After a start, it grows while
+    /// the lanes count their rows.
+    public long tombstones() {
+        return tombstonesByLane.values().stream().mapToLong(Long::longValue).sum();
     }
 
     void applied(int partition, VersionVector withoutGaps) {

@@ -6,6 +6,7 @@ import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
@@ -15,6 +16,7 @@ import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Decision;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
+import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Output;
 import io.murmur.machine.Safeguard;
@@ -162,14 +164,23 @@ final class BatchDraft {
     /// Queues a reply that may be sent before the batch is durable. The reply must make no claim about this node's
     /// disk.
     void replyNow(NodeId recipient, ReplicaReply reply) {
-        sendNow.add(new Output.Send<>(recipient, reply));
+        if (reply.correlation() != Routing.NO_REPLY) {
+            sendNow.add(new Output.Send<>(recipient, reply));
+        }
     }
 
     /// Queues a reply that must wait until the batch is durable, because it confirms durability or contains data of
     /// this batch.
     void replyAfterDurable(NodeId recipient, ReplicaReply reply) {
+        if (reply.correlation() != Routing.NO_REPLY) {
+            sendAfterDurable(recipient, reply);
+        }
+    }
+
+    /// Queues a message that contains data of this batch.
+    void sendAfterDurable(NodeId recipient, Message message) {
         boolean waitsForSync = safeguards.has(Safeguard.ANSWER_AFTER_SYNC);
-        (waitsForSync ? afterDurable : sendNow).add(new Output.Send<>(recipient, reply));
+        (waitsForSync ? afterDurable : sendNow).add(new Output.Send<>(recipient, message));
     }
 
     /// Acknowledges a request once the batch is durable, or refuses it if the lane may not acknowledge writes.

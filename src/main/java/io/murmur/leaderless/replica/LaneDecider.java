@@ -12,6 +12,7 @@ import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.version.Dot;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// the earlier ones ([BatchDraft]), and the whole batch becomes durable at once.
 ///
 /// For a `SET`, [CreateEventStep] creates the event on the coordinator's node, and [MergeStep] stores it on the other
-/// replicas. [PurgeStep] removes deleted keys from the disk.
+/// replicas. [EvictStep] deletes keys because of a size limit. [PurgeStep] removes deleted keys from the disk.
 public final class LaneDecider implements Decider<LaneState, LaneCommand, Recorded, ReplicaReply> {
 
     private final NamespaceSource namespaces;
@@ -136,6 +137,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         CreateEventStep create = new CreateEventStep(draft, namespaces, rules);
         MergeStep merge = new MergeStep(draft, namespaces, limits, safeguards, handle);
         PurgeStep purge = new PurgeStep(draft, namespaces, handle.cluster(), limits, safeguards);
+        EvictStep evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);
         for (Loaded loaded : handle.batch()) {
             Routing routing = loaded.request().routing();
             ClusterState cluster = handle.cluster();
@@ -155,6 +157,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             } else {
                 switch (loaded.request()) {
                     case ReplicaRequest.CreateEvent request -> create.decide(replica, loaded, request, now);
+                    case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
                     case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
                     case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
                     case ReplicaRequest.MergeChange request ->
@@ -201,6 +204,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Recall recall -> isJoining || mayBeFallback(recall.key(), partition, cluster);
             case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
+            case ReplicaRequest.Evict _ -> false;
             case ReplicaRequest.RemovePurged _ -> true;
             case ReplicaRequest.Release _, ReplicaRequest.VoidVote _ -> !isJoining;
             case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
@@ -217,6 +221,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private static @Nullable Refusal refusalOf(LaneCommand.Handle handle, ReplicaRequest.Change request) {
         return switch (request) {
             case ReplicaRequest.CreateEvent create -> handle.refusalFor(create.mutation());
+            case ReplicaRequest.Evict _ -> handle.refusalFor(new Mutation.Delete());
             case ReplicaRequest.Merge _, ReplicaRequest.MergeChange _, ReplicaRequest.Release _ -> null;
             case ReplicaRequest.FillVoid _,
                     ReplicaRequest.RemovePurged _,

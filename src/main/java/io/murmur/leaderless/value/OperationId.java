@@ -1,5 +1,6 @@
 package io.murmur.leaderless.value;
 
+import io.murmur.leaderless.version.ActorId;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import java.util.HexFormat;
@@ -17,6 +18,12 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
     /// Returns the first sequence number that an origin may use at `wallMillis`.
     public static long firstSequenceAt(long wallMillis) {
         return wallMillis << COUNTER_BITS;
+    }
+
+    /// Returns the id that all evictions of a writer share. Nothing retries an eviction, and distinct ids would displace
+    /// those of clients from the replicas' windows.
+    public static OperationId ofEvictions(ActorId writer) {
+        return new OperationId(writer.incarnation(), 0);
     }
 
     /// Parses the text form, which is 32 hexadecimal digits.

@@ -327,6 +327,15 @@ public final class StoredObject {
         return bytes;
     }
 
+    /// Returns the total length of the values and elements, including concurrent and expired ones.
+    public int valueBytes() {
+        int bytes = 0;
+        for (Sibling sibling : siblings) {
+            bytes += sibling.length();
+        }
+        return bytes;
+    }
+
     /// Returns an estimate of the bytes that the object occupies in memory after it was read or received. The
     /// estimate covers the encoded form and the decoded values. It is 0 for a key that was never written.
     public long memoryBytes() {

@@ -53,7 +53,7 @@ final class BatchGathererTest {
                     new PeerDirectory(),
                     (_, _) -> {},
                     new FrameStatistics());
-            var outputs = new LaneOutputs(ReaderActorTest.supplies(dataDirectory, NodeClock.SYSTEM, ways));
+            var outputs = new LaneOutputs(ReaderActorTest.supplies(dataDirectory, NodeClock.SYSTEM, ways), _ -> {});
             var loader = new ObjectLoader(dataDirectory.objects(), new ReplicaStatistics(1), _ -> {});
             var gatherer = new BatchGatherer(loader, outputs);
             int added = 0;

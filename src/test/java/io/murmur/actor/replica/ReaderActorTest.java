@@ -10,6 +10,7 @@ import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.PeerDirectory;
+import io.murmur.capacity.Capacities;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
@@ -173,6 +174,7 @@ final class ReaderActorTest {
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> true, () -> true, () -> false),
                 new ReplicaStatistics(1),
+                Capacities.UNLIMITED,
                 _ -> {},
                 clock,
                 ways,

@@ -56,6 +56,7 @@ final class Modules {
         leaderless("leaderless.repair", "leaderless.antientropy");
         leaderless("leaderless.audit", "leaderless.antientropy");
         leaderless("leaderless.outage");
+        leaderless("leaderless.eviction");
 
         module("tls", "bytes");
         module("storage", ANY_CORE, "engine", "consensus");

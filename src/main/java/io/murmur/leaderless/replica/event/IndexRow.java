@@ -14,25 +14,37 @@ import org.jspecify.annotations.Nullable;
 /// @param expiresAt the wall-clock time in milliseconds from which no value is visible. It is [#DELETED_AT] if the
 ///     key has no value, and [Expiry#NEVER] if a value does not expire
 /// @param size the length of the encoded object
-/// @param provenance how the object reached this replica, or null if that was not recorded. This is the only field in
-///     which replicas with the same object may differ
+/// @param valueBytes the size of the values ([StoredObject#valueBytes]), or [#UNMEASURED]
+/// @param provenance how the object reached this replica, or null if that was not recorded. Replicas with the same
+///     object may differ in this field and in whether they have measured the values
 public record IndexRow(
         long expiresAt,
         ObjectDigest digest,
         int size,
+        int valueBytes,
         @Nullable Provenance provenance) {
 
     /// The value of `expiresAt` for a key without a value.
     public static final long DELETED_AT = Long.MIN_VALUE;
 
+    /// The value of `valueBytes` in a row without a value, and in a row that was written below feature level 13.
+    public static final int UNMEASURED = -1;
+
     /// The first byte of an encoded row: the key has no value, a value that never expires, or a value that expires.
     private static final int DELETED = 0;
     private static final int LIVING = 1;
     private static final int EXPIRING = 2;
+    /// Is added to the first byte if the row has the size of the values.
+    private static final int FLAG_MEASURED = 4;
 
     /// Creates a row that does not record how the object arrived.
     public IndexRow(long expiresAt, ObjectDigest digest, int size) {
         this(expiresAt, digest, size, null);
+    }
+
+    /// Creates a row without the size of the values.
+    public IndexRow(long expiresAt, ObjectDigest digest, int size, @Nullable Provenance provenance) {
+        this(expiresAt, digest, size, UNMEASURED, provenance);
     }
 
     public static IndexRow of(StoredObject object) {
@@ -41,8 +53,19 @@ public record IndexRow(
 
     /// Returns the index row of `object`, which has reached this replica as `provenance` says.
     public static IndexRow of(StoredObject object, @Nullable Provenance provenance) {
-        long expiresAt = object.isAlive() ? object.expiresAt() : DELETED_AT;
-        return new IndexRow(expiresAt, ObjectDigest.of(object), object.encoded().length, provenance);
+        return new IndexRow(expiryOf(object), ObjectDigest.of(object), object.encoded().length, provenance);
+    }
+
+    /// Like [#of(StoredObject, Provenance)], but with the size of the values, which earlier releases cannot read.
+    public static IndexRow measured(StoredObject object, @Nullable Provenance provenance) {
+        long expiresAt = expiryOf(object);
+        int valueBytes = expiresAt == DELETED_AT ? UNMEASURED : object.valueBytes();
+        return new IndexRow(expiresAt, ObjectDigest.of(object), object.encoded().length, valueBytes, provenance);
+    }
+
+    /// Returns the field `expiresAt` of the index row of `object`.
+    public static long expiryOf(StoredObject object) {
+        return object.isAlive() ? object.expiresAt() : DELETED_AT;
     }
 
     /// Returns whether the key has a visible value at the given time.
@@ -52,11 +75,15 @@ public record IndexRow(
 
     public byte[] encode() {
         boolean expires = expiresAt != DELETED_AT && expiresAt != Expiry.NEVER;
-        BytesWriter out = new BytesWriter(32)
-                .u8(expiresAt == DELETED_AT ? DELETED : expires ? EXPIRING : LIVING)
+        int state = expiresAt == DELETED_AT ? DELETED : expires ? EXPIRING : LIVING;
+        BytesWriter out = new BytesWriter(expires ? 40 : 32)
+                .u8(valueBytes == UNMEASURED ? state : state | FLAG_MEASURED)
                 .i64(digest.version())
                 .i64(digest.content())
                 .varint(size);
+        if (valueBytes != UNMEASURED) {
+            out.varint(valueBytes);
+        }
         if (expires) {
             out.i64(expiresAt);
         }
@@ -71,16 +98,18 @@ public record IndexRow(
     /// @throws MalformedBytes when the bytes are not an index row
     public static IndexRow decode(byte[] row) {
         BytesReader in = new BytesReader(row);
-        int state = in.u8();
+        int first = in.u8();
+        int state = first & ~FLAG_MEASURED;
         if (state > EXPIRING) {
-            throw new MalformedBytes("index rows of state " + state + " are not known to this version");
+            throw new MalformedBytes("index rows of state " + first + " are not known to this version");
         }
         ObjectDigest digest = new ObjectDigest(in.i64(), in.i64());
         int size = in.count(Integer.MAX_VALUE);
+        int valueBytes = first == state ? UNMEASURED : in.count(Integer.MAX_VALUE);
         long expiresAt = state == EXPIRING ? in.i64() : state == LIVING ? Expiry.NEVER : DELETED_AT;
         // The provenance is optional, and comes last.
         Provenance provenance = in.remaining() > 0 ? Provenance.readFrom(in) : null;
-        IndexRow decoded = new IndexRow(expiresAt, digest, size, provenance);
+        IndexRow decoded = new IndexRow(expiresAt, digest, size, valueBytes, provenance);
         in.expectEnd();
         return decoded;
     }

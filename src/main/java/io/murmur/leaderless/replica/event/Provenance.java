@@ -5,8 +5,8 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import java.util.List;
 
-/// Records how and when a replica got the current state of a key. It is shown to operators, and no decision depends
-/// on it.
+/// Records how and when a replica got the current state of a key. It is shown to operators, and eviction takes
+/// the time as a hint. No guarantee depends on it.
 ///
 /// @param wallMillis the time of arrival, by the clock of the replica's node
 public record Provenance(Source source, long wallMillis) {

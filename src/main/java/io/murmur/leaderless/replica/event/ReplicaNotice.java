@@ -22,8 +22,11 @@ public sealed interface ReplicaNotice extends Message {
     /// @param digest the digest of the whole object
     record KeyDeleted(int partition, Key key, long digest) implements ReplicaNotice {}
 
-    /// This replica has started the purge of a key whose values had expired, and has removed those values.
+    /// This replica has removed the expired values of a key, by starting their purge or by evicting them.
     record KeyExpired(Key key) implements ReplicaNotice {}
+
+    /// This replica has deleted a key because of a size limit.
+    record KeyEvicted(Key key) implements ReplicaNotice {}
 
     /// A deleted key cannot be purged yet, because this replica lacks events of a writer in the key's context.
     ///

@@ -130,6 +130,12 @@ public sealed interface ReplicaRequest extends Message {
     /// @param digest the digest of the whole object
     record Release(Routing routing, Key key, long digest) implements KeyChange {}
 
+    /// Asks the replica to delete a key because of a size limit. Only the replica's own lane creates this request. The
+    /// key stays if its object has changed.
+    ///
+    /// @param digest the digest of the whole object that was examined
+    record Evict(Routing routing, Key key, long digest) implements KeyChange {}
+
     /// Asks the replica to replace a damaged row. Only the replica's own node sends this request.
     ///
     /// @param object the merged object of enough other replicas to contain every acknowledged write

@@ -162,6 +162,7 @@ final class TranscriptText {
             case ReplicaRequest.PurgeBatchVote vote -> "vouch for " + vote.keys();
             case ReplicaRequest.PurgeBatch purge -> "purge " + purge.keys();
             case ReplicaRequest.Restore restore -> "restore " + restore.key() + " " + object(restore.object());
+            case ReplicaRequest.Evict evict -> "evict " + evict.key();
             case ReplicaRequest.Release release -> "release " + release.key();
             case ReplicaRequest.RemovePurged weed -> "weed " + weed.key() + applying(weed.dots());
             case ReplicaRequest.Read read -> "read " + read.key();

@@ -1,0 +1,113 @@
+package io.murmur.actor.replica;
+
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.eviction.LaneEvictor;
+import io.murmur.leaderless.eviction.LaneRows;
+import io.murmur.leaderless.eviction.ReplicaSizes;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import java.util.List;
+
+/// Runs a lane's [ReplicaSizes] and [LaneEvictor] between its batches, and paces them. Not thread-safe.
+///
+/// They run on the lane's thread, because the thread of the other background work yields to clients. A cache would
+/// outgrow its limit under load.
+final class LaneCapacity {
+
+    /// While requests arrive, counting pauses for this multiple of the time that its last step took.
+    private static final int COUNT_PAUSE_FACTOR = 9;
+
+    /// For how long after its last request a lane counts as serving clients.
+    private static final long SERVING_MILLIS = 100;
+
+    /// For how long a lane watches the limits closely after a change. Other nodes report their sizes late.
+    private static final long WATCH_MILLIS = 2_000;
+
+    private final ReplicaDependencies dependencies;
+    private final LaneActor.Lane lane;
+    private final LaneRows rows;
+    private ReplicaSizes sizes;
+    private LaneEvictor evictor;
+    private long nextCountNanos;
+    private long servingUntilNanos;
+    private long watchUntilNanos;
+    private boolean storesValueBytes;
+
+    LaneCapacity(ReplicaDependencies dependencies, LaneActor.Lane lane) {
+        this.dependencies = dependencies;
+        this.lane = lane;
+        this.rows = new IndexedRows(dependencies.dataDirectory().objects());
+        Now now = dependencies.clock().now();
+        this.sizes = newSizes(now);
+        this.evictor = new LaneEvictor(sizes, rows);
+        this.nextCountNanos = now.nanos();
+        this.servingUntilNanos = now.nanos();
+        this.watchUntilNanos = now.nanos();
+    }
+
+    private ReplicaSizes newSizes(Now now) {
+        return new ReplicaSizes(lane.partitions(), lane.namespaces(), dependencies.capacities(), rows, now);
+    }
+
+    /// Counts from the beginning, because the lane has recovered from its journal.
+    void restart() {
+        sizes.withdraw();
+        sizes = newSizes(dependencies.clock().now());
+        evictor = new LaneEvictor(sizes, rows);
+    }
+
+    /// Does the work that is due before a batch, and returns the evictions for that batch.
+    ///
+    /// @param queued the number of commands in the lane's inbox
+    List<ReplicaRequest.Evict> beforeBatch(int queued) {
+        Now now = dependencies.clock().now();
+        if (sizes.isCounting() && now.hasReached(nextCountNanos)) {
+            sizes.countStep(now);
+            long endNanos = dependencies.clock().nanos();
+            nextCountNanos =
+                    endNanos + (now.hasReached(servingUntilNanos) ? 0 : COUNT_PAUSE_FACTOR * (endNanos - now.nanos()));
+        }
+        ClusterState cluster = dependencies.cluster().get();
+        ReplicaGate gate = dependencies.gate();
+        if (sizes.review(cluster, gate.hasCompleteData(), now)) {
+            dependencies.statistics().tombstones(lane.number(), sizes.tombstones());
+        }
+        List<ReplicaRequest.Evict> evictions = evictor.step(cluster, gate::mayDelete, queued, now);
+        if (evictor.isActive()) {
+            watchUntilNanos = now.nanosAfterMillis(WATCH_MILLIS);
+        }
+        return evictions;
+    }
+
+    void onBatchDurable(LaneBatch batch) {
+        Now now = dependencies.clock().now();
+        servingUntilNanos = now.nanosAfterMillis(SERVING_MILLIS);
+        if (sizes.onStored(batch.recorded(), now)) {
+            watchUntilNanos = now.nanosAfterMillis(WATCH_MILLIS);
+        }
+    }
+
+    void onEvicted(Key key) {
+        sizes.capacityOf(key).recordEvictions(key.database(), 1);
+    }
+
+    /// Returns whether the lane should go on at once, even if it has no request.
+    boolean hasMoreWork(Now now) {
+        return evictor.hasMoreWork() || (sizes.isCounting() && now.hasReached(nextCountNanos));
+    }
+
+    /// Returns whether work may become due within milliseconds.
+    boolean isBusy(Now now) {
+        return sizes.isCounting() || !now.hasReached(watchUntilNanos);
+    }
+
+    /// Returns whether index rows may contain the size of their values, which earlier releases cannot read.
+    boolean storesValueBytes() {
+        storesValueBytes = storesValueBytes
+                || Feature.SIZE_LIMITS.isAvailableAt(
+                        dependencies.dataDirectory().level());
+        return storesValueBytes;
+    }
+}

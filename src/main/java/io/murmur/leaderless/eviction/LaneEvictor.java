@@ -1,0 +1,205 @@
+package io.murmur.leaderless.eviction;
+
+import io.murmur.capacity.Evictable;
+import io.murmur.capacity.EvictionPace;
+import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.Usage;
+import io.murmur.capacity.Victims;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/// Chooses the keys that a lane evicts, in the partitions of which this node is the first reachable replica. Each side
+/// of a network partition therefore evicts for itself. Two nodes may evict the same key, which is like two deletes.
+///
+/// The amount is pooled over these partitions, separately for each namespace and database. A step serves one pool, and
+/// its evictions join the lane's next batch, so they share its sync. A larger batch takes more evictions, so eviction
+/// keeps up with clients. Not thread-safe.
+public final class LaneEvictor {
+
+    /// A pool evicts when it owes this part of a batch ([EvictionPace]).
+    private static final double PHASE = 0.5;
+
+    /// A step examines enough candidates for this number of victims, even if it needs fewer.
+    private static final int VICTIMS_MIN = 16;
+
+    /// The limits of the number of victims that a step aims for. Between them, it is twice the number of requests.
+    private static final int STEP_VICTIMS_IDLE = 128;
+
+    private static final int STEP_VICTIMS_MAX = 1024;
+
+    /// The pause after a search that found nothing. It grows with the work of that search.
+    private static final long PAUSE_MILLIS_MIN = 100;
+
+    private static final long PAUSE_ROWS_PER_MILLI = 50;
+
+    /// The eviction of one namespace in one database.
+    private static final class Pool {
+        private final LaneNamespace namespace;
+        private final int database;
+        private final Sweep sweep;
+        private final EvictionPace pace;
+        private boolean isAboveLimit;
+        private long dueBytes;
+        private boolean foundNothing;
+        private long pauseEndNanos;
+        private Usage usage = Usage.NONE;
+
+        Pool(LaneNamespace namespace, int database, LaneRows rows, Now now) {
+            this.namespace = namespace;
+            this.database = database;
+            this.sweep = new Sweep(namespace, database, rows);
+            this.pace = new EvictionPace(PHASE, now.nanos());
+        }
+    }
+
+    private final ReplicaSizes sizes;
+    private final LaneRows rows;
+    /// The pools that have been above their limit. The pool that was served last is at the end.
+    private final List<Pool> pools = new ArrayList<>();
+    private final List<PartitionSize> ownPartitions = new ArrayList<>();
+    private List<LaneNamespace> namespaces = List.of();
+    /// For each entry of `namespaces`, the bit mask of the databases that have a pool.
+    private int[] pooledDatabases = {};
+
+    private boolean isActive;
+    private boolean hasMoreWork;
+
+    public LaneEvictor(ReplicaSizes sizes, LaneRows rows) {
+        this.sizes = sizes;
+        this.rows = rows;
+    }
+
+    /// Returns the evictions for the lane's next batch. No batch may be in flight.
+    ///
+    /// @param mayEvict whether the lane may create deletes at the moment
+    /// @param requests the number of other requests that wait for the lane
+    public List<ReplicaRequest.Evict> step(ClusterState cluster, BooleanSupplier mayEvict, int requests, Now now) {
+        isActive = false;
+        hasMoreWork = false;
+        if (!findExcess(now) || !mayEvict.getAsBoolean()) {
+            return List.of();
+        }
+        ownPartitions.clear();
+        for (PartitionSize size : sizes.partitions()) {
+            if (isFirstReachable(cluster, size.partition())) {
+                ownPartitions.add(size);
+            }
+        }
+        Pool served = null;
+        for (Pool pool : pools) {
+            boolean isDue = pool.isAboveLimit && isDue(pool, now);
+            hasMoreWork |= isDue && served != null;
+            served = isDue && served == null ? pool : served;
+        }
+        if (served == null) {
+            return List.of();
+        }
+        pools.remove(served);
+        pools.add(served);
+        return serve(served, cluster, Math.clamp(2L * requests, STEP_VICTIMS_IDLE, STEP_VICTIMS_MAX), now);
+    }
+
+    /// Returns whether the last step has found an excess that this lane can reduce. The next step should follow soon.
+    public boolean isActive() {
+        return isActive;
+    }
+
+    /// Returns whether the last step may have left work, so that the next step should follow at once.
+    public boolean hasMoreWork() {
+        return hasMoreWork;
+    }
+
+    /// Returns whether any limit is exceeded, and brings the pools up to date.
+    @SuppressWarnings("ReferenceEquality") // The list stays the same object while the namespaces do not change.
+    private boolean findExcess(Now now) {
+        if (namespaces != sizes.leaderless()) {
+            namespaces = sizes.leaderless();
+            pooledDatabases = new int[namespaces.size()];
+            pools.clear();
+        }
+        for (int i = 0; i < namespaces.size(); i++) {
+            NamespaceCapacity capacity = namespaces.get(i).capacity();
+            for (int unpooled = capacity.limitedDatabases() & ~pooledDatabases[i];
+                    unpooled != 0;
+                    unpooled &= unpooled - 1) {
+                int database = Integer.numberOfTrailingZeros(unpooled);
+                if (capacity.excessShare(database) > 0) {
+                    pools.add(new Pool(namespaces.get(i), database, rows, now));
+                    pooledDatabases[i] |= 1 << database;
+                }
+            }
+        }
+        boolean hasExcess = false;
+        for (Pool pool : pools) {
+            NamespaceCapacity capacity = pool.namespace.capacity();
+            boolean isAboveLimit =
+                    capacity.excessShare(pool.database) > 0 && capacity.evictable(pool.database) != Evictable.NONE;
+            if (!isAboveLimit) {
+                pool.dueBytes = pool.pace.bytesDue(0, pool.usage, now.nanos());
+                pool.sweep.clear();
+            }
+            pool.isAboveLimit = isAboveLimit;
+            hasExcess |= isAboveLimit;
+        }
+        return hasExcess;
+    }
+
+    private static boolean isFirstReachable(ClusterState cluster, int partition) {
+        for (NodeId replica : cluster.replicasOf(partition).nodes()) {
+            if (cluster.isReachable(replica)) {
+                return replica.equals(cluster.self());
+            }
+        }
+        return false;
+    }
+
+    /// Computes the bytes that a pool owes, and returns whether it should evict now.
+    private boolean isDue(Pool pool, Now now) {
+        long keys = 0;
+        long bytes = 0;
+        for (PartitionSize size : ownPartitions) {
+            Usage usage = size.isReporting() ? size.usage(pool.namespace.index(), pool.database) : Usage.NONE;
+            keys += usage.keys();
+            bytes += usage.bytes();
+        }
+        pool.usage = new Usage(keys, bytes);
+        pool.dueBytes =
+                pool.pace.bytesDue(pool.namespace.capacity().excessShare(pool.database), pool.usage, now.nanos());
+        if (keys == 0 || bytes == 0 || (pool.foundNothing && !now.hasReached(pool.pauseEndNanos))) {
+            return false;
+        }
+        isActive = true;
+        return pool.dueBytes > 0;
+    }
+
+    private List<ReplicaRequest.Evict> serve(Pool pool, ClusterState cluster, int victimsMax, Now now) {
+        Evictable evictable = pool.namespace.capacity().evictable(pool.database);
+        long dueKeys = (long) Math.ceil((double) pool.dueBytes * pool.usage.keys() / pool.usage.bytes());
+        int candidates = Victims.CANDIDATES_PER_VICTIM * Math.clamp(dueKeys, VICTIMS_MIN, victimsMax);
+        if (!pool.sweep.search(ownPartitions, sizes.namespaces(), evictable, candidates)) {
+            hasMoreWork = true;
+            return List.of();
+        }
+        pool.pauseEndNanos = now.nanosAfterMillis(PAUSE_MILLIS_MIN + pool.sweep.rowsRead() / PAUSE_ROWS_PER_MILLI);
+        List<ReplicaRequest.Evict> evictions = new ArrayList<>();
+        for (Sweep.Examined victim : pool.sweep.choose(pool.dueBytes, now)) {
+            var routing = new Routing(Routing.NO_REPLY, victim.partition(), cluster.epochOf(victim.partition()));
+            evictions.add(new ReplicaRequest.Evict(
+                    routing, victim.key(), victim.row().digest().content()));
+            pool.pace.recordEvicted(victim.bytes());
+        }
+        pool.foundNothing = evictions.isEmpty();
+        if (pool.foundNothing) {
+            pool.namespace.capacity().recordNothingToEvict(pool.database);
+        } else {
+            hasMoreWork = true;
+        }
+        return evictions;
+    }
+}

@@ -1,0 +1,111 @@
+package io.murmur.leaderless.eviction;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.capacity.Evictable;
+import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.machine.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LaneEvictorTest {
+
+    private final CacheLane lane = new CacheLane();
+    private final CacheLane.Limit cache = lane.limit("cache");
+    private boolean mayEvict = true;
+    private final LaneEvictor evictor = new LaneEvictor(lane.sizes, lane);
+
+    /// Writes keys of 100 bytes each.
+    private List<Key> fill(int partition, int database, String prefix, int count) {
+        List<Key> keys = IntStream.range(0, count)
+                .mapToObj(i -> Key.inDatabase(database, Key.of(prefix + i).bytes()))
+                .toList();
+        keys.forEach(key -> lane.set(partition, key, 100 - key.name().length));
+        return keys;
+    }
+
+    /// Runs the lane for three seconds, and returns the evicted keys.
+    private List<Key> run() {
+        lane.settle();
+        List<Key> evicted = new ArrayList<>();
+        for (int step = 0; step < 150; step++) {
+            lane.millis += 20;
+            for (ReplicaRequest.Evict eviction : evictor.step(lane.cluster, () -> mayEvict, 0, lane.now())) {
+                lane.delete(eviction.routing().partition(), eviction.key());
+                evicted.add(eviction.key());
+            }
+        }
+        return evicted;
+    }
+
+    @Test
+    void shrinksToALoweredLimitAndSparesUsedKeysAndOtherNamespacesAndDatabases() {
+        List<Key> keys = fill(0, 2, "cache:", 1_000);
+        fill(0, 0, "cache:", 500);
+        fill(0, 2, "job:", 3_000);
+        keys.subList(0, 300).forEach(cache::touch);
+        cache.database = 2;
+        cache.bytesMax = 60_000;
+        List<Key> evicted = run();
+        assertTrue(Set.copyOf(keys.subList(300, 1_000)).containsAll(evicted));
+        assertTrue(evicted.size() >= 400 && evicted.size() <= 420, evicted.size() + " keys were evicted");
+        assertFalse(evictor.isActive());
+    }
+
+    @Test
+    void expiredKeysGoFirstThoughTheyWereUsedLast() {
+        cache.bytesMax = 4_500;
+        fill(0, 0, "cache:", 40);
+        lane.settle();
+        Set<Key> expired =
+                IntStream.range(0, 20).mapToObj(i -> Key.of("cache:x" + i)).collect(Collectors.toSet());
+        expired.forEach(key -> lane.set(0, key, 90, lane.millis + 1));
+        assertEquals(expired, Set.copyOf(run()));
+    }
+
+    @Test
+    void evictsOnlyExpiringKeysIfTheLimitSaysSoAndThenReportsThatNothingIsLeft() {
+        fill(0, 0, "cache:", 3_000);
+        Key expiring = Key.of("cache:expiring");
+        lane.set(0, expiring, 10, lane.millis + 60_000);
+        cache.evictable = Evictable.EXPIRING;
+        cache.bytesMax = 1_000;
+        assertEquals(List.of(expiring), run());
+        assertTrue(cache.hasNothingToEvict);
+    }
+
+    @Test
+    void evictsForAPartitionOnlyWhileItsEarlierReplicasAreUnreachable() {
+        fill(1, 0, "cache:", 20);
+        cache.bytesMax = 1_000;
+        assertEquals(List.of(), run());
+        lane.cluster = TestCluster.of(CacheLane.SELF, lane.cluster.partitionMap(), CacheLane.SELF::equals);
+        run();
+        assertTrue(cache.usage(0).bytes() >= 900 && cache.usage(0).bytes() <= 1_000, cache.usage(0)::toString);
+    }
+
+    @Test
+    void evictsNothingWhileTheLaneMayNotDelete() {
+        fill(0, 0, "cache:", 20);
+        cache.bytesMax = 1_000;
+        mayEvict = false;
+        assertEquals(List.of(), run());
+    }
+
+    @Test
+    void stepLoadsABoundedAmountOfLargeValues() {
+        IntStream.range(0, 40).forEach(i -> lane.set(0, Key.of("cache:" + i), 300_000));
+        cache.bytesMax = 1_000;
+        lane.settle();
+        evictor.step(lane.cluster, () -> true, 0, lane.now()).forEach(eviction -> lane.delete(0, eviction.key()));
+        lane.millis += 1_000;
+        assertEquals(4, evictor.step(lane.cluster, () -> true, 0, lane.now()).size());
+    }
+}

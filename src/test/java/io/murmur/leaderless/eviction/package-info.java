@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.leaderless.eviction;
+
+import org.jspecify.annotations.NullMarked;

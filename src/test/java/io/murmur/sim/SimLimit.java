@@ -1,0 +1,129 @@
+package io.murmur.sim;
+
+import io.murmur.capacity.Capacities;
+import io.murmur.capacity.Evictable;
+import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.Usage;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import java.util.Comparator;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The size limit of a run with eviction. It applies to the default namespace, and the namespace [#KEPT] has none.
+/// Every node sees the reports of all running nodes at once, even across a network partition, so that it also evicts
+/// for reasons that its own replicas do not show.
+final class SimLimit {
+
+    static final String EVICTING = "default";
+    static final String KEPT = "kept";
+
+    /// A few values fit below this limit.
+    private static final int BYTES_MAX = 100;
+
+    private record Source(String namespace, int partition, NodeId node) {}
+
+    private final World world;
+    private final long bytesMax;
+    private final Evictable evictable;
+    private final TreeMap<Source, Usage> reports = new TreeMap<>(Comparator.comparing(Source::namespace)
+            .thenComparingInt(Source::partition)
+            .thenComparing(Source::node));
+
+    SimLimit(World world, Options options) {
+        SplittableRandom random = world.stream();
+        this.world = world;
+        this.bytesMax = 1L + random.nextInt(BYTES_MAX);
+        this.evictable = options.setsExpiries() && random.nextBoolean() ? Evictable.EXPIRING : Evictable.ALL;
+    }
+
+    long bytesMax() {
+        return bytesMax;
+    }
+
+    /// Returns which keys of a namespace may be evicted.
+    Evictable evictableIn(String namespace) {
+        return namespace.equals(EVICTING) ? evictable : Evictable.NONE;
+    }
+
+    /// Returns a node's last report, or null if it has none or has withdrawn it.
+    @Nullable
+    Usage reportOf(NodeId node, String namespace, int partition) {
+        return reports.get(new Source(namespace, partition, node));
+    }
+
+    /// Forgets the reports of a node whose process has ended.
+    void forget(NodeId node) {
+        reports.keySet().removeIf(source -> source.node().equals(node));
+    }
+
+    /// Returns the sum over the partitions of the mean of their reports.
+    private double estimatedBytes() {
+        TreeMap<Integer, long[]> sumsAndCounts = new TreeMap<>();
+        reports.forEach((source, usage) -> {
+            if (source.namespace().equals(EVICTING)) {
+                long[] sumAndCount = sumsAndCounts.computeIfAbsent(source.partition(), _ -> new long[2]);
+                sumAndCount[0] += usage.bytes();
+                sumAndCount[1]++;
+            }
+        });
+        return sumsAndCounts.values().stream()
+                .mapToDouble(sumAndCount -> (double) sumAndCount[0] / sumAndCount[1])
+                .sum();
+    }
+
+    /// Returns the view of a process that has just started.
+    Capacities capacitiesOf(NodeId node) {
+        TreeMap<String, NamespaceCapacity> views = new TreeMap<>();
+        return namespace -> views.computeIfAbsent(namespace, _ -> new View(node, namespace));
+    }
+
+    private final class View implements NamespaceCapacity {
+        private final NodeId node;
+        private final String namespace;
+        private final TreeMap<Key, Long> usedNanos = new TreeMap<>();
+
+        View(NodeId node, String namespace) {
+            this.node = node;
+            this.namespace = namespace;
+        }
+
+        @Override
+        public int limitedDatabases() {
+            return namespace.equals(EVICTING) ? Key.ALL_DATABASES : 0;
+        }
+
+        @Override
+        public void report(int partition, int database, Usage usage) {
+            reports.put(new Source(namespace, partition, node), usage);
+        }
+
+        @Override
+        public void withdraw(int partition) {
+            reports.remove(new Source(namespace, partition, node));
+        }
+
+        @Override
+        public Evictable evictable(int database) {
+            return evictableIn(namespace);
+        }
+
+        @Override
+        public double excessShare(int database) {
+            double bytes = database == 0 && namespace.equals(EVICTING) ? estimatedBytes() : 0;
+            return bytes > bytesMax ? 1 - bytesMax / bytes : 0;
+        }
+
+        @Override
+        public void touch(Key key) {
+            usedNanos.put(key, world.nanos());
+        }
+
+        @Override
+        public long idleMillis(Key key) {
+            Long used = usedNanos.get(key);
+            return used == null ? Long.MAX_VALUE : (world.nanos() - used) / World.MILLI;
+        }
+    }
+}
